@@ -18,7 +18,7 @@ import time
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from functools import cached_property
-from typing import TYPE_CHECKING, get_args
+from typing import TYPE_CHECKING
 from urllib.parse import parse_qs
 
 from raftviz.errors import Error
@@ -53,19 +53,10 @@ LESSON_LIST = "lessons.json"
 _PAGE = "page"
 """The id of the only client."""
 
-_CLASS_REQUESTS = (
-    *get_args(requests.ClassRequest),
-    requests.NextLesson,
-    requests.GoToLesson,
-    requests.Detour,
-    requests.EndDetour,
-    requests.Report,
-    requests.Results,
-    requests.Solutions,
-    requests.Copy,  # Nobody could open the copy.
-)
 CLASS_MESSAGES = frozenset(
-    name for name, kind in requests.MESSAGE_KINDS.items() if kind.request_type in _CLASS_REQUESTS
+    name
+    for name, kind in requests.MESSAGE_KINDS.items()
+    if issubclass(kind.request_type, requests.GroupRequest)
 )
 """The messages that make sense only when other people can join."""
 

@@ -142,11 +142,16 @@ def test_a_room_that_the_page_left_is_closed_but_an_idle_one_is_not() -> None:
     assert page.open(room=second["room"], token=second["token"])["role"] == "presenter"
 
 
-def test_class_messages_are_rejected_and_every_other_message_is_accounted_for() -> None:
+def test_class_messages_are_rejected_and_the_other_released_messages_are_not() -> None:
     page = Page()
     page.open(sandbox={})
     assert {page.request(name)["error"]["kind"] for name in CLASS_MESSAGES} == {"site.class"}
-    assert MESSAGE_KINDS.keys() - CLASS_MESSAGES == {
+    assert {
+        *("teach", "plan", "next", "goto", "detour", "return", "end", "show", "press", "allow"),
+        *("ask", "reply", "close", "results", "again", "assign", "unassign", "submit", "solutions"),
+        *("replay", "report", "pair", "redeem", "unpair", "invite", "dismiss", "copy"),
+    } <= CLASS_MESSAGES
+    assert MESSAGE_KINDS.keys() - CLASS_MESSAGES >= {
         *("open", "do", "play", "pause", "fork", "branch", "resync", "earlier", "save", "record"),
         *("notes", "answer", "goals", "decide", "rename", "drop", "delete", "variant", "why"),
         *("find_failure", "cancel"),

@@ -47,11 +47,13 @@ from raftviz.server.wire.requests import (
     Position,
     Press,
     Redeem,
+    Replay,
     Reply,
     Show,
     Submit,
     Teach,
     Unassign,
+    Unpair,
 )
 from raftviz.server.wire.responses import ClassResponse
 from raftviz.server.wire.serialize import json_size
@@ -526,6 +528,8 @@ def apply_class_request(
     elif isinstance(request, AssignmentRequest):
         response = _apply_assignment_request(request, classroom, limits)
         classroom.version += 1
+    else:
+        raise TypeError(request)
     if classroom.position is not None and classroom.position is not position:
         messages.queue_position(classroom.position)
     return response
@@ -546,8 +550,10 @@ def _apply_pairing_request(
     if isinstance(request, Redeem):
         pairing.redeem(request.code_hash, request.hashed, request.date)
         return {"ok": True, "key": request.key}
-    pairing.revoke()
-    return {"ok": True}
+    if isinstance(request, Unpair):
+        pairing.revoke()
+        return {"ok": True}
+    raise TypeError(request)
 
 
 def _apply_assignment_request(
@@ -566,11 +572,14 @@ def _apply_assignment_request(
             assignment = assignments.require_open(request.assignment)
             moves = assignment.record(request.voter, request.moves, request.solution, limits)
         return {"ok": True, "moves": moves}
-    assignment = assignments.require_open(request.assignment)
     if isinstance(request, Unassign):
-        classroom.unassign(assignment)
-    elif request.authored is not None:
-        assignment.replay_authored(*request.authored)
-    else:
-        assignment.replay(request.solution)
-    return {"ok": True}
+        classroom.unassign(assignments.require_open(request.assignment))
+        return {"ok": True}
+    if isinstance(request, Replay):
+        assignment = assignments.require_open(request.assignment)
+        if request.authored is not None:
+            assignment.replay_authored(*request.authored)
+        else:
+            assignment.replay(request.solution)
+        return {"ok": True}
+    raise TypeError(request)

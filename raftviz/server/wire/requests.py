@@ -1,7 +1,7 @@
 """The socket messages that a browser may send, each declared by its request class.
 
 A field that is annotated with a `WireField` comes from the browser, and is optional if it has a
-default. Only the server fills in the other fields.
+default. Only the server fills in the other fields. A request's base class says how it is routed.
 """
 
 from __future__ import annotations
@@ -61,7 +61,33 @@ AUTHORS_SOLUTION = 0
 
 Role = Literal["anyone", "presenter", "teacher", "owner"]
 Button = Literal["forward", "back", "go", "reveal", "skip", "dismiss", "again", "join", "unjoin"]
-R = TypeVar("R", bound="Request")
+
+
+class Request(Immutable):
+    """A message from a browser. Unless a subclass says otherwise, `Handlers.handle` answers it."""
+
+
+class ControlRequest(Request):
+    """A request that changes a room. It goes through the room's queue to `Room._execute`."""
+
+
+class GroupRequest(Request):
+    """A request that makes sense only if other people can join. A static site rejects it."""
+
+
+class ClassRequest(ControlRequest, GroupRequest):
+    """A request that changes a room's classroom state, in `apply_class_request`."""
+
+
+class AssignmentRequest(ClassRequest):
+    """A request about the class's challenge."""
+
+
+class PairingRequest(ClassRequest):
+    """A request about the class's remotes."""
+
+
+R = TypeVar("R", bound=Request)
 
 
 class WireField(NamedTuple):
@@ -81,7 +107,7 @@ class MessageKind(NamedTuple):
     required_role: Role
     """Required role. Helpers may send "presenter" messages, and remotes also "teacher" messages."""
     cost: float
-    request_type: type[object]
+    request_type: type[Request]
 
 
 MESSAGE_KINDS: dict[str, MessageKind] = {}
@@ -227,7 +253,7 @@ _QUESTION = fields(
 
 
 @message("open", "anyone", cost=4)
-class Open(Immutable):
+class Open(Request):
     """Request to join a room, or to create one from a lesson, sandbox, saved session or draft.
 
     A `sandbox` may give its settings as `query`, the query string of a sandbox's URL.
@@ -259,7 +285,7 @@ class Open(Immutable):
 
 
 @message("do", "presenter", cost=1)
-class Do(Immutable):
+class Do(ControlRequest):
     """Request to run a command, at the end of the active branch or at an earlier point.
 
     The room validates the command before it runs it.
@@ -271,7 +297,7 @@ class Do(Immutable):
 
 
 @message("play", "presenter", cost=1)
-class Play(Immutable):
+class Play(ControlRequest):
     """Request to play at `rate`, or at the previous rate if it is None.
 
     `beside` means that a side-by-side run still has pending work, so time advances even if this run
@@ -283,19 +309,19 @@ class Play(Immutable):
 
 
 @message("pause", "presenter", cost=1)
-class Pause(Immutable):
+class Pause(ControlRequest):
     """Request to pause playback."""
 
 
 @message("fork", "presenter", cost=2)
-class Fork(Immutable):
+class Fork(ControlRequest):
     """Request to fork a new branch from a point in history and activate it."""
 
     at: Annotated[HistoryPoint, _POINT]
 
 
 @message("branch", "presenter", cost=2)
-class SwitchBranch(Immutable):
+class SwitchBranch(ControlRequest):
     """Request to activate another branch.
 
     `have` is the last event of that branch that the client has.
@@ -306,7 +332,7 @@ class SwitchBranch(Immutable):
 
 
 @message("resync", "anyone", cost=2)
-class Resync(Immutable):
+class Resync(Request):
     """Request for a branch's events after event `have`."""
 
     branch: Annotated[str, _BRANCH]
@@ -314,7 +340,7 @@ class Resync(Immutable):
 
 
 @message("earlier", "anyone", cost=4)
-class Earlier(Immutable):
+class Earlier(Request):
     """Request for one page of a branch's events before event `before`."""
 
     branch: Annotated[str, _BRANCH]
@@ -322,7 +348,7 @@ class Earlier(Immutable):
 
 
 @message("save", "anyone", cost=3)
-class Save(Immutable):
+class Save(Request):
     """Request for the whole session in the saved-file format.
 
     `moment` is the position at which it will open.
@@ -332,7 +358,7 @@ class Save(Immutable):
 
 
 @message("record", "anyone", cost=10)
-class Record(Immutable):
+class Record(Request):
     """Request to export a branch as a lesson, up to event `seq` unless that is 0."""
 
     branch: Annotated[str, _BRANCH]
@@ -342,14 +368,14 @@ class Record(Immutable):
 
 
 @message("notes", "teacher", cost=2)
-class Notes(Immutable):
+class Notes(Request):
     """Request for the presenter notes of the room's lesson, translated where possible."""
 
     language: Annotated[str, _LANGUAGE]
 
 
 @message("answer", "anyone", cost=2)
-class Answer(Immutable):
+class Answer(Request):
     """An answer to the question in a 0-based lesson step, which requests the correct answer."""
 
     step: Annotated[int, _NUMBER]
@@ -358,7 +384,7 @@ class Answer(Immutable):
 
 
 @message("goals", "anyone", cost=1)
-class Goals(Immutable):
+class Goals(Request):
     """Request for the progress of the room's challenge after event `seq` of a branch."""
 
     branch: Annotated[str, _BRANCH]
@@ -367,7 +393,7 @@ class Goals(Immutable):
 
 
 @message("decide", "presenter", cost=1)
-class Decide(Immutable):
+class Decide(ControlRequest):
     """An answer to the 0-based `decision` of the room's challenge."""
 
     decision: Annotated[int, _NUMBER]
@@ -376,7 +402,7 @@ class Decide(Immutable):
 
 
 @message("rename", "presenter", cost=1)
-class Rename(Immutable):
+class Rename(ControlRequest):
     """Request to rename a branch."""
 
     branch: Annotated[str, _BRANCH]
@@ -384,21 +410,21 @@ class Rename(Immutable):
 
 
 @message("drop", "presenter", cost=2)
-class Drop(Immutable):
+class Drop(ControlRequest):
     """Request to remove a branch."""
 
     branch: Annotated[str, _BRANCH]
 
 
 @message("copy", "anyone", cost=4)
-class Copy(Immutable):
+class Copy(GroupRequest):
     """Request to create a new room for the client, continuing from a point in this room's history."""
 
     at: Annotated[HistoryPoint, _POINT]
 
 
 @message("teach", "presenter", cost=2)
-class Teach(Immutable):
+class Teach(ClassRequest):
     """Request to enable or disable the room's join code. The server fills in `code`."""
 
     on: Annotated[bool, _FLAG]
@@ -406,7 +432,7 @@ class Teach(Immutable):
 
 
 @message("plan", "presenter", cost=2)
-class Plan(Immutable):
+class Plan(ClassRequest):
     """Request to make the class a lecture, which continues with the lessons after the room's own.
 
     The server fills in `planned`.
@@ -420,7 +446,7 @@ class Plan(Immutable):
 
 
 @message("next", "presenter", cost=4)
-class NextLesson(Immutable):
+class NextLesson(GroupRequest):
     """Request to move the class to its lecture's next lesson.
 
     It names the lesson, so that two devices that send it at once do not skip one.
@@ -430,7 +456,7 @@ class NextLesson(Immutable):
 
 
 @message("goto", "presenter", cost=4)
-class GoToLesson(Immutable):
+class GoToLesson(GroupRequest):
     """Request to move the class to any lesson of the library."""
 
     lesson: Annotated[str, _LESSON]
@@ -438,7 +464,7 @@ class GoToLesson(Immutable):
 
 
 @message("detour", "presenter", cost=4)
-class Detour(Immutable):
+class Detour(GroupRequest):
     """Request to take the class to a sandbox or a saved session, given as for `open`.
 
     It does nothing unless `number` is one more than the class's `detours`.
@@ -457,19 +483,19 @@ class Detour(Immutable):
 
 
 @message("return", "presenter", cost=4)
-class EndDetour(Immutable):
+class EndDetour(ControlRequest, GroupRequest):
     """Request to return the class to what it left, if it is still on the detour with `number`."""
 
     number: Annotated[int, _NUMBER]
 
 
 @message("end", "teacher", cost=2)
-class EndClass(Immutable):
+class EndClass(ClassRequest):
     """Request to end the class. The room and its report stay, for the teacher only."""
 
 
 @message("show", "presenter", cost=0.5)
-class Show(Immutable):
+class Show(ClassRequest):
     """Request to broadcast the teacher's position.
 
     With the `version` of the class's progress, it sets only details of the view, and not the step.
@@ -480,7 +506,7 @@ class Show(Immutable):
 
 
 @message("press", "presenter", cost=0.5)
-class Press(Immutable):
+class Press(ClassRequest):
     """The `number`th press on a device, which was showing a `version` of the class's progress.
 
     `question` is the poll that it was showing. The server fills in the `translated` steps.
@@ -506,14 +532,14 @@ class Press(Immutable):
 
 
 @message("allow", "presenter", cost=1)
-class Allow(Immutable):
+class Allow(ClassRequest):
     """Request to set the commands that students may run. An empty tuple revokes them all."""
 
     commands: Annotated[tuple[str, ...], _COMMAND_NAMES]
 
 
 @message("ask", "presenter", cost=2)
-class Ask(Immutable):
+class Ask(ClassRequest):
     """Request to open a poll question.
 
     If `practice` names a kind of practice question, the server fills in a fresh `question`.
@@ -536,7 +562,7 @@ class Ask(Immutable):
 
 
 @message("reply", "anyone", cost=2)
-class Reply(Immutable):
+class Reply(ClassRequest):
     """A vote in a poll. The server fills in `voter`, so that each voter has one vote."""
 
     question: Annotated[int, _NUMBER]
@@ -545,28 +571,28 @@ class Reply(Immutable):
 
 
 @message("close", "presenter", cost=1)
-class Close(Immutable):
+class Close(ClassRequest):
     """Request to close a poll question and reveal its results."""
 
     question: Annotated[int, _NUMBER]
 
 
 @message("results", "presenter", cost=2)
-class Results(Immutable):
+class Results(GroupRequest):
     """Request for the class's results as CSV. `headings` are the column headings."""
 
     headings: Annotated[tuple[str, ...], _HEADINGS]
 
 
 @message("again", "presenter", cost=2)
-class AskAgain(Immutable):
+class AskAgain(ClassRequest):
     """Request to open another round of a poll question without revealing its results."""
 
     question: Annotated[int, _NUMBER]
 
 
 @message("assign", "presenter", cost=2)
-class Assign(Immutable):
+class Assign(AssignmentRequest):
     """Request to set a challenge for the class. The server fills in `title`.
 
     With `aside`, an open lesson poll waits instead of closing.
@@ -579,14 +605,14 @@ class Assign(Immutable):
 
 
 @message("unassign", "presenter", cost=1)
-class Unassign(Immutable):
+class Unassign(AssignmentRequest):
     """Request to end the class's challenge."""
 
     assignment: Annotated[int, _NUMBER]
 
 
 @message("submit", "anyone", cost=20)
-class Submit(Immutable):
+class Submit(AssignmentRequest):
     """A solution to the class's challenge. The server replays it, and fills in `voter` and `moves`."""
 
     assignment: Annotated[int, _NUMBER]
@@ -596,14 +622,14 @@ class Submit(Immutable):
 
 
 @message("solutions", "presenter", cost=1)
-class Solutions(Immutable):
+class Solutions(GroupRequest):
     """Request for the list of the shortest solutions to the class's challenge."""
 
     assignment: Annotated[int, _NUMBER]
 
 
 @message("replay", "presenter", cost=1)
-class Replay(Immutable):
+class Replay(AssignmentRequest):
     """Request to show a listed solution or `AUTHORS_SOLUTION` on the projector, or none."""
 
     assignment: Annotated[int, _NUMBER]
@@ -613,12 +639,12 @@ class Replay(Immutable):
 
 
 @message("report", "presenter", cost=2)
-class Report(Immutable):
+class Report(GroupRequest):
     """Request for the results of the class's questions and challenges."""
 
 
 @message("pair", "owner", cost=2)
-class Pair(Immutable):
+class Pair(PairingRequest):
     """Request for a single-use code that pairs a remote. The server fills in all fields."""
 
     key: str | None = None
@@ -628,7 +654,7 @@ class Pair(Immutable):
 
 
 @message("redeem", "anyone", cost=4)
-class Redeem(Immutable):
+class Redeem(PairingRequest):
     """Request to exchange a pairing code for a remote's key. The server fills in all fields.
 
     The client presents the code as its token when it opens the room, so that only `code_hash`
@@ -642,12 +668,12 @@ class Redeem(Immutable):
 
 
 @message("unpair", "owner", cost=2)
-class Unpair(Immutable):
+class Unpair(PairingRequest):
     """Request to revoke all remotes and any unused pairing code."""
 
 
 @message("invite", "owner", cost=2)
-class Invite(Immutable):
+class Invite(ClassRequest):
     """Request for a helper key, which lets another device control the room.
 
     The server fills in the key and its hash.
@@ -658,17 +684,17 @@ class Invite(Immutable):
 
 
 @message("dismiss", "owner", cost=2)
-class Dismiss(Immutable):
+class Dismiss(ClassRequest):
     """Request to revoke all helper keys."""
 
 
 @message("delete", "teacher", cost=2)
-class Delete(Immutable):
+class Delete(Request):
     """Request to close the room and delete it from storage."""
 
 
 @message("variant", "anyone", cost=4)
-class Compare(Immutable):
+class Compare(Request):
     """Request for a branch's run under another rule set or protocol.
 
     The client already has the variant's first `have` events, which cover the branch's first `upto`
@@ -682,7 +708,7 @@ class Compare(Immutable):
 
 
 @message("why", "anyone", cost=4)
-class Why(Immutable):
+class Why(Request):
     """Request for a diagnosis of everything that is blocked on a branch after event `seq`.
 
     With `brief`, the response has only the first sentence about the cluster, which needs no trials.
@@ -694,7 +720,7 @@ class Why(Immutable):
 
 
 @message("find_failure", "anyone", cost=2)
-class FindFailure(Immutable):
+class FindFailure(Request):
     """Request to start or continue the search for a failure under changed `rules`, by name."""
 
     rules: Annotated[
@@ -704,77 +730,7 @@ class FindFailure(Immutable):
 
 
 @message("cancel", "anyone", cost=0.5)
-class Cancel(Immutable):
+class Cancel(Request):
     """Request to cancel the client's running request: any, or the one that `job` identifies."""
 
     job: Annotated[int | None, _NUMBER] = None
-
-
-AssignmentRequest = Assign | Unassign | Submit | Replay
-PairingRequest = Pair | Redeem | Unpair
-Request = (
-    Open
-    | Cancel
-    | Do
-    | Play
-    | Pause
-    | Fork
-    | SwitchBranch
-    | Resync
-    | Earlier
-    | Save
-    | Record
-    | Rename
-    | Compare
-    | Why
-    | FindFailure
-    | Notes
-    | Answer
-    | Goals
-    | Decide
-    | Drop
-    | Copy
-    | Teach
-    | Plan
-    | NextLesson
-    | GoToLesson
-    | Detour
-    | EndDetour
-    | EndClass
-    | Show
-    | Press
-    | Allow
-    | Ask
-    | Reply
-    | Close
-    | AskAgain
-    | AssignmentRequest
-    | Solutions
-    | Report
-    | Results
-    | PairingRequest
-    | Invite
-    | Dismiss
-    | Delete
-)
-ClassRequest = (
-    Teach
-    | Plan
-    | EndClass
-    | Show
-    | Press
-    | Allow
-    | Ask
-    | AskAgain
-    | Reply
-    | Close
-    | Invite
-    | Dismiss
-    | AssignmentRequest
-    | PairingRequest
-)
-"""Requests that change a room's classroom state."""
-ControlRequest = (
-    Do | Decide | Play | Pause | Fork | SwitchBranch | Rename | Drop | EndDetour | ClassRequest
-)
-"""Requests that change a room and therefore go through its queue."""

@@ -7,13 +7,12 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
-from typing import get_args
 
 import pytest
 
 from raftviz.server.core.errors import ErrorResponse, SerializedError
 from raftviz.server.wire import broadcasts, responses
-from raftviz.server.wire.requests import MESSAGE_KINDS, Position, Request
+from raftviz.server.wire.requests import Position
 from raftviz.server.wire.serialize import Encoded, WireEvent
 from tests import typed_data
 from tests.server.process import Client
@@ -60,10 +59,6 @@ CONVERSATION = [
 
 
 check = partial(typed_data.check, decoded={Encoded: list[WireEvent]})
-
-
-def test_every_request_class_declares_one_message() -> None:
-    assert len(MESSAGE_KINDS) == len(get_args(Request))
 
 
 @pytest.mark.integration
