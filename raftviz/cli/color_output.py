@@ -134,7 +134,7 @@ def _event_lines(run: Run, step: StepResult, lang: str) -> list[Text]:
     narrated = narrated_events(run.simulation, step.start_seq, step.end_seq)
     return [
         Text.assemble((time, "dim"), (narrate.text(sentence, lang), STYLES.get(sentence.tone, "")))
-        for time, sentence in narrated
+        for time, sentence, _ in narrated
     ]
 
 

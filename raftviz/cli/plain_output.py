@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from raftviz import narrate
 from raftviz.cli.side_by_side import ProtocolRun, protocol_name, runs_by_protocol
 from raftviz.diagnosis.answers import WaitAnswer
+from raftviz.engine.core.events import Event
 from raftviz.lessons import Ask, Prediction, Run, StepResult
 from raftviz.lessons.format import template
 from raftviz.narrate.formatting import clip, format_rules
@@ -82,31 +83,24 @@ def print_narration(
     simulation: Simulation, lang: str, start: int = 0, end: int | None = None
 ) -> None:
     """Print the narration of the events from `start` to `end`, with virtual times in milliseconds."""
-    faults = (
-        each for event in simulation.events[start:end] if (each := event.data_if(ev.PROGRAM_FAILED))
-    )
-    for time, sentence in narrated_events(simulation, start, end):
+    for time, sentence, event in narrated_events(simulation, start, end):
         indent = " " * len(time)
         print(_fill(time + narrate.text(sentence, lang), WIDTH + 12, "", indent))
-        if sentence.key.startswith((ev.PROGRAM_FAILED, "rule_used.impossible")):
+        if fault := event.data_if(ev.PROGRAM_FAILED):
             from raftviz.lab import fault_error  # `raftviz --help` must not import the lab.
 
-            print(
-                _fill(
-                    clip(fault_error(next(faults)).localize(lang), 4000), WIDTH + 12, indent, indent
-                )
-            )
+            print(_fill(clip(fault_error(fault).localize(lang), 4000), WIDTH + 12, indent, indent))
 
 
 def narrated_events(
     simulation: Simulation, start: int = 0, end: int | None = None
-) -> Iterator[tuple[str, narrate.Sentence]]:
-    """Yield the formatted time and the sentence of each narrated event from `start` to `end`."""
+) -> Iterator[tuple[str, narrate.Sentence, Event]]:
+    """Yield each narrated event from `start` to `end`, after its formatted time and its sentence."""
     events = simulation.events
     for event in events[start:end]:
         sentence = narrate.describe_event(event, lambda seq: events[seq - 1])
         if sentence is not None:
-            yield f"{event.time / 1000:>9.1f} ms  ", sentence
+            yield f"{event.time / 1000:>9.1f} ms  ", sentence, event
 
 
 def still_waiting(run: Run, step: StepResult, lang: str) -> Iterator[str]:

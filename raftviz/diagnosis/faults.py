@@ -8,9 +8,6 @@ from raftviz.diagnosis.connections import peers_phrase
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.waits import Situation, WaitPhrase, phrase
 
-_KINDS = ({"cut", "cuts", "back"}, {"down"}, {"paused"}, {"disk"}, {"loss"}, {"slow", "latency"})
-"""For each kind of fault, the words that mark the catalog keys about it."""
-
 
 def describe_faults(situation: Situation, center: NodeId | None = None) -> Iterator[WaitPhrase]:
     """Yield a phrase for each kind of lasting fault, most important first.
@@ -31,8 +28,7 @@ def describe_faults(situation: Situation, center: NodeId | None = None) -> Itera
 
 def mentions(said: Sequence[WaitPhrase], fault: WaitPhrase) -> bool:
     """Return whether any phrase is about the same kind of fault as `fault`."""
-    words = {word for kind in _KINDS if kind.intersection(fault.key.split(".")) for word in kind}
-    return any(words.intersection(each.key.split(".")) for each in said)
+    return fault.cause is not None and any(each.cause == fault.cause for each in said)
 
 
 def _describe_cuts(situation: Situation, center: NodeId | None) -> Iterator[WaitPhrase]:

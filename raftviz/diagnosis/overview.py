@@ -32,7 +32,7 @@ MAX_SENTENCES = 3
 
 LEADERLESS = "waits.cluster.leaderless"
 NO_QUORUM = phrase("waits.cluster.no_quorum")
-_BY_CHANCE = (".loss", ".slow")
+_BY_CHANCE = ("loss", "slow")
 
 
 class Overview(ABC):
@@ -75,7 +75,7 @@ class Overview(ABC):
         elif faults and electors and not self._leaders:
             headline = phrase(LEADERLESS, nodes=electors)
             # That says who can elect a leader, so the timer that they wait for matters most.
-            details.sort(key=lambda each: not each.key.startswith("timer."))
+            details.sort(key=lambda each: each.cause != "timer")
         said = (headline, *faults, *details)[:MAX_SENTENCES]
         return replace(election, reason=replace(election.reason, said=said), is_election=True)
 
@@ -96,7 +96,7 @@ class Overview(ABC):
         else:
             headline = self.describe_leader(leader, busy) if busy else self._describe_side(leader)
             faults = list(describe_faults(self._now, leader))
-            if headline.key.endswith(_BY_CHANCE):
+            if headline.cause in _BY_CHANCE:
                 faults = [each for each in faults if not mentions([headline], each)]
             said = [headline, *faults[:1], *self._describe_stale(), *faults[1:]]
             if repairs := self._links.heal_all_commands():
@@ -148,7 +148,7 @@ class Overview(ABC):
     def _describe_faults(self, electors: Sequence[NodeId]) -> list[WaitPhrase]:
         """Describe the faults as `electors` see them. Without a quorum, luck makes no difference."""
         faults = list(describe_faults(self._now, electors[0] if electors else None))
-        certain = [each for each in faults if not each.key.endswith(_BY_CHANCE)]
+        certain = [each for each in faults if each.cause not in _BY_CHANCE]
         return certain if certain and self._lacks_quorum() else faults
 
     def _describe_stale(self) -> Iterator[WaitPhrase]:

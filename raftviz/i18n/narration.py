@@ -14,19 +14,30 @@ import functools
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import TypedDict, cast
+from typing import Literal, NotRequired, TypedDict, cast
 
 from raftviz.i18n.catalogs import CATALOG_ROOT, DEFAULT_LANGUAGE, PLACEHOLDER, Catalog, render
 
 TONES = ("info", "good", "warn", "bad")
 
 
+Cause = Literal["cut", "down", "paused", "disk", "loss", "slow", "timer"]
+"""What holds a cluster back: a kind of fault, or a timer that has not fired yet."""
+
+
 class Phrase(TypedDict):
-    """An entry in the narration catalog."""
+    """An entry in the narration catalog. Code reads these facts, and never takes a key apart."""
 
     text: str
     sources: list[str]
     tone: str
+    cause: NotRequired[Cause]
+    """The cause that a sentence of *Why?* names."""
+    always_holds: NotRequired[bool]
+    """Whether a sentence of *Why?* stays true if Raft's rules are changed."""
+    relies_on: NotRequired[list[str]]
+    otherwise: NotRequired[str]
+    """The key to use instead, if one of Raft's rules in `relies_on` is changed."""
 
 
 class _Translation(TypedDict):

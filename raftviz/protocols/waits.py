@@ -10,6 +10,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Literal, Protocol
 
+from raftviz.i18n.narration import Cause, catalog
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Message, NodeId
 from raftviz.protocols.command_types import Command
@@ -40,6 +41,11 @@ class WaitPhrase:
 
     key: str
     params: Mapping[str, PhraseParam] = field(default_factory=dict)
+
+    @property
+    def cause(self) -> Cause | None:
+        """The kind of fault or the timer that the phrase is about, as its catalog entry says."""
+        return catalog()[self.key].get("cause")
 
     @property
     def facts(self) -> Mapping[str, PhraseParam]:

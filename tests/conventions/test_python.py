@@ -161,6 +161,25 @@ def test_nothing_depends_on_the_order_of_a_set() -> None:
     assert_no_violations([rule for path in files for rule in set_iterations(path)])
 
 
+KEY_TAKEN_APART = re.compile(
+    r"(?:\.key|error\.kind(?: or \"\"\))?)\)?\.(?:startswith|endswith|r?split|r?partition|replace|remove\w+)\("
+    r"|match\(error\.kind\)"
+)
+
+
+def test_no_code_takes_a_catalog_key_apart() -> None:
+    assert_no_violations(
+        [
+            format_violation(path, number, "compare whole keys, or add a fact to the catalog entry")
+            for path in python_files(PACKAGE)
+            if path
+            != PACKAGE / "narrate" / "waits.py"  # Its public argument `prefix` is a namespace.
+            for number, line in enumerate(path.read_text("utf-8").splitlines(), 1)
+            if KEY_TAKEN_APART.search(line)
+        ]
+    )
+
+
 def test_nothing_depends_on_hash_or_id() -> None:
     violations = [
         format_violation(path, node.lineno, f"{node.func.id}() differs from run to run")

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import re
+from typing import get_args
 
 import pytest
 
 from raftviz.errors import Error
 from raftviz.i18n.catalogs import PLACEHOLDER
-from raftviz.i18n.narration import TONES, placeholders, sentence, wire
+from raftviz.i18n.narration import TONES, Cause, Phrase, placeholders, sentence, wire
 from raftviz.narrate import Sentence, catalog, languages, require_language, sources, text
+from raftviz.raft import RAFT
 from raftviz.server.http import locale
 from tests.errors import is_error
 from tests.narrate.program_runs import PROGRAM_PREFIXES
@@ -26,10 +28,18 @@ PARTS = (
 def test_every_phrase_is_complete() -> None:
     for key, phrase in catalog().items():
         assert re.fullmatch(r"[A-Za-z0-9_]+(\.[A-Za-z0-9_]+)*", key)
-        assert set(phrase) == {"text", "sources", "tone"}, key
+        assert {"text", "sources", "tone"} <= set(phrase) <= Phrase.__annotations__.keys(), key
         assert phrase["tone"] in TONES, key
         assert isinstance(phrase["sources"], list), key
         assert not re.search(r"[{}]", PLACEHOLDER.sub("", phrase["text"])), key
+
+
+def test_facts_of_phrases_name_known_causes_rules_and_keys() -> None:
+    rules = RAFT.rulebook.rules.keys()
+    for key, phrase in catalog().items():
+        assert phrase.get("cause", "cut") in get_args(Cause), key
+        assert set(phrase.get("relies_on", ())) <= rules, key
+        assert ("relies_on" in phrase) == (phrase.get("otherwise") in catalog()), key
 
 
 def test_phrases_about_rules_cite_sources() -> None:

@@ -18,10 +18,21 @@ from raftviz.protocols import event_data as ev
 MAX_LINES = 8
 """The length above which a story leaves out turns, first those that do not involve the harm."""
 
+_HEADLINES = {
+    "harm.applied": "story.headline.applied",
+    "harm.committed_late": "story.headline.committed_late",
+    "harm.leader_lacks": "story.headline.leader_lacks",
+    "harm.no_commit": "story.headline.no_commit",
+    "harm.no_leader": "story.headline.no_leader",
+    "harm.stale_read": "story.headline.stale_read",
+    "harm.stopped": "story.headline.stopped",
+    "harm.two_leaders": "story.headline.two_leaders",
+}
+
 
 def headline_of(harm: Sentence) -> Sentence:
     """Return a harm in a few words."""
-    return sentence(harm.key.replace("harm.", "story.headline."))
+    return sentence(_HEADLINES[harm.key])
 
 
 def tell_story(

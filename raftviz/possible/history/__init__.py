@@ -74,7 +74,12 @@ _INITIAL_LAST = re.compile(r"""[\s|,;"]*(\w+ ?=.*)[ (]initially[\s).|,;"]*$""", 
 _EMPTY_TEXT = re.compile(r"""(?<![^\s=:])(?:""|'')(?![^\s,;}])""")
 _QUOTED = re.compile(r"""(?<=["'])[\w/-]+(?=["'])""")
 _LINE_BREAK = re.compile(r"\r\n?|\n")
-_QUOTES_LINE = re.compile(r"history\.(?:operation|times|initial|form\.\w+)")
+_QUOTES_LINE = (
+    "history.operation",
+    "history.times",
+    "history.initial",
+    *(f"history.form.{form}" for form in ("append", "cas", "pending", "read", "write")),
+)
 """The errors about a whole operation or line, which the parser sees only after normalizing it."""
 _MAX_QUOTE = 200
 
@@ -119,7 +124,7 @@ def _located(where: Part, typed: str = "") -> Iterator[None]:
     try:
         yield
     except Error as error:
-        if typed and _QUOTES_LINE.fullmatch(error.kind):
+        if typed and error.kind in _QUOTES_LINE:
             value = format_user_value(" ".join(typed.split()), _MAX_QUOTE)
             raise Error(kind=error.kind, where=where, value=value) from None
         raise Error.of(error, where) from None

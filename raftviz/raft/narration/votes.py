@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from raftviz.engine.core.events import Event
-from raftviz.i18n.narration import Sentence, Value, first_known_key, sentence
+from raftviz.i18n.narration import Sentence, Value, catalog, first_known_key, sentence
 from raftviz.narrate import context
 from raftviz.narrate.context import Lookup
 from raftviz.narrate.formatting import clip, role
@@ -65,7 +65,7 @@ def voted(event: Event, data: ev.Voted, lookup: Lookup) -> Sentence:
     key, params["other"] = _vote_key(event, data, request, lookup)
     if key == "voted.granted" and event.mistaken and event.seq > context.MAX_LOOKBACK:
         key += ".plain"  # Evidence that the normal reason is false may be too far back.
-    if key.endswith("behind") and not request["lastLogIndex"]:
+    if not request["lastLogIndex"] and f"{key}.empty" in catalog():
         key += ".empty"
     return sentence(key, **params)
 

@@ -179,7 +179,14 @@ def _sentence(field: str | None, error: Error, text: str, lang: str) -> str:
     )
 
 
-_VALUE_ERROR_KIND = re.compile(r"(?:shape|value|missing)\b")
+_QUERY_HINTS = {
+    f"value.{use}": f"address.{use}"
+    for use in ("choice", "count", "flag", "milliseconds", "nodes", "span")
+}
+"""For each kind of error about a value, the hint that gives its syntax in a URL's query."""
+
+_SHAPES = ("control", "field", "least", "length", "timing", "value")
+_VALUE_ERROR_KINDS = {"missing", "shape", *(f"shape.{each}" for each in _SHAPES), *_QUERY_HINTS}
 """Error kinds whose message does not name the offending field."""
 
 _LESSON_LOCATION = re.compile(r"[\w-]+\.yaml:")
@@ -192,7 +199,7 @@ def _location(error: Error) -> str | None:
     where = error.where or ""
     if _LESSON_LOCATION.match(where):
         return where
-    named = not error.kind or _VALUE_ERROR_KIND.match(error.kind) or where.startswith("session")
+    named = not error.kind or error.kind in _VALUE_ERROR_KINDS or where.startswith("session")
     return "".join(where.split(".")[1:][-1:]) if named else None
 
 
@@ -249,10 +256,9 @@ def query_error(error: Error, query: Mapping[str, str]) -> Error:
         return RequestError(
             code_of(error), kind="address.rule", rule=rule, problem=problem, use=hint
         )
-    _, is_value_error, use = (error.kind or "").partition("value.")
-    if not is_value_error or (name := error.params["name"]) not in query:
+    if error.kind not in _QUERY_HINTS or (name := error.params["name"]) not in query:
         return error
-    valid_values = Part(f"address.{use}", **error.params)
+    valid_values = Part(_QUERY_HINTS[error.kind], **error.params)
     return RequestError(
         code_of(error), kind="address", name=name, value=query[name][:60], use=valid_values
     )

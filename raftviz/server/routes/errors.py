@@ -39,6 +39,7 @@ _STATUS = {
 }
 
 #: How long a client should wait before it repeats a request to a busy server.
+_HTTP_KINDS = ("http.404", "http.405", "http.413", "http.other")
 _RETRY_SECONDS = 1
 
 #: Query parameters that an embedded error page preserves in its links to other lessons.
@@ -134,7 +135,7 @@ def _message_and_hint(error: Error) -> tuple[str, str]:
             "fault.lesson.near" if error.close_matches else f"fault.{error.what}.known"
         )
     hint = format_hint(kind, params, lang)
-    return message, _capitalize(hint or "") if kind.startswith("http.") else _sentence(hint, lang)
+    return message, _capitalize(hint or "") if kind in _HTTP_KINDS else _sentence(hint, lang)
 
 
 def _sentence(text: str | None, lang: str, names: tuple[str, ...] = ()) -> str:

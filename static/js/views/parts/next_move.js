@@ -39,6 +39,7 @@ import { entryInFlight, latestAction, latestMark, sidesOf, writeBeforeCrash } fr
  *   | `watch.${'reply'|'election'|'repair'|'decision'|'blocked'}`
  * )} name
  * @property {Command[]} commands Empty if there is only something to watch or to read.
+ * @property {boolean} [watches] Whether the move only asks the user to watch the run.
  * @property {string} [node] The node that the move is about.
  * @property {Record<string, string>} [params] The other values in its text.
  * @property {number} [from] The event to go back to first.
@@ -77,7 +78,7 @@ const isWorthWatching = (model) =>
 /** @param {Model} model @param {string} [node] @returns {Move|undefined} Watching a request to `node`, or to any. */
 function watchReply({ view }, node) {
   const client = Object.values(view.clients).find(({ outcome, to }) => outcome === 'waiting' && to === (node ?? to));
-  return client && { name: 'watch.reply', commands: [], params: { request: requestText(client) } };
+  return client && { name: 'watch.reply', commands: [], watches: true, params: { request: requestText(client) } };
 }
 
 /**
@@ -99,7 +100,7 @@ function partitionMoves(model) {
   const canWatch = isWorthWatching(model);
   return [
     cutOff && !isAsked(cutOff) && { name: 'stranded', node: cutOff, commands: writeTo(cutOff) },
-    canWatch && quorum && !leader && hasLeaders(protocol) && { name: 'watch.election', commands: [] },
+    canWatch && quorum && !leader && hasLeaders(protocol) && { name: 'watch.election', commands: [], watches: true },
     leader && !isAsked(leader) && { name: 'quorum', node: leader, commands: writeTo(leader) },
     canWatch && leader && watchReply(model, leader),
   ];
@@ -129,9 +130,9 @@ function outcomesToWatch(model) {
   const isDeciding =
     canBlock(model) && (Object.keys(view.messages).length > 0 || nodes.some(({ phase }) => phase === 'uncertain'));
   return [
-    !leader && hasLeaders(protocol) && { name: 'watch.election', commands: [] },
-    isRepairing && { name: 'watch.repair', node: leader, commands: [] },
-    isDeciding && { name: 'watch.decision', commands: [] },
+    !leader && hasLeaders(protocol) && { name: 'watch.election', commands: [], watches: true },
+    isRepairing && { name: 'watch.repair', node: leader, commands: [], watches: true },
+    isDeciding && { name: 'watch.decision', commands: [], watches: true },
     watchReply(model),
   ];
 }
@@ -177,7 +178,7 @@ function blockingMoves(model) {
   return [
     isHealthy && latestMark(model, ['cut', 'crash'])?.kind !== 'crash' && { name: 'block', node, commands },
     // By then, every participant has timed out and asked the others.
-    isBlocked && timeoutsSinceAction(model) < 1 && { name: 'watch.blocked', commands: [] },
+    isBlocked && timeoutsSinceAction(model) < 1 && { name: 'watch.blocked', commands: [], watches: true },
     isBlocked && { name: 'unblock', node, commands: [{ restart: node }] },
   ];
 }
@@ -271,7 +272,7 @@ export function nextMove(model, chosen, dismissed = 0) {
 }
 
 /** Returns whether a move only asks the user to watch the run. @param {Move} move */
-export const isWatching = ({ name }) => name.startsWith('watch.');
+export const isWatching = ({ watches }) => Boolean(watches);
 
 /**
  * Returns the answer to show before a move's question; empty if the move is the answer, or is to watch for it.

@@ -15,18 +15,41 @@ import { entryAt } from '../../../lib/log.js';
  * @property {string|undefined} key The key that the entry writes.
  */
 
-/** Matches the narration keys of violations in which a node lacks or contradicts an entry that another node had. */
-const CONTRADICTIONS =
-  /\.(lacks|applied|removed|matching|append_only|given\.entry|values|stays|agreement|learned\.other|zab\.(order|past))/;
+/** @param {string} names @returns {string[]} The narration keys of the violations with these names. */
+const broken = (names) => names.split(' ').map((name) => `broken.${name}`);
 
-/** Matches those in which that entry was committed or chosen, whether or not the other node knew. */
-const LOSSES = /\.(lacks|stays|agreement|learned\.other)$/;
+/** The violations in which a node lacks or contradicts a committed or chosen entry, whether or not anyone knew. */
+const LOSSES = broken('completeness.lacks paxos.stays paxos.agreement paxos.learned.other');
 
-/** Matches those in which a Paxos node applied the wrong value. It is at stake unless a node lost the chosen one. */
-const WRONG_VALUES = /\.paxos\.(applied|learned\.other)/;
+/** Those in which a node deleted an entry that it had to keep. */
+const DELETIONS = broken('append_only removed commit.removed');
 
-/** Matches the other violations in which two nodes are at odds, such as two leaders in one term. */
-const RIVALRIES = /\.(election_safety|elected|lease|leadership|differs)/;
+/** Those in which a Paxos node applied the wrong value. It is at stake unless a node lost the chosen one. */
+const WRONG_VALUES = broken('paxos.applied paxos.learned.other');
+
+/** All those in which a node lacks or contradicts an entry that another node had. */
+const CONTRADICTIONS = [
+  ...LOSSES,
+  ...DELETIONS,
+  ...WRONG_VALUES,
+  ...broken('applied applied.own matching matching.own given.entry paxos.values paxos.agreement.quorum'),
+  ...broken('zab.order zab.past zab.past.own'),
+];
+
+/** The other violations in which two nodes are at odds, such as two leaders in one term. */
+const RIVALRIES = [
+  ...broken('election_safety election_safety.kept election_safety.entered completeness.elected lease.won lease.used'),
+  ...broken('zab.leadership differs durable.differs 2pc.differs.abort 2pc.differs.commit'),
+];
+
+/** Those in which a node relied on an entry before a quorum had it. */
+const EARLY = [
+  ...broken('quorum quorum.none quorum.old quorum.one zab.stored'),
+  ...broken('paxos.safe.quorum paxos.agreement.quorum paxos.learned.quorum'),
+];
+
+/** The keys that this module tells apart. A test checks them against the catalog. */
+export const VIOLATION_KEYS = [...CONTRADICTIONS, ...RIVALRIES, ...EARLY];
 
 /**
  * @param {Entry|null} a
@@ -51,7 +74,7 @@ export function explainViolation({ event: eventAt, viewAt, protocol }, event) {
   const earlier = eventAt(event.data.facts?.[0]);
   const culprit = event.node ?? '';
   const witness = params.other ?? earlier?.node ?? culprit;
-  const involved = CONTRADICTIONS.test(kind) || RIVALRIES.test(kind) ? [witness, culprit] : [culprit];
+  const involved = CONTRADICTIONS.includes(kind) || RIVALRIES.includes(kind) ? [witness, culprit] : [culprit];
   const nodes = [...new Set(involved)].filter(Boolean);
   const before = viewAt(earlier?.seq ?? event.seq).nodes;
   const after = viewAt(event.seq).nodes;
@@ -62,8 +85,9 @@ export function explainViolation({ event: eventAt, viewAt, protocol }, event) {
   const [old, current] = [entryOf(before[witness]), entryOf(after[culprit])];
   const hasOld = (/** @type {NodeView|undefined} */ node) => isSameEntry(entryOf(node), old, protocol);
   const survives = Object.keys(before).every((id) => !hasOld(before[id]) || hasOld(after[id]));
-  const isWrongValue = WRONG_VALUES.test(kind) && current !== null && survives;
-  const replaced = !isWrongValue && CONTRADICTIONS.test(kind) && old !== null && !isSameEntry(old, current, protocol);
+  const isWrongValue = WRONG_VALUES.includes(kind) && current !== null && survives;
+  const replaced =
+    !isWrongValue && CONTRADICTIONS.includes(kind) && old !== null && !isSameEntry(old, current, protocol);
   const entry = replaced ? old : current;
   // Two entries with the same index and term never overwrite each other, so applying one does not lose the other.
   // Nor is an entry lost while the latest term's leader has it.
@@ -71,10 +95,10 @@ export function explainViolation({ event: eventAt, viewAt, protocol }, event) {
   const leader = Object.values(after).find(({ state, term }) => state === 'leader' && term === latestTerm);
   const coexist = kind === 'broken.applied' && survives && (old?.term === current?.term || hasOld(leader));
   const lost = replaced
-    ? LOSSES.test(kind) || (before[witness].commitIndex >= params.index && !coexist)
+    ? LOSSES.includes(kind) || (before[witness].commitIndex >= params.index && !coexist)
     : kind === 'broken.completeness.elected';
-  const deleted = replaced && /removed|append_only/.test(kind);
-  const other = replaced || isWrongValue ? 'conflict' : /quorum|zab\.stored/.test(kind) ? 'early' : 'unsafe';
+  const deleted = replaced && DELETIONS.includes(kind);
+  const other = replaced || isWrongValue ? 'conflict' : EARLY.includes(kind) ? 'early' : 'unsafe';
   const source = replaced ? before : after;
   const verdict = deleted ? 'deleted' : lost ? 'lost' : other;
   const holds = (/** @type {string} */ id) => isSameEntry(entryOf(after[id]), entry, protocol);
