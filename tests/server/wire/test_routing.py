@@ -43,7 +43,7 @@ def teacher_of(server: MeteredServer) -> MeteredClient:
 def test_every_declared_request_has_a_handler(server: MeteredServer) -> None:
     client, unhandled = teacher_of(server), []
     for name in MESSAGE_KINDS:
-        response = client.request(name, MESSAGES[name][0])
+        response = client.request(name, MESSAGES[name][-1])
         if not response["ok"] and response["error"]["code"] == "internal":
             unhandled.append(name)
         if name in ("open", "end", "delete", "unassign"):  # The next one needs the class again.
