@@ -91,7 +91,16 @@ def class_folders(paths: Sequence[str]) -> dict[str, bool]:
                 contents[folder].add(inner)
     classes = {folder for folder, students in contents.items() if _is_class(students)}
     certain = courses & classes
+    courses |= _course_with_subfolders(paths)
     return {folder: folder in certain for folder in sorted(courses | classes)}
+
+
+def _course_with_subfolders(paths: Sequence[str]) -> set[str]:
+    """Return the folder around a whole download, if it is like a course and has several subfolders."""
+    parts = [path.split("/", 2) for path in paths]
+    outermost = {each[0] for each in parts}
+    subfolders = {each[1] for each in parts if len(each) == 3}
+    return set(filter(_COURSE.match, outermost)) if len(outermost) == 1 < len(subfolders) else set()
 
 
 def _candidates(paths: Sequence[str]) -> list[list[Student]]:

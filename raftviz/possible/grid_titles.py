@@ -77,11 +77,12 @@ def _is_like_rows(line: str, word: re.Match[str], position: int, rows: Sequence[
         return False
     is_log = bool(SEPARATOR.search(cells)) and not _counts_up(cells)
     is_third_row = len(rows) == 2 and ":" in line and bool(cells)
-    is_header = ":" not in line and _counts_up(cells)
+    is_header = ":" not in line and _counts_up(cells) and not name[-1].isdigit()
     if is_header or not (is_log or is_third_row or name.islower()):
         return False  # "time 0 1 2", "Figure 8" or "Quorum: 2"
     # A caption can have a node's form too, so require two signs. Most clusters have an odd size.
-    signs = (is_log, not _is_cluster(names), 0 < position < len(rows), len(rows) % 2 == 0)
+    fits_size = len(rows) % 2 == 0 or (len(rows) == 1 and not _SHORT_NAME.fullmatch(names[0]))
+    signs = (is_log, not _is_cluster(names), 0 < position < len(rows), fits_size)
     return sum(signs) >= 2
 
 

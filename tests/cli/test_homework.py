@@ -198,6 +198,11 @@ def test_folder_with_a_short_file_id_is_graded(run: Run, around: str) -> None:
     assert grades == dict.fromkeys((21, 22, 723, 24, 25), "100")
 
 
+def test_course_folder_with_a_subfolder_for_each_student_is_not_credited() -> None:
+    paths = ["cs_101_2026_hw1/ann/solution.json", "cs_101_2026_hw1/bob/solution.json"]
+    assert student_names(paths) == ["", ""]
+
+
 def test_course_folder_is_reported_only_if_it_may_be_a_student(run: Run) -> None:
     files = {"cs_4_26_hw/ann_1_100_a": LINK}
     assert "cs_4_26_hw" in run(files)[1]

@@ -205,6 +205,8 @@ def test_error_quotes_the_doubtful_line(kind: str, line: str, grid: str) -> None
         ("Alice 1;X;Y", "Alice: 1;X:;Y:"),
         ("majority: 1 1 2;minority: 1 1;other: 1", "majority: 1 1 2;minority: 1 1;other: 1"),
         ("Majority: 1 2;Minority: 1;Other: 1", "Majority: 1 2;Minority: 1;Other: 1"),
+        ("majority: 1 2 3;minority: 1 2", "majority: 1 2 3;minority: 1 2"),
+        ("part1 1 2 3;other 1 2;third 1", "part1: 1 2 3;other: 1 2;third: 1"),
         ("ann 1;bob;table 1", "ann: 1;bob:;table: 1"),
         ("ann: 1;bob:;cy:;Quorum: 1 1", "ann: 1;bob:;cy:;Quorum: 1 1"),
         ("A:;B:;C:;D:;total: 1 1", "A:;B:;C:;D:;total: 1 1"),
