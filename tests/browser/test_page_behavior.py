@@ -109,6 +109,8 @@ def test_room_stays_usable_when_the_connection_drops_during_playback(
     expect(room.page.locator(".why-answer").first).to_have_text(
         re.compile("^(node. is the|There is no) leader")
     )
+    # The server pauses a room whose presenter stays away for a few seconds.
+    room.page.evaluate("raftviz.dispatch({type: 'play'})")
     room.wait_for(f"model.last > {held + 20} && model.live")
 
 
