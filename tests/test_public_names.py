@@ -23,8 +23,8 @@ NAMES = {
     "raftviz.raft": "RaftRules",
     "raftviz.server": "create_app run serve",
     "raftviz.trace": "OWN SPECIFIED trace",
-    "raftviz.session": "Line Moment Session cluster digest dumps load loads parse replay save",
-    "raftviz.variants": "RuleSet Skipped Variant carry_out rule_set under",
+    "raftviz.session": "Line Moment Session SessionError cluster digest dumps load loads parse replay save",
+    "raftviz.variants": "ClusterError LimitError OptionError RuleSet Skipped Variant carry_out rule_set under",
 }
 
 

@@ -6,6 +6,7 @@ each branch's final state with the saved one. A file can run cluster commands, b
 The run of a user's program includes the program's recorded answers, so it replays without it.
 """
 
+from raftviz.errors import SessionError
 from raftviz.session.loading import (
     EVENTS_AT_ONCE,
     LARGE_COMMAND_PARTS,
@@ -55,6 +56,7 @@ __all__ = [
     "Moment",
     "SavedBranch",
     "Session",
+    "SessionError",
     "cluster",
     "digest",
     "dumps",

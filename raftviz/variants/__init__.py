@@ -5,6 +5,7 @@ longer applies, such as a heartbeat from a node that is not the leader in the va
 and recorded with the reason.
 """
 
+from raftviz.errors import ClusterError, LimitError, OptionError
 from raftviz.variants.rerun import (
     BUGS_OPTION,
     MAX_EVENTS,
@@ -34,6 +35,9 @@ __all__ = [
     "RULE_SETS",
     "SLICE_EVENTS",
     "SLICE_US",
+    "ClusterError",
+    "LimitError",
+    "OptionError",
     "Parts",
     "Rerun",
     "RuleSet",

@@ -14,6 +14,7 @@ import pytest
 import raftviz
 from raftviz import Error, Simulation
 from raftviz.engine.core.events import KINDS
+from raftviz.i18n.narration import Phrase
 from raftviz.narrate.context import Start
 from raftviz.protocols import cluster_options, command_types
 from raftviz.protocols import event_data as ev
@@ -99,7 +100,7 @@ def annotated_fields(annotation: ast.expr) -> set[str]:
 
 def test_optional_keys_are_spelled_correctly():
     """Check each key against its parameter's type if there is one, and otherwise against all types."""
-    types = filter(is_typeddict, [*vars(ev).values(), *vars(command_types).values(), Start])
+    types = filter(is_typeddict, [*vars(ev).values(), *vars(command_types).values(), Start, Phrase])
     known = OTHER_KEYS.union(*map(field_types, types))
     unknown = []
     for path in CONSUMERS:

@@ -24,8 +24,10 @@ def browser() -> FlaskClient:
 
 def test_translated_narration_includes_the_english_tone_and_sources(browser: FlaskClient) -> None:
     phrases = browser.get("/api/phrases/zh.json").get_json()
-    assert phrases == narrate.catalog("zh")
-    english = narrate.catalog()["voted.granted"]
+    shown = ("text", "sources", "tone")
+    catalog = narrate.catalog("zh")
+    assert phrases == {key: {name: catalog[key][name] for name in shown} for key in catalog}
+    english = {name: narrate.catalog()["voted.granted"][name] for name in shown}
     assert phrases["voted.granted"] == {**english, "text": mock.ANY}
     assert phrases["voted.granted"]["text"] != english["text"]
     assert "博士论文 §9.6" in phrases["pre_voted.granted"]["sources"]
