@@ -29,6 +29,7 @@ from raftviz.session.schema import (
     READABLE,
     SESSION_SCHEMA,
     VERSION,
+    SessionDocument,
 )
 from raftviz.session.validation import ENTRIES_AT_ONCE
 
@@ -56,6 +57,7 @@ __all__ = [
     "Moment",
     "SavedBranch",
     "Session",
+    "SessionDocument",
     "SessionError",
     "cluster",
     "digest",
