@@ -148,13 +148,17 @@ class Room:
         self.settle()
         return self.page.evaluate(expression, argument)
 
-    def wait_for(self, condition: str) -> None:
-        """Wait until a JavaScript condition over `model` holds, and the page has settled."""
+    def wait_for(self, condition: str, *, settle: bool = True) -> None:
+        """Wait until a JavaScript condition over `model` holds, and the page has settled.
+
+        A test that holds back a request passes `settle=False`, or the request would time out.
+        """
         check = (
             f"() => {{ const model = window.raftviz?.model(); return model && !!({condition}); }}"
         )
         self._wait(f"({POLL})({check})", condition)
-        self.settle()
+        if settle:
+            self.settle()
 
     def settle(self) -> None:
         """Wait until every request is answered, its events have arrived and the model is drawn."""

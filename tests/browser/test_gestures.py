@@ -96,7 +96,7 @@ def test_undo_takes_back_a_whole_gesture_that_is_still_being_sent(open_room: Ope
     room.page.evaluate(HOLD_CUT_OF_NODE4)
     commands = [{"cut": ["node1", f"node{number}"]} for number in (2, 3, 4)]
     room.page.evaluate("commands => raftviz.dispatch({type: 'gesture', commands})", commands)
-    room.wait_for(f"{CUT} === 4 && window.release")
+    room.wait_for(f"{CUT} === 4 && window.release", settle=False)
     room.page.keyboard.press("Control+z")
     room.page.evaluate("release()")
     room.wait_for(f"{CUT} === 0 && model.last === {before}")
