@@ -17,6 +17,7 @@ from raftviz.diagnosis.connections import (
     peers_phrase,
 )
 from raftviz.diagnosis.faults import describe_faults, mentions
+from raftviz.diagnosis.summary import ClusterWait, Prospect, Summary
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.waits import (
     CommandSequence,
@@ -77,7 +78,10 @@ class Overview(ABC):
             # That says who can elect a leader, so the timer that they wait for matters most.
             details.sort(key=lambda each: each.cause != "timer")
         said = (headline, *faults, *details)[:MAX_SENTENCES]
-        return replace(election, reason=replace(election.reason, said=said), is_election=True)
+        reason, summary = replace(election.reason, said=said), self._summarize(headline, None)
+        return ClusterWait(
+            election.about, reason, election.over, main=True, is_election=True, summary=summary
+        )
 
     def with_leader(
         self, leader: NodeId, last_index: int, unblock: CommandSequence, busy: str | None = None
@@ -103,7 +107,20 @@ class Overview(ABC):
                 fixes, over = (repairs,), lambda later: not (later.cuts or later.stalled)
             elif request := self._pending_write(leader):
                 over = answered_predicate(request.client)
-        return Wait(("cluster",), Reason(tuple(said[:MAX_SENTENCES]), fixes), over, main=True)
+        reason = Reason(tuple(said[:MAX_SENTENCES]), fixes)
+        summary = self._summarize(said[0], leader)
+        return ClusterWait(("cluster",), reason, over, main=True, summary=summary)
+
+    def _summarize(self, headline: WaitPhrase, leader: NodeId | None) -> Summary:
+        if leader and (leader in self._now.stalled or self._is_stranded(leader)):
+            leader = None
+        side = self._side(leader) if leader else self._electors()
+        outlook: Prospect = "commits" if leader else "electing" if side else "blocked"
+        if not self._obeys_quorums:
+            outlook = "unsure"
+        faults = (each for each in self._describe_faults(side) if not mentions([headline], each))
+        stale = tuple(filter(self._is_stranded, filter(self._links.can_act, self._leaders)))
+        return Summary((headline, *faults)[:2], outlook, leader, tuple(side), stale)
 
     def _describe_side(self, leader: NodeId) -> WaitPhrase:
         """Say that a leader's side can commit or, if that is uncertain, what is known."""

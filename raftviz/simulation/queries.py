@@ -12,6 +12,7 @@ from raftviz.checks import Monitor, Verdict
 from raftviz.checks.linearizability import checking_linearizability
 from raftviz.diagnosis.answers import IncrementalDiagnosis, WaitAnswer, diagnose
 from raftviz.diagnosis.situation import CommitLookup, situation
+from raftviz.diagnosis.summary import Summary, summarize
 from raftviz.drawing import svg
 from raftviz.engine.actions.leader import LEADER
 from raftviz.engine.changes import View, advance, copy_view, empty_view
@@ -276,17 +277,19 @@ class SimulationQueries:
         cluster, known, then = self._moment_to_diagnose(at)
         yield from diagnose(cluster, known, then, self._events)
 
-    def situation_phrase(self, at: int | None = None) -> WaitPhrase | None:
-        """Return the protocol's first phrase about the cluster after event `at`, if it has one.
+    def summary(self, at: int | None = None) -> Summary | None:
+        """Return the cluster's situation after event `at` in brief, if the protocol describes it.
 
         Unlike `waiting`, this runs no trials. It is not a public interface.
         """
         cluster, known, then = self._moment_to_diagnose(at)
         now = replace(situation(cluster, known, then), headline_only=True)
-        for wait in cluster.rules.waits(now):
-            if wait.about == ("cluster",):
-                return next(iter(wait.reason.said), None)
-        return None
+        return summarize(cluster.rules.waits(now))
+
+    def situation_phrase(self, at: int | None = None) -> WaitPhrase | None:
+        """Return the headline of `summary`, if there is one. It is not a public interface."""
+        summary = self.summary(at)
+        return summary.said[0] if summary else None
 
     def _moment_to_diagnose(self, at: int | None) -> tuple[Cluster, CommitLookup, Cluster | None]:
         """Return the arguments of `situation` for event `at`. Raise CommandError if it is invalid."""
