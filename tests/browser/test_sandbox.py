@@ -214,6 +214,32 @@ def test_partition_picker_starts_with_the_one_click_split_and_covers_no_node(
     room.wait_for("model.view.links['node2>node3']?.cut && !model.view.links['node2>node5']?.cut")
 
 
+@pytest.mark.parametrize("size", sweep(PHONE, LAPTOP), ids=["phone", "laptop"])
+def test_write_form_sends_the_chosen_write_and_covers_no_node(
+    open_room: Open, size: dict[str, int]
+) -> None:
+    room = open_room("/sandbox?nodes=9&seed=1", viewport=size)
+    room.do("run_until: {leader: true}")
+    room.press("Choose the key, value and node")
+    form = room.page.get_by_role("dialog", name="Choose the key, value and node")
+    expect(form.get_by_label("key")).to_have_value("x")
+    box = form.bounding_box()
+    bottoms = room.nodes().evaluate_all("all => all.map(e => e.getBoundingClientRect().bottom)")
+    assert box and max(bottoms) <= box["y"]
+
+    form.get_by_label("key").fill(" ")
+    room.press("Send")
+    expect(form.get_by_label("key")).to_have_attribute("aria-invalid", "true")
+    form.get_by_label("key").fill("size")
+    form.get_by_label("value").fill("42")
+    form.get_by_role("combobox").select_option("node9")
+    room.press("Send")
+    expect(form).to_be_hidden()
+    room.wait_for("model.view.clients.client?.to === 'node9'")
+    sent = room.model("events.findLast(({data}) => data.command?.write).data.command.write")
+    assert (sent["key"], sent["value"]) == ("size", 42)
+
+
 def test_invalid_commands_and_those_of_viewers_are_rejected(open_room: Open) -> None:
     room = elected(open_room)
     before = room.model("last")

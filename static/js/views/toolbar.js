@@ -1,4 +1,4 @@
-/** The sandbox tools: one-click writes and faults, the buttons that open the partition picker and More, and Undo. */
+/** The sandbox tools: one-click writes and faults, the arrows that open their forms, More, and Undo. */
 
 import { createChosenValue } from '../lib/chosen_value.js';
 import { attr, firstClickOnly, hide, html, text, toggle } from '../lib/dom.js';
@@ -120,9 +120,22 @@ export function createToolbar(root, dispatch) {
   const button = (name, attributes, children) =>
     html('button', { class: 'tool', type: 'button', 'data-tool': name, ...attributes }, children);
 
+  /** Creates the second half of a split button. @param {string} name @param {string} label */
+  const arrow = (name, label) =>
+    button(name, { class: 'tool tool-arrow', id: `${name}-tool`, 'aria-label': label, title: label }, [icon('expand')]);
+
+  /** @param {Model} model */
+  const writeCount = (model) => Math.max(sentCount, requestCount(model));
+
   const writeLabel = html('span');
   const writeValue = html('code');
-  const write = button('write', { class: 'tool primary', onclick: sendWrite }, [writeLabel, writeValue]);
+  const write = button('write', { class: 'tool primary', onclick: () => sendWrite() }, [writeLabel, writeValue]);
+  const writeArrow = arrow('choose-write', t('tool.write.choose'));
+  attachDropdown(writeArrow, t('tool.write.choose'), async () => {
+    const { createWritePicker } = await import('./parts/write_picker.js');
+    const model = () => /** @type {Model} */ (latest);
+    return [createWritePicker(model, () => writeCount(model()), sendWrite)];
+  });
   const chosenValue = createChosenValue();
   const startOver = button(
     'start-over',
@@ -157,9 +170,7 @@ export function createToolbar(root, dispatch) {
     faultButton('heal', healFault, t('verb.restart')),
   ];
 
-  const sides = button('sides', { id: 'sides-tool', 'aria-label': t('tool.sides'), title: t('tool.sides') }, [
-    icon('expand'),
-  ]);
+  const sides = arrow('sides', t('tool.sides'));
   attachDropdown(sides, t('tool.partition'), async () => {
     const { createPartitionPicker } = await import('./parts/partition_picker.js');
     return [createPartitionPicker(() => /** @type {Model} */ (latest), dispatch)];
@@ -189,7 +200,7 @@ export function createToolbar(root, dispatch) {
   );
   const scope = html('span', { class: 'tools-scope', hidden: true });
   const [partition, ...otherFaults] = faults.map(({ element }) => element);
-  const buttons = [write, startOver, partition, sides, ...otherFaults, more, undo];
+  const buttons = [write, writeArrow, startOver, partition, sides, ...otherFaults, more, undo];
   const tools = html('div', { class: 'tools', role: 'toolbar', 'aria-label': t('tool.title') }, [scope, ...buttons]);
   root.append(reason, tools);
 
@@ -214,10 +225,11 @@ export function createToolbar(root, dispatch) {
     setTimeout(() => note.remove(), REASON_DURATION);
   }
 
-  function sendWrite() {
+  /** @param {Command[]} [chosen] The commands from the form, in place of the button's. */
+  function sendWrite(chosen) {
     if (!latest) return;
-    const count = Math.max(sentCount, requestCount(latest));
-    const commands = writeCommands(latest, count);
+    const count = writeCount(latest);
+    const commands = chosen ?? writeCommands(latest, count);
     if (commands.length === 0) return;
     sentCount = count + 1;
     // A leaderless cluster is paused until its first proposal.
@@ -228,16 +240,18 @@ export function createToolbar(root, dispatch) {
 
   /** @param {Model} model */
   function drawWrite(model) {
-    const count = Math.max(sentCount, requestCount(model));
+    const count = writeCount(model);
     const { key, value } = nextWrite(model, count);
     const kind = model.protocol.oneDecision ? 'propose' : 'write';
     const isOver = Boolean(model.protocol.oneDecision && canStartOver(model) && chosenValue(model));
     const [shown, other] = isOver ? [startOver, write] : [write, startOver];
-    const hadFocus = document.activeElement === other;
+    const hadFocus = document.activeElement === other || (isOver && document.activeElement === writeArrow);
     hide(shown, !model.may('write'));
     hide(other, true);
+    hide(writeArrow, Boolean(write.hidden || model.session.challenge));
     if (hadFocus) shown.focus();
     toggle(shown, 'primary', !model.session.challenge && !isInPast(model));
+    toggle(writeArrow, 'primary', write.classList.contains('primary'));
     text(writeLabel, t(`tool.${kind}`));
     text(writeValue, `${key}=${value}`);
     attr(write, 'data-once', model.protocol.oneDecision);

@@ -3,6 +3,7 @@ import test from 'node:test';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import { nextWrite, splitSizes, writeCommand, writeCommands } from '../../../static/js/views/parts/quick_commands.js';
 import { bugGroups, moreGroups } from '../../../static/js/views/parts/tool_menus.js';
+import { chosenWriteCommands } from '../../../static/js/views/parts/write_picker.js';
 import { quickItemsFor } from '../../../static/js/views/stage/menu_items.js';
 import { healFault } from '../../../static/js/views/toolbar.js';
 import { violationText } from '../../../static/js/views/violation.js';
@@ -120,4 +121,22 @@ test('the violation banner says what happened in a complete sentence', () => {
     violationText({ text: `P is violated: ${message}.`, tone: 'bad', sources: [], placeholders: { message } }, ['S1']);
   assert.equal(banner('S1 lost an entry'), 'S1 lost an entry.');
   assert.equal(banner('no order fits'), 'P is violated: no order fits.');
+});
+
+test('a chosen write for the leader is sent like the button’s, and one for a node is not retried elsewhere', () => {
+  const write = { key: 'color', value: 'red' };
+  const led = cluster({ nodes: { b: { state: 'leader', term: 1 } } });
+  assert.deepEqual(chosenWriteCommands(led, 0, write, ''), [{ write: { ...write, to: 'b' } }]);
+  assert.deepEqual(chosenWriteCommands(led, 0, write, 'c'), [{ write: { ...write, to: 'c', client: 'client' } }]);
+  const [retries, request] = chosenWriteCommands(cluster(), 0, write, '');
+  assert.deepEqual(request.write, { ...write, to: 'a', client: retries.client.client });
+  assert.deepEqual(chosenWriteCommands(cluster({ allowed: ['write'] }), 0, write, 'c'), [
+    { write: { ...write, to: 'c' } },
+  ]);
+});
+
+test('a chosen write for the leader is rejected while no node is running', () => {
+  const down = { state: 'follower', term: 1, crashed: true };
+  const model = cluster({ nodes: { a: down, b: down, c: down } });
+  assert.equal(typeof chosenWriteCommands(model, 0, { key: 'x', value: 1 }, ''), 'string');
 });

@@ -3,6 +3,7 @@
 import { attr, html, text } from '../../lib/dom.js';
 import { protocolText, supportsCommand, usablePart } from '../../lib/protocol.js';
 import { t } from '../../lib/i18n.js';
+import { closeButton } from './icons.js';
 
 /** @import { Command } from './quick_commands.js' */
 
@@ -50,6 +51,24 @@ export function renderForm({ fields, label, read = () => [], live }, send) {
     if (typeof result !== 'string') send([result].flat());
   });
   return { root, errorElement };
+}
+
+/**
+ * Renders a form for a dropdown that lies along the bottom of the window, and closes once it has sent its commands.
+ * @param {string} name Its CSS class.
+ * @param {Form} form
+ * @param {(commands: Command[]) => void} send
+ * @returns {HTMLFormElement}
+ */
+export function renderBottomForm(name, form, send) {
+  const close = () => /** @type {HTMLElement|null} */ (root.closest('[popover]'))?.hidePopover();
+  const { root, errorElement } = renderForm(form, (commands) => {
+    close();
+    send(commands);
+  });
+  root.className = `bottom-form ${name}`;
+  errorElement.before(closeButton(close));
+  return root;
 }
 
 /**

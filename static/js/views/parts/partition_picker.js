@@ -4,8 +4,7 @@ import { partitionCommand } from '../../geometry/node_drop.js';
 import { connectedGroups } from '../../geometry/sides.js';
 import { html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { renderForm } from './forms.js';
-import { closeButton } from './icons.js';
+import { renderBottomForm } from './forms.js';
 import { splitSizes } from './quick_commands.js';
 import { leaderOf } from './roles.js';
 
@@ -53,21 +52,12 @@ export function createPartitionPicker(latest, dispatch) {
   const labels = boxes.map((box) =>
     html('label', {}, [box, html('span', {}, [box.value, html('small', { text: roleText(model, box.value) })])]),
   );
-  const close = () => /** @type {HTMLElement|null} */ (root.closest('[popover]'))?.hidePopover();
   const title = t('challenge.partition');
   const fields = [
     html('p', { class: 'hint', 'aria-hidden': 'true', text: title }),
     html('div', { role: 'group', 'aria-label': title }, labels),
   ];
   const chosen = () => boxes.filter(({ checked }) => checked).map(({ value }) => value);
-  const { root, errorElement } = renderForm(
-    { fields, label: t('challenge.partition.do'), read: () => separateCommand(latest(), chosen()) },
-    (commands) => {
-      close();
-      dispatch({ type: 'gesture', commands });
-    },
-  );
-  root.className = 'partition-picker';
-  errorElement.before(closeButton(close));
-  return root;
+  const form = { fields, label: t('challenge.partition.do'), read: () => separateCommand(latest(), chosen()) };
+  return renderBottomForm('partition-picker', form, (commands) => dispatch({ type: 'gesture', commands }));
 }
