@@ -43,10 +43,17 @@ Visit = Callable[[int, Cluster, Cluster | None], None]
 """Callback that receives an event number and the two values that `cluster_at` returns for it."""
 
 
-def walk(journal: Journal, last: int, visit: Visit) -> None:
-    """Replay a run once, calling `visit` for each event from 1 to `last`."""
-    keyframe = journal.until(1)[-1]
-    cluster, _ = journal.restore(0)
+def walk(
+    journal: Journal,
+    last: int,
+    visit: Visit,
+    first: int = 1,
+    wanted: Callable[[Event], bool] = lambda _: True,
+) -> None:
+    """Replay a run once, calling `visit` for event `first` and the `wanted` ones up to `last`."""
+    keyframes = journal.until(first)
+    keyframe = keyframes[-1]
+    cluster, _ = journal.restore(len(keyframes) - 1)
     repeat = cluster.observe
     seen: list[tuple[Event, Cluster]] = []
 
@@ -62,12 +69,13 @@ def walk(journal: Journal, last: int, visit: Visit) -> None:
                 visit(event.seq, cluster, None if event.seq == cluster.last_seq else then)
 
     def observe(event: Event) -> None:
-        seen.append((event, cluster.copy()))
+        if event.seq == first or (event.seq > first and wanted(event)):
+            seen.append((event, cluster.copy()))
         cluster.save_keyframe = stand
         if repeat is not None:
             repeat(event)
 
-    for seq in range(1, min(keyframe.seq, last) + 1):
+    for seq in range(first, min(keyframe.seq, last) + 1):
         visit(seq, cluster, None)
     cluster.observe = observe
     journal.replay(keyframe, cluster, last)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator, Iterator, Mapping, Sequence
+from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import chain, takewhile
 from pathlib import Path
@@ -31,12 +31,12 @@ from raftviz.protocols.base import NodeId, Value
 from raftviz.protocols.description import Description, leading_roles
 from raftviz.protocols.quorums import Quorums
 from raftviz.protocols.rules import Rules
-from raftviz.protocols.waits import WaitPhrase
 from raftviz.raft.node import RaftNode
 from raftviz.raft.waiting.outlook import Outlook, find_outlook
 from raftviz.utils import files
 from raftviz.utils.coerce import to_builtin
 from raftviz.utils.generators import finish
+from raftviz.utils.yielding import yield_point
 from raftviz.validation import check, integer
 
 _SLOT = integer(1)
@@ -282,14 +282,25 @@ class SimulationQueries:
 
         Unlike `waiting`, this runs no trials. It is not a public interface.
         """
-        cluster, known, then = self._moment_to_diagnose(at)
-        now = replace(situation(cluster, known, then), headline_only=True)
-        return summarize(cluster.rules.waits(now))
+        return _summarize(*self._moment_to_diagnose(at))
 
-    def situation_phrase(self, at: int | None = None) -> WaitPhrase | None:
-        """Return the headline of `summary`, if there is one. It is not a public interface."""
-        summary = self.summary(at)
-        return summary.said[0] if summary else None
+    def summaries(
+        self, first: int, last: int, is_change: Callable[[Event], bool]
+    ) -> list[tuple[int, Summary | None]]:
+        """Return `(seq, summary)` for event `first`, and for each new summary up to event `last`.
+
+        Only the events that satisfy `is_change` are examined. It is not a public interface.
+        """
+        found = list[tuple[int, Summary | None]]()
+
+        def visit(seq: int, cluster: Cluster, then: Cluster | None) -> None:
+            yield_point()
+            summary = _summarize(cluster, self._monitor.committed(seq), then)
+            if not found or found[-1][1] != summary:
+                found.append((seq, summary))
+
+        walk(self._journal, last, visit, first, is_change)
+        return found
 
     def _moment_to_diagnose(self, at: int | None) -> tuple[Cluster, CommitLookup, Cluster | None]:
         """Return the arguments of `situation` for event `at`. Raise CommandError if it is invalid."""
@@ -386,3 +397,8 @@ def _copy_changes(event: Event) -> Event:
     """Copy an event's changes, so that later updates to a view cannot modify the original event."""
     changes = tuple((path, old, copy_view(new)) for path, old, new in event.changes)
     return Event(event.seq, event.time, "copy", event.node, event.cause, {}, changes)
+
+
+def _summarize(cluster: Cluster, known: CommitLookup, then: Cluster | None) -> Summary | None:
+    now = replace(situation(cluster, known, then), headline_only=True)
+    return summarize(cluster.rules.waits(now))

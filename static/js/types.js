@@ -303,11 +303,28 @@
  * @property {{view: View, seq: number}|null} [snapshot] The state before `events`, if earlier events are omitted.
  * @property {LogPart} [log] The branch's commands, in the response to `resync`.
  * @property {Playing} playing
+ * @property {SituationUpdate|null} [situation] The situation after the last event.
+ * @property {string[]} [routine] The prefixes of the routine kinds of event.
  */
 
 /**
+ * Who can commit, and the main fault (raftviz/diagnosis/summary.py).
+ * @typedef {object} Situation
+ * @property {Say} say One or two sentences.
+ * @property {Say} headline The first of them.
+ * @property {'commits'|'electing'|'blocked'|'unsure'} outlook
+ * @property {NodeId|null} leader The node that can commit.
+ * @property {NodeId[]} side The nodes that can commit or elect a leader.
+ * @property {NodeId[]} stale The running nodes that act as the leader without a quorum.
+ */
+
+/** @typedef {{seq: number} & (Situation|{say: null})} SituationUpdate The situation from an event on, if any. */
+
+/** @typedef {{changes: SituationUpdate[], last: number}} SituationRange Every situation up to event `last`. */
+
+/**
  * @typedef {object} Frame
- * @property {{seq: number, say: Say|null}} [situation] The sentence for an event at which the cluster became steady.
+ * @property {SituationUpdate} [situation] The situation after the last event, if it is new.
  * @property {Coverage} [coverage]
  * @property {string} branch
  * @property {number} first
@@ -495,8 +512,8 @@
  * @property {string|null} error The latest error message for the user.
  * @property {string|null} notice An informational message for the user.
  * @property {string|null} warning A problem that lasts, such as an unsaved room or stalled rooms.
- * @property {WeakMap<WireEvent, Say|null>} situations The first sentence about the cluster, for the events at which it
- *   became steady. It is missing until it has arrived, and null if there is none.
+ * @property {Situation|null} situation The situation at the cursor, which is the same object until it changes. It is
+ *   null where there is none, and until the room has described it.
  * @property {Mark[]} marks The timeline marks, sorted by p. The array grows in place, so also compare `last` to detect
  *   changes.
  * @property {number} reveal The furthest event shown so far.
@@ -559,7 +576,6 @@
  *   | {type: 'select', selection: Selection|null}
  *   | {type: 'why', question: Question}
  *   | {type: 'ask', about: string|null, fallback?: string|null}
- *   | {type: 'fetchSituation', event: WireEvent}
  *   | {type: 'askAgain'}
  *   | {type: 'applyHint', commands: Array<Record<string, any>>}
  *   | {type: 'observe', id: NodeId|null}

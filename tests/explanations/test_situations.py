@@ -190,11 +190,11 @@ def test_caption_without_a_leader_simulates_no_election(protocol, monkeypatch):
     (answer,) = (each for each in sim.waiting() if each.about == ("cluster",))
     for module in ("raft.waiting.elections", "paxos.waiting.leaders"):
         monkeypatch.delattr(f"raftviz.{module}.simulate_exchange")
-    assert sim.situation_phrase() == answer.reason.said[0]
+    assert sim.summary().said[0] == answer.reason.said[0]
 
 
 def test_minority_is_not_said_to_lack_a_quorum_under_a_changed_rule():
     sim = led("raft", {"crash": MAJORITY}, options={"rules": {"commit": "replicas >= 2"}})
-    assert sim.situation_phrase().key == "waits.cluster.leads"
+    assert sim.summary().said[0].key == "waits.cluster.leads"
     sim.do(WRITE)
     assert any(event.kind == "applied" for event in sim.do(SETTLE))

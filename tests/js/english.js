@@ -12,6 +12,9 @@ Reflect.set(globalThis, 'document', { querySelector: () => ({ getAttribute: () =
 await import('../../static/js/lib/protocols.js');
 Reflect.deleteProperty(globalThis, 'document');
 
+const { setRoutinePrefixes } = await import('../../static/js/lib/routine.js');
+setRoutinePrefixes(served.routine);
+
 const { setLanguage } = await import('../../static/js/lib/i18n.js');
 
 /** The UI catalog of each language. */

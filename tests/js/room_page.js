@@ -7,6 +7,7 @@ import { createInterface } from 'node:readline';
 import { createLessonPlayer } from '../../static/js/store/lesson_player.js';
 import { createModel, createUiState } from '../../static/js/store/model.js';
 import { createPlayer } from '../../static/js/store/player.js';
+import { situationAt } from '../../static/js/store/situations.js';
 import { createStore } from '../../static/js/store/store.js';
 import { createViews } from '../../static/js/views/index.js';
 import { flush } from './fake_dom.js';
@@ -142,6 +143,15 @@ export async function openRoom(what) {
     tool,
     seek(p) {
       player.seek(p);
+      draw();
+    },
+    /** Moves the cursor to an event, and draws it with its situation, which the room may have to describe first. */
+    async seekSeq(seq) {
+      player.seekSeq(seq);
+      if (situationAt(store, player) === undefined) {
+        const { situations } = await request({ branch: store.active(), seq, brief: true });
+        for (const change of situations.changes) store.journal().situations.add(change, situations.last);
+      }
       draw();
     },
     /** Opens the Actions form with the action `name`. */

@@ -7,15 +7,15 @@ import math
 import weakref
 from collections import OrderedDict
 from collections.abc import Callable, Generator
-from typing import TypedDict
+from typing import Any, NotRequired, TypedDict, TypeVar, cast
 
 from raftviz.diagnosis.answers import WaitAnswer
 from raftviz.narrate import describe_resolution, describe_wait, sentence, wait_sources, wire
 from raftviz.server.core.errors import internal_error
 from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.room.branches import Branch
-from raftviz.server.room.situations import describe_situation
-from raftviz.server.wire.responses import Wait, WhyResponse
+from raftviz.server.room.situations import has_situations, situations_between
+from raftviz.server.wire.responses import SituationRange, Wait, WhyResponse
 from raftviz.server.wire.serialize import Encoded, Say
 from raftviz.simulation import Simulation
 from raftviz.utils.yielding import yield_between
@@ -28,6 +28,11 @@ Computing them takes up to about ten seconds.
 
 CACHE_SIZE = 200
 """Number of cached results. A whole class tends to ask about the same moment."""
+
+SITUATION_BLOCK = 2_000
+"""Number of events whose situations are found together, in one replay."""
+
+Result = TypeVar("Result")
 
 
 def serialize_wait(answer: WaitAnswer, cited_prefix: str = "") -> Wait:
@@ -74,29 +79,47 @@ class DiagnosisCache:
     def __init__(self, clock: Callable[[], float], sleep: Callable[[float], None]) -> None:
         self._clock = clock
         self._sleep = sleep
-        self._cache: OrderedDict[tuple[weakref.ref[Simulation], int, int, bool], list[Wait]] = (
-            OrderedDict()
-        )
+        self._cache: OrderedDict[tuple[object, ...], Any] = OrderedDict()
 
     def explain(self, branch: Branch, seq: int, brief: bool = False) -> WhyResponse:
         """Return a response that explains what is blocked in the cluster after event `seq`.
 
-        A `brief` one has only the caption's sentence. Raises Error if `branch` has no such event.
+        A `brief` one has only the headline, with the situations around that event. Raises Error if
+        `branch` has no such event.
         """
         simulation = branch.simulation
+        response: WhyResponse = {"ok": True, "branch": branch.id, "seq": seq, "waits": []}
+        if brief:
+            found = response["situations"] = self._situations_around(branch, seq)
+            situation = next(each for each in reversed(found["changes"]) if each["seq"] <= seq)
+            if "headline" in situation:
+                response["waits"] = [{"about": ["cluster"], "say": situation["headline"]}]
+        elif simulation.description.explains_waits:
+            now_us = simulation.now_us if seq == len(simulation.event_log) else 0
+            key = (weakref.ref(simulation), "waits", seq, now_us)
+            response["waits"] = self._cached(key, _diagnose(branch, seq))
+        return response
+
+    def _situations_around(self, branch: Branch, seq: int) -> SituationRange:
+        simulation = branch.simulation
         if not simulation.description.explains_waits:
-            return {"ok": True, "branch": branch.id, "seq": seq, "waits": []}
-        at_head = seq == len(simulation.event_log)
-        key = (weakref.ref(simulation), seq, simulation.now_us if at_head else 0, brief)
-        found = self._cache.get(key)
-        if found is None:
-            found = run_sliced(
-                _diagnose(branch, seq, brief), math.inf, self._clock, self._sleep, internal_error
-            )
-            self._cache[key] = found
-            if len(self._cache) > CACHE_SIZE:
-                self._cache.popitem(last=False)
-        return {"ok": True, "branch": branch.id, "seq": seq, "waits": found}
+            return _no_situations(max(seq, branch.last))
+        if not 1 <= seq <= branch.last:
+            simulation.summary(seq)  # Raises the error for an event that does not exist.
+        first = seq - (seq - 1) % SITUATION_BLOCK
+        key = (weakref.ref(simulation), "situations", first)
+        if key in self._cache and self._cache[key]["last"] < seq:
+            del self._cache[key]  # The branch has grown.
+        return self._cached(key, _find_situations(branch, first))
+
+    def _cached(self, key: tuple[object, ...], work: Generator[None, None, Result]) -> Result:
+        if key in self._cache:
+            return cast("Result", self._cache[key])
+        found = run_sliced(work, math.inf, self._clock, self._sleep, internal_error)
+        self._cache[key] = found
+        if len(self._cache) > CACHE_SIZE:
+            self._cache.popitem(last=False)
+        return found
 
 
 class PrecomputedWaits(TypedDict):
@@ -109,6 +132,7 @@ class PrecomputedWaits(TypedDict):
     last: int
     waits: Encoded
     changes: list[tuple[int, list[int]]]
+    situations: NotRequired[SituationRange]
 
 
 def precompute_waits(branch: Branch) -> PrecomputedWaits:
@@ -124,13 +148,23 @@ def precompute_waits(branch: Branch) -> PrecomputedWaits:
         )
         texts = [json.dumps(each, separators=(",", ":")) for each in waits]
         changes.append((seq, [indexes.setdefault(text, len(indexes)) for text in texts]))
-    return {"last": last, "waits": Encoded(list(indexes)), "changes": changes}
+    found: PrecomputedWaits = {"last": last, "waits": Encoded(list(indexes)), "changes": changes}
+    if has_situations(branch):
+        found["situations"] = situations_between(branch, 1, last)
+    return found
 
 
-def _diagnose(branch: Branch, seq: int, brief: bool) -> Generator[None, None, list[Wait]]:
-    if brief:
-        say = describe_situation(branch.simulation, seq)
-        return [{"about": ["cluster"], "say": say}] if say else []
+def _no_situations(last: int) -> SituationRange:
+    return {"last": last, "changes": [{"seq": 0, "say": None}]}
+
+
+def _find_situations(branch: Branch, first: int) -> Generator[None, None, SituationRange]:
+    # Keep the room's lock until the end, so that the rest of a class finds the result in the cache.
+    yield from ()
+    return situations_between(branch, first, min(first + SITUATION_BLOCK - 1, branch.last))
+
+
+def _diagnose(branch: Branch, seq: int) -> Generator[None, None, list[Wait]]:
     found = []
     for answer in branch.simulation.iter_waiting(seq):
         found.append(serialize_wait(answer, branch.simulation.description.cited_prefix))

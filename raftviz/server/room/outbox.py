@@ -56,7 +56,7 @@ class Outbox:
         self._branches = branches
         self._playback = playback
         self._frames = TokenBucket(FRAMES_PER_SECOND, 3.0)
-        self._situations = SituationTracker()
+        self.situations = SituationTracker()
         self._pending: list[RoomMessage] = []
         self._unsent_since: float | None = None
         self.time_passed = False
@@ -132,7 +132,7 @@ class Outbox:
         }
         if found := coverage(simulation):
             payload["coverage"] = found
-        if situation := self._situations.update(branch, last):
+        if situation := self.situations.update(branch, last):
             payload["situation"] = situation
         branch.sent = last
         self.time_passed = False

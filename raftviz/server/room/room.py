@@ -30,6 +30,7 @@ from raftviz.server.room.player import SECONDS_PER_SLICE, RoomPlayer
 from raftviz.server.room.programs import problems, require_offered, require_writable
 from raftviz.server.room.quota import RoomQuota
 from raftviz.server.room.reload import Reload
+from raftviz.server.room.situations import ROUTINE_PREFIXES
 from raftviz.server.room.start import RoomStart, library_lesson_id
 from raftviz.server.wire.challenges import DecideResponse, GoalsResponse
 from raftviz.server.wire.requests import (
@@ -196,6 +197,8 @@ class Room:
             "branch": self.active.id,
             "now": self.active.simulation.now_us,
             "playing": self.playback.to_json(),
+            "situation": self._outbox.situations.current(self.active),
+            "routine": list(ROUTINE_PREFIXES),
             **self.active.since(known, self._limits),
             **identity,
         }
@@ -214,6 +217,7 @@ class Room:
             "playing": self.playback.to_json(),
             "log": {"at": 0, "done": list(branch.log)},
             "slow": slow,
+            "situation": self._outbox.situations.current(branch),
             **branch.since(have, self._limits, slow),
         }
 

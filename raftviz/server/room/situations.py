@@ -1,63 +1,104 @@
-"""The sentence about a cluster's situation that a frame carries for the caption.
+"""The situation of a room's cluster, which the page shows as *Now*.
 
-A cluster is *steady* from the first event that follows its last change by `STEADY_US`. The page
-finds the same event (`static/js/views/parts/steady.js`) and keeps the sentence with it, so the
-caption follows the cursor and survives a fork. Rooms do not store the sentence: a page that missed
-the frame sends a `brief` `why` request.
+Only an event that is not routine can change the situation. A frame with such an event describes the
+cluster once, at its end, and carries the result if it is new. A client that joins or catches up
+gets the current one. Rooms store no situations: a page that stops at any other event sends a
+`brief` `why` request, and gets those of a whole range of events (`static/js/store/situations.js`).
 """
 
 from __future__ import annotations
 
 import logging
 
+from raftviz.diagnosis.summary import Summary
+from raftviz.engine.core.events import Event
 from raftviz.narrate import describe_wait, wire
 from raftviz.server.room.branches import RETAINED_EVENTS, Branch
 from raftviz.server.wire.broadcasts import SituationUpdate
-from raftviz.server.wire.serialize import Say
-from raftviz.simulation import Simulation
+from raftviz.server.wire.responses import SituationRange
 
-STEADY_US = 100_000
+ROUTINE_PREFIXES = ("message_", "timer_", "command", "lease_changed", "rule_used", "program_output")
+"""The kinds of event that also occur in an idle cluster. A command's changes have their own events.
 
-ROUTINE_PREFIXES = ("message_", "timer_", "command")
-"""The kinds of event that are not changes. What a command changes has events of its own."""
+The page gets this list when it joins a room.
+"""
 
 _log = logging.getLogger("raftviz.room")
 
 
-def describe_situation(simulation: Simulation, seq: int) -> Say | None:
-    """Serialize the first sentence about the cluster after event `seq`, if there is one."""
-    said = simulation.situation_phrase(seq)
-    return wire(describe_wait([said])) if said else None
+def is_change(event: Event) -> bool:
+    """Return whether an event is not routine."""
+    return not event.kind.startswith(ROUTINE_PREFIXES)
+
+
+def has_situations(branch: Branch) -> bool:
+    """Return whether a branch has situations. A lesson's own run has its steps' text instead."""
+    return branch.simulation.description.explains_waits and not branch.lesson
+
+
+def serialize_situation(seq: int, summary: Summary | None) -> SituationUpdate:
+    """Serialize the situation that holds from event `seq` on."""
+    if summary is None:
+        return {"seq": seq, "say": None}
+    return {
+        "seq": seq,
+        "say": wire(describe_wait(summary.said)),
+        "headline": wire(describe_wait(summary.said[:1])),
+        "outlook": summary.outlook,
+        "leader": summary.leader,
+        "side": list(summary.side),
+        "stale": list(summary.stale),
+    }
+
+
+def situations_between(branch: Branch, first: int, last: int) -> SituationRange:
+    """Replay events `first` to `last`, and return every situation that holds among them."""
+    found = branch.simulation.summaries(first, last, is_change)
+    return {"last": last, "changes": [serialize_situation(*each) for each in found]}
 
 
 class SituationTracker:
-    """Observer of a room's frames, which describes the cluster each time it becomes steady."""
+    """Observer of a room's frames, which reports each new situation."""
 
     def __init__(self) -> None:
-        self._branch: Branch | None = None
-        self._changed_us: int | None = None
-        """The time of the last change, until the cluster is steady."""
+        self._position: tuple[Branch, int] | None = None
+        """The branch and the last event of the previous frame."""
+        self._summary: Summary | None = None
+
+    def current(self, branch: Branch) -> SituationUpdate | None:
+        """Return the situation after a branch's last broadcast event, for a client that catches up."""
+        if not has_situations(branch):
+            return None
+        is_tracked = self._position == (branch, branch.sent)
+        summary = self._summary if is_tracked else _summarize(branch, branch.sent)
+        return serialize_situation(branch.sent, summary)
 
     def update(self, branch: Branch, last: int) -> SituationUpdate | None:
-        """Read the unsent events up to `last`. Return the situation if they end newly steady."""
-        simulation = branch.simulation
-        needs_replay = branch.last - branch.sent > RETAINED_EVENTS
-        if needs_replay or branch is not self._branch:
-            self._branch, self._changed_us = branch, None
-        if needs_replay or not simulation.description.explains_waits:
+        """Read the unsent events up to `last`. Return the situation after them if it is new."""
+        if not has_situations(branch):
             return None
-        steady = None
-        for event in simulation.event_log[branch.sent : last]:
-            if not event.kind.startswith(ROUTINE_PREFIXES):
-                steady, self._changed_us = None, event.time
-            elif self._changed_us is not None and event.time - self._changed_us >= STEADY_US:
-                steady, self._changed_us = event.seq, None
-        if steady is None:
+        is_tracked = self._position == (branch, branch.sent)
+        self._position = branch, last
+        changed = _last_change(branch, last)
+        if is_tracked and changed is None:
             return None
-        try:
-            # Nothing has changed since `steady`, and the latest event needs no replay.
-            say = describe_situation(simulation, last)
-        except Exception:  # A fault in a diagnosis must not hold back the room's frames.
-            _log.exception("describing the situation failed")
-            say = None
-        return {"seq": steady, "say": say}
+        previous, self._summary = self._summary, _summarize(branch, last)
+        if is_tracked and self._summary == previous:
+            return None
+        return serialize_situation(changed or branch.sent, self._summary)
+
+
+def _last_change(branch: Branch, last: int) -> int | None:
+    """Return the last unsent event up to `last` that is not routine, or may not be."""
+    if branch.last - branch.sent > RETAINED_EVENTS:
+        return last  # Reading the events would need a replay.
+    unsent = branch.simulation.event_log[branch.sent : last]
+    return next((event.seq for event in reversed(unsent) if is_change(event)), None)
+
+
+def _summarize(branch: Branch, seq: int) -> Summary | None:
+    try:
+        return branch.simulation.summary(seq)
+    except Exception:  # A fault in a diagnosis must not hold back the room's frames.
+        _log.exception("describing the situation failed")
+        return None

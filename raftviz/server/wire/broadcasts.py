@@ -46,10 +46,18 @@ class Coverage(TypedDict):
 
 
 class SituationUpdate(TypedDict):
-    """The first sentence about a cluster in which only heartbeats remain from event `seq` on."""
+    """The cluster's situation from event `seq` on. It has only `seq` and `say` if there is none.
+
+    `headline` is the first sentence of `say`. The other fields are those of `Summary`.
+    """
 
     seq: int
     say: Say | None
+    headline: NotRequired[Say]
+    outlook: NotRequired[str]
+    leader: NotRequired[str | None]
+    side: NotRequired[list[str]]
+    stale: NotRequired[list[str]]
 
 
 class Frame(TypedDict):

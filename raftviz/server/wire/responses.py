@@ -14,6 +14,7 @@ from raftviz.server.wire.broadcasts import (
     PlaybackState,
     Poll,
     PollResults,
+    SituationUpdate,
 )
 from raftviz.server.wire.challenges import ChallengeInfo, ChallengeKey
 from raftviz.server.wire.lessons import LessonInfo, Outcome, StepNotes, StepQuestion
@@ -133,6 +134,8 @@ class Welcome(Ok, _WithClass, CatchUp, Identity):
     branch: str
     now: int
     playing: PlaybackState
+    situation: SituationUpdate | None
+    routine: list[str]
 
 
 class ResyncResponse(Ok, CatchUp):
@@ -143,6 +146,7 @@ class ResyncResponse(Ok, CatchUp):
     playing: PlaybackState
     log: LogUpdate
     slow: bool
+    situation: SituationUpdate | None
 
 
 class EventPage(TypedDict):
@@ -333,12 +337,20 @@ class Wait(TypedDict, total=False):
     main: bool
 
 
+class SituationRange(TypedDict):
+    """Every situation from the event of the first change to event `last`."""
+
+    last: int
+    changes: list[SituationUpdate]
+
+
 class WhyResponse(Ok):
-    """The response to `why`."""
+    """The response to `why`. Only a `brief` one has `situations`, whose range includes `seq`."""
 
     branch: str
     seq: int
     waits: list[Wait]
+    situations: NotRequired[SituationRange]
 
 
 class StoryLine(TypedDict):

@@ -9,47 +9,23 @@ import { hasLog, protocolNamed } from '../lib/protocol.js';
 import { questionOf } from '../store/question.js';
 import { questionSeq, waitsFor } from '../store/waits.js';
 
-/** @import { Question, WireEvent } from '../types.js' */
+/** @import { Question } from '../types.js' */
 /** @import { Wait } from '../store/waits.js' */
 /**
  * @typedef {Pick<import('./actions.js').Context, 'store'|'player'|'lessonPlayer'|'uiState'|'room'|'changed'>}
  *   Context
  */
 
-/** The pause between requests for the caption, ms, so that scrubbing leaves most of the rate limit to commands. */
-const SITUATION_INTERVAL = 500;
-
 /**
  * Creates the action handlers for "why?" questions.
  * @param {Context} context
  * @param {(commands: Array<Record<string, any>>) => Promise<void>} gesture Runs commands as one action.
- * @returns {Pick<import('../lib/dispatch.js').Handlers, 'why'|'ask'|'askAgain'|'applyHint'|'fetchSituation'>}
+ * @returns {Pick<import('../lib/dispatch.js').Handlers, 'why'|'ask'|'askAgain'|'applyHint'>}
  */
 export function createWhyActions({ store, player, lessonPlayer, uiState, room, changed }, gesture) {
   /** Cached diagnosis requests, by moment. @type {Map<string, Promise<Wait[]>>} */
   const cache = new Map();
   let isApplyingHint = false;
-  /** The event whose situation is fetched next. @type {WireEvent|null} */
-  let wanted = null;
-  let isThrottled = false;
-
-  /** Fetches a sentence that no frame has brought, as after a reload. */
-  async function fetchWanted() {
-    const event = wanted;
-    wanted = null;
-    isThrottled = false;
-    if (!event || store.situations.has(event) || store.journal().event(event.seq) !== event) return;
-    isThrottled = true;
-    try {
-      /** @type {{waits?: Wait[]}} */
-      const { waits = [] } = await room.ask('why', { branch: store.active(), seq: event.seq, brief: true });
-      store.situations.set(event, waits.find(({ about }) => about[0] === 'cluster')?.say ?? null);
-      changed();
-    } catch {
-      // The user asked for nothing, so no error is shown. The caption asks again when the cursor moves.
-    }
-    setTimeout(fetchWanted, SITUATION_INTERVAL);
-  }
 
   /** @param {Question} question The question. Its answer is discarded if another question is asked in the meantime. */
   function fetchDiagnosis(question) {
@@ -89,10 +65,6 @@ export function createWhyActions({ store, player, lessonPlayer, uiState, room, c
 
   return {
     why,
-    fetchSituation({ event }) {
-      wanted = event;
-      if (!isThrottled) void fetchWanted();
-    },
     ask({ about, fallback }) {
       const text = about ?? topicOfSelection(uiState.selection) ?? fallback;
       const seq = player.seq();

@@ -1,11 +1,10 @@
 /** Finds the part of a sandbox's run that belongs to one action, without the idle time after it. */
 
+import { isRoutine } from '../lib/routine.js';
+
 /** @import { WireEvent } from '../types.js' */
 
 const TIME_COMMANDS = ['advance', 'step', 'run_until', 'settle'];
-
-/** Matches the kinds of events that also occur while a cluster is idle. */
-const ROUTINE_KIND = /^(message_|timer_|lease_changed|rule_used|program_output|command)/;
 
 /** The time kept after the last change, so that its messages arrive, µs. */
 const TAIL = 50_000;
@@ -26,7 +25,7 @@ export function actionSpan(journal, seq, end) {
   const next = events.find((event) => event.seq > start && isAction(event));
   const limit = next ? Math.min(end, journal.pOf(next.seq) - 1) : end;
   const last = journal.seqAt(limit);
-  const change = events.findLast((event) => event.seq <= last && !ROUTINE_KIND.test(event.kind))?.seq ?? start;
+  const change = events.findLast((event) => event.seq <= last && !isRoutine(event))?.seq ?? start;
   return {
     p0: Math.max(journal.pOf(start - 1), journal.pOf(start) - TAIL),
     p1: Math.min(limit, journal.pOf(Math.max(start, change)) + TAIL),

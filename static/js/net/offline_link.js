@@ -20,6 +20,7 @@ import { unpack } from './socket.js';
  *   last: number,
  *   waits: Array<import('../store/waits.js').Wait>,
  *   changes: Array<[seq: number, waiting: number[]]>,
+ *   situations?: import('../types.js').SituationRange,
  * }} RecordedWaits
  */
 
@@ -39,6 +40,15 @@ export function waitsAt({ last, waits, changes }, seq) {
   }
   const waiting = changes.findLast(([from]) => from <= seq)?.[1] ?? [];
   return { ok: true, waits: waiting.map((index) => waits[index]) };
+}
+
+/**
+ * Answers a `brief` request from a recording. The events that it does not cover have no situation.
+ * @param {RecordedWaits} recorded
+ * @returns {{ok: true, situations: import('../types.js').SituationRange}}
+ */
+function recordedSituations({ situations: { changes, last } = { changes: [], last: 0 } }) {
+  return { ok: true, situations: { changes: [...changes, { seq: last + 1, say: null }], last: Infinity } };
 }
 
 /** @returns {boolean} */
@@ -65,6 +75,7 @@ export function createOfflineLink() {
     if (name === REQUEST.save) return save;
     const known = name === REQUEST.resync && branches[message.branch];
     if (known) return known;
+    if (name === REQUEST.why && message.brief) return recordedSituations(why[message.branch]);
     if (name === REQUEST.why) return waitsAt(why[message.branch], message.seq);
     throw new RequestError({ code: 'recorded', message: t('recording.only'), remedy: t('recording.remedy') });
   }

@@ -12,6 +12,7 @@ import { wasProjecting } from '../controllers/class/requests.js';
 import { createClassView } from '../controllers/class/view.js';
 import { createDialogs } from '../controllers/dialogs.js';
 import { DEFAULT_RATE, followRoom } from '../controllers/follow_room.js';
+import { createSituationFetcher } from '../controllers/situation_fetcher.js';
 import { createLastPicture } from '../controllers/last_picture.js';
 import { withLessonActions } from '../controllers/lesson_actions.js';
 import { createLessonUrlSync } from '../controllers/lesson_url.js';
@@ -196,6 +197,7 @@ function draw(wall) {
       }
     }
     shown = next;
+    situationFetcher.update(built);
     if (next.last > 0) markDrawn();
     if (isNarrationDeferred && next.nodes.length > 0) {
       isNarrationDeferred = false;
@@ -322,6 +324,7 @@ const room = createRoom(
     },
   },
 );
+const situationFetcher = createSituationFetcher({ ...context, room });
 
 const problem = packed?.problem ?? (page.kind === 'draft' && !draft ? t('draft.none') : null);
 if (problem) {

@@ -8,6 +8,7 @@ import { EMPTY, applyEvents, withDefaults } from './changes.js';
 import { KEYFRAME_INTERVAL, createKeyframes } from './keyframes.js';
 import { addMark, addRole, addRoles } from './marks.js';
 import { createPresentation } from './presentation_time.js';
+import { createSituations } from './situations.js';
 
 /** @import { Mark, NodeId, RoleSpan, View, WireEvent } from '../types.js' */
 /** @import { Presentation } from './presentation_time.js' */
@@ -24,6 +25,7 @@ const RETAINED_FRACTION = 0.75;
  * @property {Presentation} presentation
  * @property {Mark[]} marks
  * @property {Record<NodeId, RoleSpan[]>} roles
+ * @property {import('./situations.js').Situations} situations
  * @property {number} first The sequence number of the first stored event.
  * @property {number} maxEvents The number of events above which `evictOldest` evicts.
  * @property {(events: readonly WireEvent[], start?: View) => Journal} with Returns a new journal with earlier events
@@ -139,6 +141,7 @@ export function createJournal(start = EMPTY, startP = 0) {
   function fork(seq) {
     const copy = createJournal(base, baseP);
     copy.append(events.slice(0, Math.max(0, seq - base.seq)));
+    copy.situations = journal.situations.until(seq);
     return copy;
   }
 
@@ -152,6 +155,7 @@ export function createJournal(start = EMPTY, startP = 0) {
     base = keyframes.evict(count);
     events.splice(0, count);
     presentation.evict(base.seq, count);
+    journal.situations.evict(base.seq);
     const later = marks.findIndex((mark) => mark.seq > base.seq);
     marks.splice(0, later < 0 ? marks.length : later);
     for (const spans of Object.values(roles)) {
@@ -168,6 +172,7 @@ export function createJournal(start = EMPTY, startP = 0) {
     longer.append(before);
     longer.append(events, headTime);
     longer.maxEvents = Math.max(MAX_EVENTS, longer.events.length / RETAINED_FRACTION);
+    longer.situations = journal.situations.until(last());
     return longer;
   }
 
@@ -177,6 +182,7 @@ export function createJournal(start = EMPTY, startP = 0) {
     presentation,
     marks,
     roles,
+    situations: createSituations(),
     get first() {
       return base.seq + 1;
     },

@@ -12,6 +12,7 @@ import { maySendCommand, emptyClassroom, shownAnswers } from './classroom.js';
 import { shownRound } from './prediction_round.js';
 import { flightsAt, nodesAt } from './queries.js';
 import { PANELS, createScreenCache } from './lesson_screen.js';
+import { situationAt } from './situations.js';
 import { violationAt } from './violations.js';
 import { createTimeWindows } from './time_window.js';
 
@@ -245,6 +246,7 @@ function timeFields(store, player, lessonPlayer, timeWindows, { view, session, p
     span,
     flights: flightsAt(journal, view, p, player.rest()),
     scrub: scrubRange(store, player, lessonPlayer),
+    situation: situationAt(store, player) ?? null,
   };
 }
 
@@ -298,7 +300,6 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     arrows: journal.presentation.arrows,
     flight: journal.presentation.maxFlightTime(),
     roles: journal.roles,
-    situations: store.situations,
     marks: journal.marks,
     session,
     nodes: nodesAt(view, session),

@@ -3,6 +3,7 @@
  * connection writes to it.
  */
 
+import { setRoutinePrefixes } from '../lib/routine.js';
 import { createJournal, stateBefore } from './journal.js';
 import { withAnswers, withTranslation } from './lesson_texts.js';
 import { savedRun } from './saved_run.js';
@@ -24,14 +25,13 @@ import { savedRun } from './saved_run.js';
  * @property {() => Playing} playing Returns the server's playback state.
  * @property {() => Journal} journal Returns the journal of the active branch.
  * @property {() => LessonInfo|null} lesson Returns the lesson if the active branch is the lesson's own run.
- * @property {import('../types.js').Model['situations']} situations
  * @property {(id: string) => number} last Returns the last stored event of a branch; 0 if there is none.
  * @property {(answer: Opened) => void} opened Stores the response to `open`.
  * @property {(run: Preview, role: Opened['role']) => void} preview Stores a run without a room. If a room then opens
  *   with the same run, it keeps the journal, unless that began at a snapshot.
  * @property {(from: number, to: number) => Preview|null} excerpt Returns the state of the active branch after event
  *   `from`, with its events up to `to`.
- * @property {(branch: string, answer: Pick<Opened, 'events'|'snapshot'|'from'|'log'>, now?: number) => void}
+ * @property {(branch: string, answer: Pick<Opened, 'events'|'snapshot'|'from'|'log'|'situation'>, now?: number) => void}
  *   loaded Stores a branch's events and commands from a response.
  * @property {(branch: string, answer: Pick<Opened, 'events'|'snapshot'>) => void} earlier Prepends earlier events to a
  *   branch.
@@ -61,8 +61,6 @@ export function createStore(texts = null) {
   let branches = [];
   /** @type {Map<string, Journal>} */
   const journals = new Map();
-  /** @type {Store['situations']} */
-  const situations = new WeakMap();
   const emptyJournal = createJournal();
   let active = '';
   /** @type {'presenter'|'viewer'} */
@@ -104,6 +102,7 @@ export function createStore(texts = null) {
       events.filter((event) => event.seq > lastStored),
       now ?? branchOf(id)?.now,
     );
+    if (response.situation) journal.situations.add(response.situation, response.situation.seq);
     updateBranch(id, { last: journal.last() });
     mergeLog(id, response.log);
   }
@@ -125,6 +124,7 @@ export function createStore(texts = null) {
       last(response.branch) === response.events.at(-1)?.seq;
     if (response.room !== room && !continuesPreview) journals.clear();
     room = response.room;
+    if (response.routine) setRoutinePrefixes(response.routine);
     rawSession = response.session;
     session = withAnswers(withTranslation(response.session, texts), revealed);
     branches = response.branches;
@@ -162,8 +162,7 @@ export function createStore(texts = null) {
       journals.set(branch, journal);
     }
     journal.append(events, now);
-    const steady = situation && journal.event(situation.seq);
-    if (steady) situations.set(steady, situation.say);
+    journal.situations.follow(events, situation);
     updateBranch(branch, { last: events.length ? reached : journal.last(), now, ...(coverage && { coverage }) });
     mergeLog(branch, log);
     if (branch === active && state) playing = state;
@@ -202,7 +201,6 @@ export function createStore(texts = null) {
     playing: () => playing,
     journal: () => journals.get(active) ?? emptyJournal,
     lesson: () => (branchOf(active)?.lesson ? (session?.lesson ?? null) : null),
-    situations,
     last,
     opened,
     preview,

@@ -11,18 +11,11 @@ import { t } from '../lib/i18n.js';
 import { whyTopic } from '../lib/why_topic.js';
 import { createHeadlines } from './parts/narration.js';
 import { currentConfiguration } from './parts/roles.js';
-import { createSteadyFinder } from './parts/steady.js';
 
-/** @import { Model, Say, WireEvent } from '../types.js' */
+/** @import { Model, WireEvent } from '../types.js' */
 
 /** How long a notable event stays during playback, unless another follows, µs of wall time. */
 const READING_TIME = 5_000_000;
-
-/**
- * @param {Say} say A diagnosis. An offline page has only whole ones.
- * @returns {Say}
- */
-const firstSentence = (say) => (say[0] === 'help.sentences' ? firstSentence(say[1].a.say) : say);
 
 /**
  * @param {Model} model
@@ -62,16 +55,9 @@ function pausedDecision(model) {
  * @returns {import('../types.js').ViewPart}
  */
 export function createCaption(root, dispatch) {
-  /** The latest notable event. @type {WireEvent|undefined} */
-  let headline;
-  /** The event whose situation replaces the headline. @type {WireEvent|undefined} */
-  let steady;
-  /** The event whose situation has been requested. @type {WireEvent|undefined} */
-  let awaited;
   let topic = '';
   let shownText = '';
   const headlines = createHeadlines();
-  const findSteady = createSteadyFinder();
   const joint = html('span', { class: 'stage-joint', hidden: true }, [
     t('stage.joint'),
     'C',
@@ -104,30 +90,6 @@ export function createCaption(root, dispatch) {
     attr(joint, 'title', t('stage.joint.hint', { old: old.join(comma), members: members.join(comma) }));
   }
 
-  /**
-   * Returns the event whose situation is due to replace the headline, if any.
-   * @param {Model} model
-   */
-  function dueSituation(model) {
-    const { timers, program, challenge } = model.session;
-    if (model.lesson || timers === 'manual' || program || challenge) return undefined;
-    // A long run opens without its earliest events, which may include the last notable one.
-    const start = headline ?? (model.first > model.origin.seq + 1 ? model.event(model.first) : undefined);
-    if (!start) return undefined;
-    const isReading = !steady && model.playing && (model.p - model.pOf(start.seq)) / model.rate < READING_TIME;
-    return isReading ? undefined : findSteady(model, start);
-  }
-
-  /** @param {Model} model */
-  function updateSituation(model) {
-    const due = dueSituation(model);
-    awaited = due && !model.situations.has(due) ? due : undefined;
-    if (!awaited) steady = due;
-    // A fast run can be steady for less than a frame. A whole class must not ask about each such moment.
-    else if (!(steady && model.live) && model.connection === 'open')
-      dispatch({ type: 'fetchSituation', event: awaited });
-  }
-
   /** @param {Model} model */
   function drawEvent(model) {
     const isFree = model.lesson === null && model.nodes.length > 0;
@@ -136,13 +98,11 @@ export function createCaption(root, dispatch) {
       kind === 'invariant_violated' || (kind === 'command' && 'settle' in data.command && model.session.challenge);
     const notable = isFree ? [...pausedDecision(model), ...headlines(model)] : [];
     const latest = notable.find((each) => each.seq > model.origin.seq && !isQuiet(each));
-    if (latest !== headline) steady = undefined;
-    headline = latest;
-    updateSituation(model);
-    // Without a connection, the hint replaces a headline that is out of date.
-    const shown = awaited && model.connection !== 'open' ? undefined : latest && withOutput(model, latest);
-    const situation = steady && model.situations.get(steady);
-    const event = steady && situation ? { ...steady, say: firstSentence(situation) } : shown?.event;
+    const shown = latest && withOutput(model, latest);
+    const isReading = latest && (model.p - model.pOf(latest.seq)) / model.rate < READING_TIME;
+    const situation = isReading ? null : model.situation;
+    const last = model.event(model.seq);
+    const event = last && situation ? { ...last, say: situation.say } : shown?.event;
     topic = event && !situation ? whyTopic('event', event.seq) : whyTopic('all');
     attr(button, 'data-ask', topic);
     const quoted = shown?.output ?? '';
@@ -161,9 +121,8 @@ export function createCaption(root, dispatch) {
   return {
     update(model, previous) {
       if (previous?.view.nodes !== model.view.nodes) drawJoint(model);
-      const inputs = /** @type {const} */ (['seq', 'branch', 'lesson', 'role', 'session', 'explain', 'connection']);
-      const hasArrived = awaited && model.situations.has(awaited);
-      if (hasArrived || inputs.some((name) => previous?.[name] !== model[name])) drawEvent(model);
+      const inputs = /** @type {const} */ (['seq', 'branch', 'lesson', 'role', 'session', 'explain', 'situation']);
+      if (inputs.some((name) => previous?.[name] !== model[name])) drawEvent(model);
     },
   };
 }

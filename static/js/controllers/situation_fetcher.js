@@ -1,0 +1,52 @@
+/** Fetches the situations that no frame has brought, as after a reload or inside a command that changed a lot. */
+
+import { situationAt } from '../store/situations.js';
+
+/** @import { Model, SituationRange } from '../types.js' */
+
+/** The pause after a request, ms, so that scrubbing leaves most of the rate limit to commands. */
+const REQUEST_INTERVAL = 150;
+
+/** The pause after a request that failed, ms. */
+const RETRY_INTERVAL = 3000;
+
+/**
+ * Creates the controller that keeps `model.situation` known. A live page never asks, because frames keep it current.
+ * @param {Pick<import('./actions.js').Context, 'store'|'player'|'changed'> & {room: Pick<import('../net/room.js').Room, 'ask'>}} context
+ * @returns {{update: (model: Model) => void}} Call `update` with each model that is drawn.
+ */
+export function createSituationFetcher({ store, player, room, changed }) {
+  let isBusy = false;
+  /** @type {Model} */
+  let latest;
+
+  async function fetchIfMissing() {
+    if (isBusy || latest.live || latest.connection !== 'open' || situationAt(store, player) !== undefined) return;
+    const [journal, seq] = [player.journal(), player.seq()];
+    if (seq < 1 || journal !== store.journal()) return;
+    isBusy = true;
+    let pause = REQUEST_INTERVAL;
+    try {
+      /** @type {{situations: SituationRange}} */
+      const { situations } = await room.ask('why', { branch: store.active(), seq, brief: true });
+      const { changes, last } = situations;
+      // The frames that follow the journal's last event describe themselves.
+      const end = Math.min(last, journal.last());
+      for (const change of changes.filter((each) => each.seq <= end)) journal.situations.add(change, end);
+      changed();
+    } catch {
+      pause = RETRY_INTERVAL; // The user asked for nothing, so no error is shown.
+    }
+    setTimeout(() => {
+      isBusy = false;
+      void fetchIfMissing();
+    }, pause);
+  }
+
+  return {
+    update(model) {
+      latest = model;
+      if (!model.situation) void fetchIfMissing();
+    },
+  };
+}

@@ -1,0 +1,107 @@
+/**
+ * The situations that the room has described (raftviz/server/room/situations.py), and the events at which they hold.
+ * A frame describes only its end, so the events between its first and last change are a gap until the page asks.
+ */
+
+import { isRoutine } from '../lib/routine.js';
+import { countUpTo } from './bisect.js';
+
+/** @import { Situation, SituationUpdate, WireEvent } from '../types.js' */
+
+/** @typedef {{first: number, last: number, situation: Situation|null}} Span A range of events with one situation. */
+
+/**
+ * @typedef {object} Situations
+ * @property {(seq: number) => Span|undefined} before Returns the last span that starts at or before an event.
+ * @property {(update: SituationUpdate, last: number) => void} add Stores a situation that holds up to event `last`.
+ * @property {(events: readonly WireEvent[], update?: SituationUpdate) => void} follow Stores what a frame shows.
+ * @property {(seq: number) => void} evict Forgets the spans that end before an event.
+ * @property {(seq: number) => Situations} until Returns a copy that ends at an event.
+ */
+
+/** The situations by their JSON, so that views can compare them by identity. @type {Map<string, Situation>} */
+const interned = new Map();
+
+/** @param {SituationUpdate} update @returns {Situation|null} */
+function intern({ seq, ...situation }) {
+  if (!situation.say) return null;
+  const key = JSON.stringify(situation);
+  if (!interned.has(key)) interned.set(key, /** @type {Situation} */ (situation));
+  return interned.get(key) ?? null;
+}
+
+/**
+ * Creates the record of one branch's situations.
+ * @param {Span[]} [spans] Sorted and disjoint.
+ * @returns {Situations}
+ */
+export function createSituations(spans = []) {
+  /** @param {number} seq */
+  const countStarted = (seq) => countUpTo(spans, seq, ({ first }) => first);
+  /** @param {number} seq */
+  const countEnded = (seq) => countUpTo(spans, seq, ({ last }) => last);
+  /** @type {Situations['before']} */
+  const before = (seq) => spans[countStarted(seq) - 1];
+
+  /** Inserts a span, which replaces whatever it overlaps. @param {Span} span */
+  function insert(span) {
+    const [start, end] = [countEnded(span.first - 2), countStarted(span.last + 1)];
+    const [left, right] = start < end ? [spans[start], spans[end - 1]] : [];
+    const parts = [span];
+    if (left && left.first < span.first) {
+      if (left.situation === span.situation) span.first = left.first;
+      else parts.unshift({ ...left, last: span.first - 1 });
+    }
+    if (right && right.last > span.last) {
+      if (right.situation === span.situation) span.last = right.last;
+      else parts.push({ ...right, first: span.last + 1 });
+    }
+    spans.splice(start, end - start, ...parts);
+  }
+
+  /** @type {Situations['add']} */
+  const add = (update, last) => insert({ first: update.seq, last, situation: intern(update) });
+
+  /** @type {Situations['follow']} */
+  function follow(events, update) {
+    if (events.length === 0) return;
+    const [{ seq: first }, { seq: last }] = [events[0], events[events.length - 1]];
+    const previous = before(first - 1);
+    if (previous?.last === first - 1) {
+      const { situation } = previous;
+      const changes = events.filter((event) => !isRoutine(event));
+      previous.last = changes.length > 0 ? changes[0].seq - 1 : last;
+      if (changes.length > 0 && !update) insert({ first: changes[changes.length - 1].seq, last, situation });
+    }
+    if (update) add(update, last);
+  }
+
+  return {
+    before,
+    add,
+    follow,
+    evict: (seq) => void spans.splice(0, countEnded(seq - 1)),
+    until: (seq) =>
+      createSituations(spans.slice(0, countStarted(seq)).map((span) => ({ ...span, last: Math.min(span.last, seq) }))),
+  };
+}
+
+/** How long a moving cursor keeps the previous situation in a gap, µs of wall time. */
+const GRACE_TIME = 200_000;
+
+/**
+ * Returns the situation at the cursor; undefined if the room has yet to describe it. While the cursor moves through a
+ * gap, the previous situation stands in for a moment, so that the text does not flicker.
+ * @param {import('./store.js').Store} store
+ * @param {import('./player.js').Player} player
+ * @returns {Situation|null|undefined}
+ */
+export function situationAt(store, player) {
+  const session = store.session();
+  if (!session || session.challenge || session.program || store.lesson()) return null;
+  const { situations, pOf } = player.journal();
+  const span = situations.before(player.seq());
+  if (!span || player.seq() <= span.last) return span?.situation;
+  const age = (player.p() - pOf(span.last + 1)) / player.rate();
+  return player.moving() && age <= GRACE_TIME ? span.situation : undefined;
+}
