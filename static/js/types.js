@@ -483,10 +483,10 @@
  * @property {Selection|null} selection
  * @property {Question|null} question The current "why?" question.
  * @property {(
- *   | {branch: string, found: import('./store/waits.js').Wait[], problem: string|null, offline?: boolean}
+ *   | {branch: string, at: number, found: import('./store/waits.js').Wait[], problem: string|null, offline?: boolean}
  *   | null
  * )} waits
- *   The diagnoses that answer the question, or the reason that they are unavailable (`offline`: until the page
+ *   The diagnoses at event `at` that answer the question, or the reason that they are unavailable (`offline`: until the page
  *   reconnects). Null until the response arrives.
  * @property {NodeId|null} observer The node whose view of the cluster is shown; null to show the whole cluster.
  * @property {Tool} tool
@@ -514,6 +514,7 @@
  * @property {string|null} warning A problem that lasts, such as an unsaved room or stalled rooms.
  * @property {Situation|null} situation The situation at the cursor, which is the same object until it changes. It is
  *   null where there is none, and until the room has described it.
+ * @property {(seq: number) => Situation|null} situationNear Returns the last known situation at or before an event.
  * @property {Mark[]} marks The timeline marks, sorted by p. The array grows in place, so also compare `last` to detect
  *   changes.
  * @property {number} reveal The furthest event shown so far.
@@ -576,7 +577,7 @@
  *   | {type: 'select', selection: Selection|null}
  *   | {type: 'why', question: Question}
  *   | {type: 'ask', about: string|null, fallback?: string|null}
- *   | {type: 'askAgain'}
+ *   | {type: 'askAgain', at?: number}
  *   | {type: 'applyHint', commands: Array<Record<string, any>>}
  *   | {type: 'observe', id: NodeId|null}
  *   | {type: 'undo'}

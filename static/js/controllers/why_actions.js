@@ -16,6 +16,9 @@ import { questionSeq, waitsFor } from '../store/waits.js';
  *   Context
  */
 
+/** The number of cached diagnoses. An answer that follows the run asks about ever new moments. */
+const CACHE_SIZE = 50;
+
 /**
  * Creates the action handlers for "why?" questions.
  * @param {Context} context
@@ -23,41 +26,48 @@ import { questionSeq, waitsFor } from '../store/waits.js';
  * @returns {Pick<import('../lib/dispatch.js').Handlers, 'why'|'ask'|'askAgain'|'applyHint'>}
  */
 export function createWhyActions({ store, player, lessonPlayer, uiState, room, changed }, gesture) {
-  /** Cached diagnosis requests, by moment. @type {Map<string, Promise<Wait[]>>} */
+  /** The latest diagnosis requests, by moment. @type {Map<string, Promise<Wait[]>>} */
   const cache = new Map();
   let isApplyingHint = false;
 
   /** @param {Question} question The question. Its answer is discarded if another question is asked in the meantime. */
   function fetchDiagnosis(question) {
-    uiState.waits = null;
     const seq = questionSeq(question);
-    if (!seq || lessonPlayer.aside()) return;
+    if (seq === null) return;
     const branch = store.active();
+    const empty = { branch, at: seq, found: [], problem: null };
+    if (seq === 0 || lessonPlayer.aside()) {
+      uiState.waits = empty;
+      return;
+    }
     if (uiState.connection === 'reconnecting') {
-      uiState.waits = { branch, found: [], problem: t('why.offline'), offline: true };
+      uiState.waits = { ...empty, problem: t('why.offline'), offline: true };
       return;
     }
     const key = `${uiState.room} ${branch} ${seq} ${seq === player.journal().last() ? player.journal().now() : ''}`;
     const response = cache.get(key) ?? room.ask('why', { branch, seq }).then(({ waits = [] }) => waits);
     cache.set(key, response);
+    if (cache.size > CACHE_SIZE) cache.delete([...cache.keys()][0]);
     response
       .then((waits) => {
         if (uiState.question !== question || questionSeq(question) !== seq) return;
         const protocol = protocolNamed(store.session()?.cluster?.protocol);
         const found = waitsFor(question, waits, player.journal().viewAt(seq), hasLog(protocol));
-        uiState.waits = { branch, found, problem: null };
+        uiState.waits = { ...empty, found };
         changed();
       })
       .catch((error) => {
         cache.delete(key);
         if (uiState.question !== question || questionSeq(question) !== seq) return;
-        uiState.waits = { branch, found: [], problem: error.message, offline: uiState.connection === 'reconnecting' };
+        uiState.waits = { ...empty, problem: error.message, offline: uiState.connection === 'reconnecting' };
         changed();
       });
   }
 
   /** @param {{question: Question}} action */
   function why({ question }) {
+    // The details about the cluster stay until the next ones arrive, if the panel finds that they still apply.
+    if (question.kind !== 'all' || uiState.question?.kind !== 'all') uiState.waits = null;
     uiState.question = question;
     uiState.selection = null;
     fetchDiagnosis(question);
@@ -74,23 +84,25 @@ export function createWhyActions({ store, player, lessonPlayer, uiState, room, c
       if (question) why({ question });
       else uiState.notice = t('why.ask');
     },
-    askAgain() {
+    askAgain({ at }) {
       const { question } = uiState;
-      if (!question || question.kind === 'event' || (player.moving() && !uiState.waits?.offline)) return;
+      if (!question || question.kind === 'event') return;
       // Mutate the question, because a new object would bring its panel to the front.
-      if (question.kind === 'all') question.at = player.seq();
+      if (question.kind === 'all') question.at = at ?? player.seq();
+      if (uiState.waits?.offline || uiState.waits?.branch !== store.active()) uiState.waits = null;
       fetchDiagnosis(question);
     },
     applyHint({ commands }) {
       const { question } = uiState;
-      // A fix suggested for another moment could be harmful at this one.
-      if (isApplyingHint || !question || questionSeq(question) !== player.seq()) return;
+      // A fix suggested for another moment could be harmful at this one. The answer about the cluster withdraws its own.
+      const isCurrent = question && (question.kind === 'all' || questionSeq(question) === player.seq());
+      if (isApplyingHint || !isCurrent) return;
       isApplyingHint = true;
       const manualTimers = store.session()?.timers === 'manual';
       void gesture(manualTimers ? commands.flatMap((command) => [command, { settle: true }]) : commands)
         .finally(() => (isApplyingHint = false))
         .then(() => {
-          if (uiState.question === question) {
+          if (uiState.question === question && question.kind !== 'all') {
             why({ question: /** @type {Question} */ ({ ...question, at: player.journal().last() }) });
           }
         });

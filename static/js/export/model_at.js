@@ -1,6 +1,7 @@
 /** Builds the model for any moment without moving the cursor. Used for images and video frames. */
 
 import { flightsAt, nodesAt, stepAt } from '../store/queries.js';
+import { situationIn } from '../store/situations.js';
 import { arrowEndTime } from '../views/parts/diagram.js';
 
 /** @import { Model } from '../types.js' */
@@ -25,6 +26,7 @@ export function modelAt(model, journal, p, seq = journal.seqAt(p)) {
     flights: flightsAt(journal, view, p),
     nodes: nodesAt(view, model.session),
     step: model.lesson ? stepAt(model.lesson, seq) : -1,
+    situation: model.situation && (situationIn(journal, seq, { p, rate: model.rate }) ?? null),
     selection: null,
     question: null,
     tool: 'select',

@@ -90,18 +90,26 @@ export function createSituations(spans = []) {
 const GRACE_TIME = 200_000;
 
 /**
- * Returns the situation at the cursor; undefined if the room has yet to describe it. While the cursor moves through a
+ * Returns the situation after an event; undefined if the room has yet to describe it. While the cursor moves through a
  * gap, the previous situation stands in for a moment, so that the text does not flicker.
+ * @param {Pick<import('./journal.js').Journal, 'situations'|'pOf'>} journal
+ * @param {number} seq
+ * @param {{p: number, rate: number}|null} [motion] The cursor's position and rate, if it is moving.
+ * @returns {Situation|null|undefined}
+ */
+export function situationIn({ situations, pOf }, seq, motion = null) {
+  const span = situations.before(seq);
+  if (!span || seq <= span.last) return span?.situation;
+  return motion && (motion.p - pOf(span.last + 1)) / motion.rate <= GRACE_TIME ? span.situation : undefined;
+}
+
+/**
+ * Returns the situation at the cursor, as `situationIn` does, or null in a run that shows none.
  * @param {import('./store.js').Store} store
  * @param {import('./player.js').Player} player
- * @returns {Situation|null|undefined}
  */
 export function situationAt(store, player) {
   const session = store.session();
   if (!session || session.challenge || session.program || store.lesson()) return null;
-  const { situations, pOf } = player.journal();
-  const span = situations.before(player.seq());
-  if (!span || player.seq() <= span.last) return span?.situation;
-  const age = (player.p() - pOf(span.last + 1)) / player.rate();
-  return player.moving() && age <= GRACE_TIME ? span.situation : undefined;
+  return situationIn(player.journal(), player.seq(), player.moving() ? { p: player.p(), rate: player.rate() } : null);
 }

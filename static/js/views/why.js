@@ -9,13 +9,14 @@ import { hasLog, protocolText } from '../lib/protocol.js';
 import { answerFor, effectsOf, faultsAround, summarizeWait } from './parts/answers.js';
 import { causesOf, inOrder, questionText, sourceEvent, withRuleUses } from './parts/causes.js';
 import { comparisonTable, sourceCitations } from './parts/comparison_table.js';
+import { createWaitsFollower } from './parts/following_waits.js';
 import { programOutput } from './parts/program_output.js';
 import { explainRejection } from './parts/rejections.js';
 import { requestText } from './parts/request_text.js';
 import { revealLimit } from './parts/reveal_limit.js';
 import { commitLimitText } from './parts/verdicts.js';
 import { reasonsOf, sayText, waitingSection, withoutRepeats } from './parts/waiting.js';
-import { whenVisible } from './parts/when_visible.js';
+import { SHOWN_EVENT, whenVisible } from './parts/when_visible.js';
 
 /** @import { Model, Question, WireEvent } from '../types.js' */
 
@@ -45,17 +46,15 @@ export function createWhy(root, dispatch) {
   if (document.activeElement?.getAttribute('aria-controls') === root.id) body.focus({ preventScroll: true });
   /** @type {Question|null|undefined} */
   let lastQuestion;
-  /** @type {Model['waits']} */
-  let lastWaits = null;
-  let branch = '';
-  let loaded = false;
-  /**
-   * The event at the cursor, and whether the answer refers to that event, to one the cursor is approaching, or to
-   * another.
-   */
+  /** The other values on which the content depends. @type {unknown[]} */
+  let lastInputs = [];
+  const followWaits = createWaitsFollower(dispatch, () => root.dispatchEvent(new window.Event(SHOWN_EVENT)));
+  /** The event at the cursor. */
   let seq = 0;
-  /** @type {'here'|'ahead'|'elsewhere'} */
-  let timing = 'here';
+  /** Whether the answer is about a moment that the cursor is neither at nor approaching. */
+  let isElsewhere = false;
+  /** The diagnoses to show. @type {Model['waits']} */
+  let waits = null;
   /** @type {Map<number, HTMLElement>} */
   let links = new Map();
   /** The question whose causes are all shown. @type {Question|null} */
@@ -78,23 +77,25 @@ export function createWhy(root, dispatch) {
    * @param {Model} model
    * @param {Question} question
    * @param {number} at
-   * @returns {HTMLElement} A note with the time that the answer refers to, and a button to ask again at the cursor.
+   * @returns {HTMLElement} A note with the time that the answer refers to. A question that stays at its moment has a
+   *   button to ask again at the cursor.
    */
-  const staleNotice = (model, question, at) =>
-    html('p', { class: 'empty' }, [
-      `${t('why.then', { time: milliseconds(model.event(at)?.time ?? 0) })} `,
-      createButton(
-        t('why.again'),
-        () => dispatch({ type: 'why', question: /** @type {Question} */ ({ ...question, at: seq }) }),
-        { class: 'soft' },
-      ),
+  function momentNote(model, question, at) {
+    const time = milliseconds(model.event(at)?.time ?? 0);
+    if (question.kind === 'event') return html('p', { class: 'empty why-moment', text: t('why.when', { time }) });
+    const askAtCursor = () => dispatch({ type: 'why', question: { ...question, at: seq } });
+    return html('p', { class: 'empty why-moment' }, [
+      `${t('why.then', { time })} `,
+      question.kind === 'all' ? null : createButton(t('why.again'), askAtCursor, { class: 'soft' }),
     ]);
+  }
 
   /** @param {Model} model @param {Question} question */
   function draw(model, question) {
     const origin = sourceEvent(model, question);
-    const { found, problem } = model.waits?.branch === model.branch ? model.waits : { found: [], problem: null };
-    const at = 'at' in question ? question.at : 0;
+    const { found, problem } = waits ?? { found: [], problem: null };
+    const isAboutCluster = question.kind === 'all';
+    const at = question.kind === 'event' ? question.seq : (waits?.at ?? question.at);
     // A question about a request or the whole cluster is about the present, and any other is about the past.
     // So is one about a role that has never changed, if the node has no log to ask about instead.
     const hasNoPast = question.kind === 'field' && !hasLog(model.protocol) && origin?.seq === 1;
@@ -104,6 +105,7 @@ export function createWhy(root, dispatch) {
     let sentence = '';
     const diagnosis = origin && diagnosisFor(model, origin);
     if (diagnosis) sentence = diagnosis.text;
+    else if (isAboutCluster && model.situation) sentence = sayText(model, model.situation.headline);
     else if (wait) sentence = waitSummary ? t(...waitSummary) : sayText(model, reasonsOf(wait.say)[0]);
     else if (answer?.summary) sentence = t(...answer.summary);
     else if (question.kind === 'event' && origin && answer && isFromOutside(origin, answer.steps))
@@ -112,9 +114,13 @@ export function createWhy(root, dispatch) {
     else if (question.kind !== 'all') sentence = t(origin ? 'why.start' : 'why.before');
     const faults = wait && waitSummary ? faultsAround(model, String(wait.about[1]), at) : [];
     const distinct = found.length > 1 ? withoutRepeats(found, model.viewAt(at).clients) : found;
+    const applies = isAboutCluster || at === seq;
+    const moment =
+      model.event(at) && (isElsewhere || question.kind === 'event') ? [momentNote(model, question, at)] : [];
     const waiting = [
-      ...(timing === 'elsewhere' && found.length > 0 ? [staleNotice(model, question, at)] : []),
-      ...distinct.map((each) => waitingSection(model, each, at, dispatch, each === wait && !waitSummary ? 1 : 0)),
+      ...distinct.map((each) =>
+        waitingSection(model, each, at, dispatch, each === wait && !waitSummary ? 1 : 0, applies),
+      ),
       ...(problem ? [html('p', { class: 'empty', text: problem })] : []),
     ];
     const limit = commitLimitText(model, question, found[0]?.verdict);
@@ -134,14 +140,16 @@ export function createWhy(root, dispatch) {
       }),
       html('p', { class: 'why-answer', text: limit || sentence }),
       ...(diagnosis?.consequence ? [html('p', { text: diagnosis.consequence })] : []),
+      ...(isAboutCluster ? [] : moment),
       ...(isWaitFirst ? waiting : []),
       ...(origin && answer?.steps.length && !isUnchanged
         ? history(model, question, origin, answer.steps, faults, intro)
         : []),
       ...(isWaitFirst ? [] : waiting),
-      ...(question.kind === 'all' ? [] : [suggestion]),
+      // At the end, the note comes and goes without moving a fix from under the pointer.
+      ...(isAboutCluster ? moment : [suggestion]),
     );
-    body.scrollTop = lastQuestion === question ? scrollTop : 0;
+    body.scrollTop = lastQuestion === question || (isAboutCluster && lastQuestion?.kind === 'all') ? scrollTop : 0;
   }
 
   /**
@@ -216,35 +224,41 @@ export function createWhy(root, dispatch) {
     suggestion.hidden = Boolean(session.program);
   }
 
+  /**
+   * Selects the diagnoses to show, and finds whether they are about another moment.
+   * @param {Model} model
+   * @returns {unknown[]} The values on which the answer depends.
+   */
+  function locate(model) {
+    const { question } = model;
+    if (question?.kind === 'all') {
+      const validity = followWaits(model, question.at);
+      waits = validity === 'void' ? null : model.waits;
+      isElsewhere = validity === 'earlier';
+      return [model.situation, waits, isElsewhere];
+    }
+    const at = question && 'at' in question ? question.at : seq;
+    waits = model.waits?.branch === model.branch ? model.waits : null;
+    isElsewhere = at < seq || (at > seq && !model.playing);
+    return [at === seq, waits, isElsewhere];
+  }
+
   return whenVisible(root, (model) => {
     const { question } = model;
     const isLoaded = model.explain !== undefined && model.events.length > 0;
-    const { waits } = model;
-    suggest(model);
     seq = model.seq;
-    const at = question && 'at' in question ? question.at : seq;
-    const now = at === seq ? 'here' : at > seq && model.playing ? 'ahead' : 'elsewhere';
-    const isStale = question?.kind === 'all' && (at !== seq || (waits !== null && waits.branch !== model.branch));
-    if ((isStale && !model.playing && !model.live) || (waits?.offline && model.connection === 'open')) {
-      dispatch({ type: 'askAgain' });
-    }
-    if (
-      lastQuestion !== question ||
-      lastWaits !== waits ||
-      branch !== model.branch ||
-      loaded !== isLoaded ||
-      timing !== now
-    ) {
-      timing = now;
-      if (question && isLoaded) draw(model, question);
-      lastQuestion = question;
-      lastWaits = waits;
-      branch = model.branch;
-      loaded = isLoaded;
-      if (!question || !isLoaded) {
+    suggest(model);
+    const inputs = [...locate(model), model.branch, isLoaded];
+    if (model.waits?.offline && model.connection === 'open') dispatch({ type: 'askAgain' });
+    if (lastQuestion !== question || inputs.some((each, index) => each !== lastInputs[index])) {
+      if (question && isLoaded) {
+        draw(model, question);
+      } else {
         links = new Map();
         setContent(html('p', { class: 'empty', text: protocolText(model.protocol, 'why.ask') }), suggestion);
       }
+      lastQuestion = question;
+      lastInputs = inputs;
     }
     for (const [each, item] of links) attr(item, 'aria-current', each === seq ? 'true' : null);
   });

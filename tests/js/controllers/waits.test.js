@@ -140,7 +140,7 @@ test('ignores a late response to an earlier question and caches responses', asyn
   assert.equal(uiState.waits, null);
   open[1].resolve({ waits });
   await settle();
-  assert.deepEqual(uiState.waits, { branch: 'main', found: [], problem: null });
+  assert.deepEqual(uiState.waits, { branch: 'main', at: last, found: [], problem: null });
   ask('ann');
   await settle();
   assert.equal(open.length, 2, 'the response is cached');
@@ -151,11 +151,11 @@ test('ignores a late response to an earlier question and caches responses', asyn
 });
 
 test('retries a failed request on the next question', async () => {
-  const { uiState, open, asking, settle } = page();
+  const { uiState, open, asking, settle, last } = page();
   asking.ask({ type: 'ask', about: whyTopic('all') });
   open[0].reject(new Error('offline'));
   await settle();
-  assert.deepEqual(uiState.waits, { branch: 'main', found: [], problem: 'offline', offline: false });
+  assert.deepEqual(uiState.waits, { branch: 'main', at: last, found: [], problem: 'offline', offline: false });
   asking.ask({ type: 'ask', about: whyTopic('all') });
   assert.equal(open.length, 2);
 });
@@ -188,14 +188,10 @@ test('ignores a suggested fix while the previous one is running', async () => {
   assert.equal(count(), 2, 'accepts the next fix');
 });
 
-test('the overall diagnosis follows the cursor once it stops, while other questions keep their event', async () => {
+test('the overall diagnosis follows the cursor, while other questions keep their event', async () => {
   const { uiState, open, asking, settle, last, player } = page();
   asking.ask({ type: 'ask', about: whyTopic('all') });
   player.seekSeq(5);
-  player.moving = () => true;
-  asking.askAgain({ type: 'askAgain' });
-  assert.equal(open.length, 1, 'not at every frame');
-  player.moving = () => false;
   const { question } = uiState;
   asking.askAgain({ type: 'askAgain' });
   assert.deepEqual(

@@ -1,4 +1,4 @@
-"""The sentence about the situation that a room computes for the caption."""
+"""The situations that a room sends to its pages."""
 
 from __future__ import annotations
 
@@ -8,11 +8,14 @@ from typing import Any
 import pytest
 
 from raftviz.engine.core.cluster import Cluster
-from raftviz.server.room.diagnosis import DiagnosisCache
-from raftviz.server.room.situations import SituationTracker, describe_situation
-from raftviz.server.wire.requests import Do, Fork, HistoryPoint, Play
+from raftviz.errors import Error
+from raftviz.raft.rulebook import RULES
+from raftviz.server.core.auth import ClientRole
+from raftviz.server.room.diagnosis import DiagnosisCache, precompute_waits
+from raftviz.server.room.situations import SituationTracker, is_change, serialize_situation
+from raftviz.server.wire.requests import Fork, HistoryPoint, Play
 from raftviz.simulation import Simulation
-from tests.server.room_helpers import RoomHarness, sandbox
+from tests.server.room_helpers import RoomHarness, manual, sandbox
 
 PROTOCOLS = ("raft", "multi-paxos", "zab")
 
@@ -41,88 +44,133 @@ def count_calls(monkeypatch: pytest.MonkeyPatch, owner: type, name: str) -> list
     return calls
 
 
+def expected(harness: RoomHarness, seq: int) -> dict[str, Any]:
+    return dict(serialize_situation(seq, harness.room.active.simulation.summary(seq)))
+
+
+def after_failover(protocol: str = "raft") -> RoomHarness:
+    harness = sandbox(protocol=protocol)
+    for command in ({"advance": 600}, {"crash": "leader"}, {"advance": 900}):
+        harness.do(command)
+    return harness
+
+
+def new_cache() -> DiagnosisCache:
+    return DiagnosisCache(lambda: 0, lambda _: None)
+
+
 @pytest.mark.parametrize("protocol", PROTOCOLS)
-def test_playing_room_computes_one_sentence_per_change(
+def test_playing_room_describes_only_changes_and_sends_only_new_situations(
     protocol: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     harness = sandbox(protocol=protocol)
     harness.do({"advance": 2000})
     harness.messages.clear()
-    calls = count_calls(monkeypatch, Simulation, "situation_phrase")
+    calls = count_calls(monkeypatch, Simulation, "summary")
     play_a_second(harness)
+    assert harness.room.welcome(ClientRole.VIEWER, None)["situation"]["say"]
     assert not calls
     harness.do({"write": {"key": "x", "value": 1}})
     play_a_second(harness)
-    assert len(calls) == len(situations(harness)) == 1
+    assert calls
+    assert situations(harness) == []
+    harness.do({"crash": "leader"})
+    (situation,) = situations(harness)
+    assert situation == expected(harness, situation["seq"])
+
+
+@pytest.mark.parametrize("rule", RULES)
+def test_idle_cluster_has_a_situation_under_a_changed_rule(rule: str) -> None:
+    forms = {"condition": "({}) and nodes > 0", "number": "{} + 0", "node": "None"}
+    text = forms[RULES[rule].result].format(RULES[rule].raft)
+    harness = sandbox(options={"rules": {rule: text}})
+    harness.do({"advance": 1000})
+    (situation,) = situations(harness)
+    assert situation["say"]
+    idle = harness.do({"advance": 200})
+    assert not any(map(is_change, harness.room.active.simulation.events[idle["first"] :]))
+
+
+def test_room_with_manual_timers_has_situations() -> None:
+    harness = manual()
+    for command in ({"timeout": "node1"}, {"settle": True}):
+        harness.do(command)
+    assert situations(harness)[-1]["leader"] == "node1"
+
+
+def test_first_frame_of_a_fork_has_the_situation_even_if_it_is_not_new() -> None:
+    harness = after_failover()
+    harness.request(Fork(HistoryPoint("main", harness.room.active.last - 1)))
+    harness.messages.clear()
+    harness.do({"advance": 100})
+    (situation,) = situations(harness)
+    assert situation == expected(harness, situation["seq"])
+
+
+def test_client_that_catches_up_gets_the_situation_of_its_branch() -> None:
+    harness = after_failover()
+    latest = expected(harness, harness.room.active.last)
+    harness.do({"advance": 1}, "main", 1)
+    assert harness.room.resync("main", 0)["situation"] == latest
+    current = harness.room.welcome(ClientRole.VIEWER, None)["situation"]
+    assert current == expected(harness, harness.room.active.last) != latest
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)
-def test_sentence_needs_no_trials_and_is_shared_by_a_class(
+def test_brief_answer_is_exact_throughout_its_range(
     protocol: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    harness = sandbox(protocol=protocol)
-    for command in ({"advance": 1000}, {"crash": "leader"}, {"advance": 1000}):
-        harness.do(command)
-    branch, cache = harness.room.active, DiagnosisCache(lambda: 0, lambda _: None)
-    copies = count_calls(monkeypatch, Cluster, "copy")  # Every trial runs on a copy.
-    calls = count_calls(monkeypatch, Simulation, "situation_phrase")
-    for _ in range(3):
-        (wait,) = cache.explain(branch, branch.last, brief=True)["waits"]
-    assert len(calls) == 1
-    assert wait["say"] == describe_situation(branch.simulation, branch.last)
+    monkeypatch.setattr("raftviz.server.room.diagnosis.SITUATION_BLOCK", 100)
+    harness, cache = after_failover(protocol), new_cache()
+    branch = harness.room.active
+    for seq in (1, *(event.seq for event in branch.simulation.events if is_change(event))):
+        response, situation = cache.explain(branch, seq, brief=True), expected(harness, seq)
+        found = response["situations"]
+        assert found["changes"][0]["seq"] <= seq <= found["last"]
+        holding = [each for each in found["changes"] if each["seq"] <= seq][-1]
+        assert {**holding, "seq": seq} == situation
+        assert response["waits"] == [{"about": ["cluster"], "say": situation["headline"]}]
+
+
+def test_class_shares_one_replay_until_the_branch_outgrows_it(monkeypatch) -> None:
+    harness, cache = after_failover(), new_cache()
+    branch, last = harness.room.active, harness.room.active.last
+    cache.explain(branch, 5, brief=True)
+    harness.do({"advance": 100})
+    copies = count_calls(monkeypatch, Cluster, "copy")
+    cache.explain(branch, last, brief=True)
     assert not copies
-    assert len(cache.explain(branch, branch.last)["waits"]) > 1
-    assert copies
+    assert cache.explain(branch, last + 1, brief=True)["situations"]["last"] == branch.last
+    for missing in (0, branch.last + 1):
+        with pytest.raises(Error):
+            cache.explain(branch, missing, brief=True)
 
 
-def test_frame_that_ends_in_a_change_has_no_sentence() -> None:
-    harness = sandbox()
-    harness.do({"advance": 1000})
-    harness.do({"crash": "leader"})
-    harness.messages.clear()
-    harness.do({"run_until": {"leader": True, "within": 5000}})
-    assert situations(harness) == []
+def test_exported_page_records_the_situations_except_on_a_lessons_own_run() -> None:
+    branch = after_failover().room.active
+    recorded = precompute_waits(branch)["situations"]
+    assert recorded == new_cache().explain(branch, 1, brief=True)["situations"]
+    assert SituationTracker().current(replace(branch, lesson=True)) is None
 
 
 def test_failed_diagnosis_does_not_stop_the_room(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(Simulation, "situation_phrase", lambda *_: 1 / 0)
+    monkeypatch.setattr(Simulation, "summary", lambda *_: 1 / 0)
     harness = sandbox()
     harness.do({"advance": 1000})
     assert [each["say"] for each in situations(harness)] == [None]
 
 
-@pytest.mark.parametrize("reason", ["long backlog", "no diagnosis"])
-def test_tracker_skips_a_branch_that_it_cannot_describe_cheaply(reason, monkeypatch) -> None:
+def test_long_command_is_described_only_at_its_end(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("raftviz.server.room.situations.RETAINED_EVENTS", 10)
     harness = sandbox()
     harness.do({"advance": 1000})
-    branch = replace(harness.room.active, sent=0)
-    assert SituationTracker().update(branch, branch.last)
-    if reason == "long backlog":
-        monkeypatch.setattr("raftviz.server.room.situations.RETAINED_EVENTS", 10)
-    else:
-        silent = replace(branch.simulation.description, explains_waits=False)
-        monkeypatch.setattr(Simulation, "description", silent)
+    assert situations(harness) == [expected(harness, harness.room.active.last)]
+
+
+def test_protocol_without_a_diagnosis_has_no_situation(monkeypatch: pytest.MonkeyPatch) -> None:
+    branch = replace(after_failover().room.active, sent=0)
+    silent = replace(branch.simulation.description, explains_waits=False)
+    monkeypatch.setattr(Simulation, "description", silent)
     assert SituationTracker().update(branch, branch.last) is None
-
-
-def test_change_on_one_branch_does_not_make_another_steady() -> None:
-    harness, tracker = sandbox(), SituationTracker()
-    harness.do({"advance": 1000})
-    quiet = replace(harness.room.active, sent=harness.room.active.last - 1)
-    first_change = next(each for each in quiet.simulation.events if each.kind == "role_changed")
-    tracker.update(replace(quiet, sent=0), first_change.seq)
-    assert tracker.update(quiet, quiet.last) is None
-
-
-@pytest.mark.parametrize("gap", [Do({"advance": 9000}), Fork(HistoryPoint("main", 60))])
-def test_change_is_forgotten_after_a_long_run_or_on_another_branch(
-    gap: Do | Fork, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr("raftviz.server.room.situations.RETAINED_EVENTS", 1000)
-    harness = sandbox()
-    harness.do({"advance": 1000})
-    harness.do({"crash": "leader"})
-    harness.messages.clear()
-    assert harness.request(gap)["ok"]
-    harness.do({"advance": 1500})
-    assert situations(harness) == []
+    (change,) = new_cache().explain(branch, 5, brief=True)["situations"]["changes"]
+    assert change["say"] is None

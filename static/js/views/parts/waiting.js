@@ -123,13 +123,13 @@ export function withoutRepeats(waits, clients) {
  * Renders the section that explains why an operation is blocked and what would unblock it.
  * @param {Model} model
  * @param {Wait} wait
- * @param {number} at The event at which the wait was diagnosed. The unblocking commands are offered only while the
- *   cursor is there.
+ * @param {number} at The event at which the wait was diagnosed.
  * @param {import('../../types.js').Dispatch} dispatch
  * @param {number} [omitted] The number of leading reasons to leave out, because the answer above gives them.
+ * @param {boolean} [applies] Whether the diagnosis applies at the cursor. Only then are its commands offered.
  * @returns {HTMLElement}
  */
-export function waitingSection(model, wait, at, dispatch, omitted = 0) {
+export function waitingSection(model, wait, at, dispatch, omitted = 0, applies = at === model.seq) {
   const reasons = reasonsOf(wait.say)
     .slice(omitted)
     .map((say) => sayText(model, say))
@@ -141,7 +141,7 @@ export function waitingSection(model, wait, at, dispatch, omitted = 0) {
   // ZAB tallies a node's supporters like replicas, but there is no entry that they could be said to store.
   const lacksEntry = copies && !terms && wait.about[0] === 'node' && hasLog(model.protocol);
   const hasTermRule = terms && model.protocol.agreement === 'votes';
-  const canResolve = helps && at === model.seq && model.role === 'presenter' && !('recorded' in document.body.dataset);
+  const canResolve = helps && applies && model.role === 'presenter' && !('recorded' in document.body.dataset);
   return html('section', { class: 'why-not' }, [
     verdict
       ? html('strong', {
