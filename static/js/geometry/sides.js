@@ -9,6 +9,7 @@ import { quorumSize } from '../lib/quorums.js';
  * @typedef {object} Side
  * @property {string[]} ids The nodes in ring order.
  * @property {boolean} hasQuorum Whether the side can both elect a leader and commit.
+ * @property {boolean} [isBlocked] Whether it can do neither, although it has enough nodes.
  * @property {import('../lib/quorums.js').QuorumKind} [only] The side's one quorum, if it is too small for the other.
  * @property {Array<{here: number, of: number}>} counts The side's running voters and all voters, by configuration.
  *   The old configuration comes first.

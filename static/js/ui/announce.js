@@ -6,6 +6,8 @@ import { isDecided } from '../lib/log.js';
 import { t } from '../lib/i18n.js';
 import { shownStep } from '../lib/shown_step.js';
 import { isLeading } from '../lib/protocol.js';
+import { stepText } from '../views/parts/last_step.js';
+import { situationText } from '../views/parts/situation_text.js';
 
 /** @import { Model, WireEvent } from '../types.js' */
 
@@ -128,6 +130,20 @@ function eventLines(model, previous) {
   return lines;
 }
 
+/**
+ * Narrates the step at which the cursor has come to rest. A lesson's steps and a challenge have their own words.
+ * @param {Model} model
+ * @param {Model} previous
+ * @returns {Line[]}
+ */
+function stepLines(model, previous) {
+  const hasStopped = !model.playing && (previous.playing || model.seq !== previous.seq);
+  const step = hasStopped && !model.lesson && !model.session.challenge ? stepText(model) : null;
+  const event = step && model.event(step.seq);
+  // A command is announced by its effects, in words that suit speech.
+  return step && event?.kind !== 'command' ? [{ text: step.text, priority: PAGE_PRIORITY }] : [];
+}
+
 /** Returns what the visible suggestion has to say; '' if there is none. */
 export const shownSuggestion = () =>
   document.querySelector('#suggestion:not([hidden])')?.getAttribute('data-announce') ?? '';
@@ -148,8 +164,13 @@ export function createAnnouncer(
   let pending = [];
   let waiting = false;
   let lastSuggestion = '';
+  let situation = '';
+  let lastSituation = '';
 
   function speak() {
+    // Only the current situation is read, so one that passes between two announcements is never heard.
+    if (situation !== lastSituation) pending.push({ text: situation, priority: PAGE_PRIORITY });
+    lastSituation = situation;
     const suggestion = readSuggestion();
     if (suggestion && suggestion !== lastSuggestion) pending.push({ text: suggestion, priority: PAGE_PRIORITY });
     lastSuggestion = suggestion;
@@ -163,10 +184,14 @@ export function createAnnouncer(
   return {
     update(model, previous) {
       if (!previous) return;
+      situation = situationText(model) || situation;
       const message = pageMessage(model, previous);
       // The user has acted since the pending lines, so a message replaces them.
       if (message) pending = [{ text: message, priority: PAGE_PRIORITY }];
-      else if (model.seq > previous.seq) pending = mostImportant([...pending, ...eventLines(model, previous)]);
+      else {
+        const lines = [...eventLines(model, previous), ...stepLines(model, previous)];
+        if (lines.length > 0) pending = mostImportant([...pending, ...lines]);
+      }
       if (!waiting) speak();
     },
   };

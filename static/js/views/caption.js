@@ -1,21 +1,22 @@
 /**
- * The line below the stage. In a sandbox or on a branch, it narrates the latest notable event and then, once only
- * heartbeats remain, describes the situation. It also says when the cluster is in joint consensus.
+ * The words in the strip below the stage. "Now" is the situation at the cursor. "Last" is the latest notable event
+ * during playback, and the step just taken at a paused cursor. The caption also marks joint consensus.
  */
 
-import { differsFromRaft } from '../lib/changed_rules.js';
 import { attr, hide, html, text } from '../lib/dom.js';
 import { withOutput } from '../lib/program.js';
 import { isRefused } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
 import { whyTopic } from '../lib/why_topic.js';
+import { stepText } from './parts/last_step.js';
 import { createHeadlines } from './parts/narration.js';
 import { currentConfiguration } from './parts/roles.js';
+import { situationText } from './parts/situation_text.js';
 
 /** @import { Model, WireEvent } from '../types.js' */
 
-/** How long a notable event stays during playback, unless another follows, µs of wall time. */
-const READING_TIME = 5_000_000;
+/** The fields of a model on which the words depend. */
+const INPUTS = /** @type {const} */ (['seq', 'branch', 'lesson', 'role', 'session', 'explain', 'playing', 'situation']);
 
 /**
  * @param {Model} model
@@ -39,13 +40,26 @@ const withBoldNames = (sentence, nodes) =>
   sentence.split(/([\w-]+)/).map((word) => (nodes.includes(word) ? html('b', { text: word }) : word));
 
 /**
- * Returns the changed decision at a paused cursor, if any. The headlines omit repeated ones, but a story can stop there.
- * @param {Model} model
- * @returns {WireEvent[]}
+ * Creates one of the caption's two lines. Its tooltip has the whole text, which may be cut off.
+ * @param {'now'|'last'} name
  */
-function pausedDecision(model) {
-  const event = model.event(model.seq);
-  return !model.playing && event && differsFromRaft(event) ? [event] : [];
+function createLine(name) {
+  const label = html('span', { class: 'caption-label' });
+  const words = html('span', { class: 'caption-words' });
+  const root = html('span', { class: `caption-${name}`, hidden: true }, [html('span', {}, [label, words])]);
+  let shown = '';
+  return {
+    root,
+    /** @param {string} sentence @param {string[]} nodes @param {boolean} isLabeled */
+    draw(sentence, nodes, isLabeled) {
+      text(label, sentence && isLabeled ? `${t(`caption.${name}`)} ` : '');
+      if (sentence === shown) return;
+      shown = sentence;
+      hide(root, !sentence);
+      attr(root, 'title', sentence);
+      words.replaceChildren(...withBoldNames(sentence, nodes), sentence && ' ');
+    },
+  };
 }
 
 /**
@@ -56,7 +70,6 @@ function pausedDecision(model) {
  */
 export function createCaption(root, dispatch) {
   let topic = '';
-  let shownText = '';
   const headlines = createHeadlines();
   const joint = html('span', { class: 'stage-joint', hidden: true }, [
     t('stage.joint'),
@@ -64,7 +77,7 @@ export function createCaption(root, dispatch) {
     html('sub', { text: 'old,new' }),
   ]);
   const hint = html('p', { class: 'caption-hint', hidden: true });
-  const sentence = html('span', { class: 'caption-text' });
+  const [nowLine, lastLine] = [createLine('now'), createLine('last')];
   const output = html('samp', { class: 'caption-output', hidden: true });
   const button = html(
     'button',
@@ -75,7 +88,10 @@ export function createCaption(root, dispatch) {
       onclick: () => dispatch({ type: 'ask', about: topic }),
     },
     [
-      html('span', { class: 'caption-lines' }, [sentence, output]),
+      html('span', { class: 'caption-lines' }, [
+        html('span', { class: 'caption-text' }, [nowLine.root, lastLine.root]),
+        output,
+      ]),
       html('span', { class: 'caption-why', text: t('tab.why') }),
     ],
   );
@@ -90,39 +106,53 @@ export function createCaption(root, dispatch) {
     attr(joint, 'title', t('stage.joint.hint', { old: old.join(comma), members: members.join(comma) }));
   }
 
-  /** @param {Model} model */
-  function drawEvent(model) {
-    const isFree = model.lesson === null && model.nodes.length > 0;
+  /**
+   * Returns the words of "Last", the event that they are about, and what a lab program printed.
+   * @param {Model} model
+   * @returns {{text: string, seq: number, output?: string}|null}
+   */
+  function latest(model) {
+    const { challenge, program } = model.session;
+    // A challenge has no steps: it shows the outcome of each move.
+    const step = model.playing || challenge || model.seq <= model.origin.seq ? null : stepText(model);
+    if (step && !program) return step;
     // A violation has its own banner, and a challenge sends `settle` without the student asking for it.
     const isQuiet = (/** @type {WireEvent} */ { kind, data }) =>
-      kind === 'invariant_violated' || (kind === 'command' && 'settle' in data.command && model.session.challenge);
-    const notable = isFree ? [...pausedDecision(model), ...headlines(model)] : [];
-    const latest = notable.find((each) => each.seq > model.origin.seq && !isQuiet(each));
-    const shown = latest && withOutput(model, latest);
-    const isReading = latest && (model.p - model.pOf(latest.seq)) / model.rate < READING_TIME;
-    const situation = isReading ? null : model.situation;
-    const last = model.event(model.seq);
-    const event = last && situation ? { ...last, say: situation.say } : shown?.event;
-    topic = event && !situation ? whyTopic('event', event.seq) : whyTopic('all');
+      kind === 'invariant_violated' || (kind === 'command' && 'settle' in data.command && challenge);
+    const notable = step
+      ? model.event(step.seq)
+      : headlines(model).find((each) => each.seq > model.origin.seq && !isQuiet(each));
+    if (!notable) return null;
+    const { event, output } = withOutput(model, notable);
+    return { text: (!output && step?.text) || (model.explain(event)?.text ?? ''), seq: event.seq, output };
+  }
+
+  /** @param {Model} model */
+  function drawWords(model) {
+    const { nodes, session } = model;
+    const isFree = model.lesson === null && nodes.length > 0;
+    const hasNow = isFree && !session.challenge && !session.program;
+    const now = situationText(model);
+    const last = isFree ? latest(model) : null;
+    const hintText = t(openingHint(model));
+    attr(root, 'data-now', hasNow);
+    nowLine.draw(now, nodes, true);
+    lastLine.draw(last?.text || (now && hintText), nodes, hasNow && Boolean(last?.text));
+    const lastTopic = last && whyTopic('event', last.seq);
+    topic = now || !lastTopic ? whyTopic('all') : lastTopic;
     attr(button, 'data-ask', topic);
-    const quoted = shown?.output ?? '';
-    hide(output, !quoted);
-    text(output, quoted.replaceAll('\n', ' ⏎ '));
-    const words = (event && model.explain(event)?.text) ?? '';
-    hide(button, !words);
-    hide(hint, !isFree || Boolean(words));
-    text(hint, t(openingHint(model)));
-    if (words === shownText) return;
-    shownText = words;
-    sentence.replaceChildren(...withBoldNames(words, model.nodes));
-    attr(button, 'title', words);
+    attr(lastLine.root, 'data-ask', lastTopic);
+    hide(output, !last?.output);
+    text(output, last?.output?.replaceAll('\n', ' ⏎ ') ?? '');
+    hide(button, !now && !last?.text);
+    hide(hint, !isFree || !button.hidden);
+    text(hint, hintText);
   }
 
   return {
     update(model, previous) {
       if (previous?.view.nodes !== model.view.nodes) drawJoint(model);
-      const inputs = /** @type {const} */ (['seq', 'branch', 'lesson', 'role', 'session', 'explain', 'situation']);
-      if (inputs.some((name) => previous?.[name] !== model[name])) drawEvent(model);
+      if (INPUTS.some((name) => previous?.[name] !== model[name])) drawWords(model);
     },
   };
 }

@@ -1,4 +1,4 @@
-/** "Try next": the answer to the last question, a new one about the displayed state, and the move that answers it. */
+/** The strip's suggestion: the answer to its last question, a new one, and the move that answers it. */
 
 import { createChosenValue } from '../lib/chosen_value.js';
 import { attr, createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
@@ -16,6 +16,9 @@ export const NO_SUGGESTIONS_KEY = 'raftviz:no-suggestions';
 
 /** How long the ending ignores clicks, ms. One that comes sooner was meant for the suggestion before it. */
 export const ENDING_GUARD_TIME = 1000;
+
+/** The fields of a model on which the suggestion depends. */
+const INPUTS = /** @type {const} */ (['view', 'playing', 'live', 'situation']);
 
 /** Returns whether the user is running a single sandbox with the whole cluster in view. @param {Model} model */
 const isExploring = ({ session, role, nodes, compare, guess, observer }) =>
@@ -56,7 +59,9 @@ export function createSuggestion(root, dispatch) {
   const ballots = html('small', { hidden: true });
   const button = createButton('', firstClickOnly(makeMove));
   const close = iconButton(t('suggest.dismiss'), 'close', dismiss, { class: 'icon plain' });
-  root.append(html('b', { text: t('suggest.title') }), answer, question, ballots, button, close);
+  attr(root, 'role', 'group');
+  attr(root, 'aria-label', t('suggest.title'));
+  root.append(answer, question, ballots, button, close);
 
   function makeMove() {
     if (!move || isSent) return;
@@ -99,7 +104,9 @@ export function createSuggestion(root, dispatch) {
     const lines = [...(move.name === 'heal' ? waitingLines(model) : []), outcome, texts.question];
     attr(root, 'data-announce', lines.filter(Boolean).join('\n'));
     attr(root, 'data-move', move.name);
+    attr(root, 'data-ballots', Boolean(oneDecision && owned));
     text(answer, outcome);
+    attr(answer, 'title', outcome);
     text(question, texts.question);
     text(button, texts.label);
     // Unlike `disabled`, this keeps the keyboard focus for the next move.
@@ -122,9 +129,7 @@ export function createSuggestion(root, dispatch) {
       const isRewound = model.seq < (previous?.seq ?? 0);
       if (model.error || isRewound) isSent = false;
       if (isRewound) dismissedEnding = 0;
-      const isSame =
-        previous?.view === model.view && previous.playing === model.playing && previous.live === model.live;
-      if (appears || !isSame) draw(model);
+      if (appears || INPUTS.some((name) => previous?.[name] !== model[name])) draw(model);
     },
   };
 }

@@ -1,4 +1,4 @@
-/** Answers the last question of "Try next": what came of the user's latest action, according to the displayed state. */
+/** Answers the suggestion's last question with what came of the user's latest action, unless "Now" says it. */
 
 import { changesRule } from '../../lib/changed_rules.js';
 import { entryLabel } from '../../lib/format.js';
@@ -8,13 +8,13 @@ import { quorumSize } from '../../lib/quorums.js';
 import { entryFor } from './lost_write.js';
 import { leaderOf } from './roles.js';
 import { activeBugs } from './options.js';
-import { entryInFlight, latestAction, latestMark, sidesOf, votingOf, writeBeforeCrash } from './sandbox_state.js';
+import { entryInFlight, latestAction, latestMark, votingOf, writeBeforeCrash } from './sandbox_state.js';
 
 /** @import { Entry, Mark, Model, NodeView } from '../../types.js' */
 
 /**
  * @typedef {object} Answer
- * @property {'ok'|'both'|'waiting'|'uncommitted'|'side'|'no_side'|'agreed'|'in_flight'|'successor'|'lacks'|'kept'} name
+ * @property {'ok'|'both'|'waiting'|'uncommitted'|'agreed'|'in_flight'|'lacks'|'kept'} name
  * @property {Record<string, string|number>} params
  */
 
@@ -63,16 +63,6 @@ function afterWrite(model, mark) {
 }
 
 /** @param {Model} model @returns {Answer|null} */
-function afterCut(model) {
-  const sides = sidesOf(model);
-  const quorums = sides.filter(({ hasQuorum, only }) => hasQuorum || only);
-  if (sides.length === 0 || quorums.length > 1 || quorums[0]?.only) return null;
-  if (quorums.length === 0) return { name: 'no_side', params: {} };
-  const [{ ids }] = quorums;
-  return { name: 'side', params: { node: ids[0], count: ids.length, of: model.nodes.length } };
-}
-
-/** @param {Model} model @returns {Answer|null} */
 function afterHeal({ view }) {
   const logs = Object.values(view.nodes).map(({ log }) => log.map((entry) => entryLabel(entry)).join());
   const lengths = Object.values(view.nodes).map(lastIndex);
@@ -90,7 +80,7 @@ function afterCrash(model, mark) {
   const entry = request && entryFor(model, request);
   return entry && entry.index > snapshotIndex(leader) && !holds(model, node, entry)
     ? { name: 'lacks', params: { ...params, entry: entryLabel(entry) } }
-    : { name: 'successor', params };
+    : null;
 }
 
 /** @param {Model} model @param {Mark} mark @returns {Answer} */
@@ -102,7 +92,7 @@ function afterRestart(model, mark) {
 }
 
 /** @type {Record<string, (model: Model, mark: Mark) => Answer|null>} */
-const ANSWERS = { write: afterWrite, cut: afterCut, heal: afterHeal, crash: afterCrash, restart: afterRestart };
+const ANSWERS = { write: afterWrite, heal: afterHeal, crash: afterCrash, restart: afterRestart };
 
 /**
  * Returns the outcome of the latest action in a protocol that replicates a log to a quorum.
@@ -117,5 +107,5 @@ export function lastAnswer(model) {
   if (!mark || model.violation || !(protocol.hasQuorums && hasLeaders(protocol) && hasLog(protocol))) return null;
   // The usual reasons need not hold in a changed protocol.
   if (activeBugs(view.options).length > 0 || changesRule(view.options, 'wins', 'commit')) return null;
-  return ANSWERS[mark.kind](model, mark);
+  return ANSWERS[mark.kind]?.(model, mark) ?? null;
 }

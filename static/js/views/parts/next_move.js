@@ -1,8 +1,9 @@
 /**
- * Chooses the move that "Try next" suggests. The first of a fixed list of situations that applies wins. While the
+ * Chooses the move that the strip suggests. The first of a fixed list of moves that applies wins. While the
  * outcome of a move is on its way, the suggestion is to watch, so that fast clicks and slow ones tell the same story.
  */
 
+import { connectedGroups } from '../../geometry/sides.js';
 import { entryLabel } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { entryAt } from '../../lib/log.js';
@@ -25,7 +26,7 @@ import {
 } from './quick_commands.js';
 import { requestText } from './request_text.js';
 import { leaderOf } from './roles.js';
-import { entryInFlight, latestAction, latestMark, sidesOf, writeBeforeCrash } from './sandbox_state.js';
+import { entryInFlight, latestAction, latestMark, writeBeforeCrash } from './sandbox_state.js';
 
 /** @import { Mark, Model, NodeView } from '../../types.js' */
 /** @import { Chosen } from '../../lib/chosen_value.js' */
@@ -36,7 +37,7 @@ import { entryInFlight, latestAction, latestMark, sidesOf, writeBeforeCrash } fr
  * @property {(
  *   | 'duel' | 'propose' | 'write' | 'stranded' | 'quorum' | 'heal' | 'resolve' | 'restart' | 'crash' | 'partition'
  *   | 'block' | 'unblock' | 'lost' | 'drop' | 'overrule' | 'final'
- *   | `watch.${'reply'|'election'|'repair'|'decision'|'blocked'}`
+ *   | `watch.${'reply'|'election'|'cluster'|'repair'|'decision'|'blocked'}`
  * )} name
  * @property {Command[]} commands Empty if there is only something to watch or to read.
  * @property {boolean} [watches] Whether the move only asks the user to watch the run.
@@ -70,6 +71,7 @@ const canElect = (model) => model.protocol.hasQuorums && runningNodes(model).som
 /** Returns whether the cluster can be expected to make progress by itself, at least on one side. @param {Model} model */
 const isWorthWatching = (model) =>
   model.session.timers === 'auto' &&
+  model.situation?.outlook !== 'blocked' &&
   timeoutsSinceAction(model) < MAX_WAIT &&
   !Object.values(model.view.nodes).some(({ paused, stalled }) => paused || stalled) &&
   (model.nodes.every((id) => !model.view.nodes[id].crashed) || canElect(model)) &&
@@ -81,18 +83,37 @@ function watchReply({ view }, node) {
   return client && { name: 'watch.reply', commands: [], watches: true, params: { request: requestText(client) } };
 }
 
+/** Returns whether the situation says who can commit, as in Raft, Multi-Paxos and ZAB. @param {Model} model */
+const hasOutlook = ({ protocol }) => protocol.hasQuorums && hasLeaders(protocol);
+
+/**
+ * Suggests watching for a new leader. It promises one only if the situation does.
+ * @param {Model} model
+ * @returns {Move|false}
+ */
+function watchElection(model) {
+  const isPromised = !hasOutlook(model) || model.situation?.outlook === 'electing';
+  const name = isPromised ? 'watch.election' : 'watch.cluster';
+  return hasLeaders(model.protocol) && { name, commands: [], watches: true };
+}
+
+/** Returns a running leader that is cut off. Without quorums, any partition strands it. @param {Model} model */
+function strandedLeader(model) {
+  const { nodes, view, situation } = model;
+  if (hasOutlook(model)) return situation?.stale[0];
+  const isSplit = connectedGroups(nodes, view.links).length > 1;
+  return isSplit && runningNodes(model).find((id) => isLeading(view.nodes[id].state));
+}
+
 /**
  * Lists the moves during a partition: a write to the leader that is cut off, then one to the leader with a quorum.
  * @param {Model} model
  * @returns {Candidates}
  */
 function partitionMoves(model) {
-  const { view, protocol } = model;
-  const sides = sidesOf(model);
-  const quorum = sides.find(({ hasQuorum }) => hasQuorum && protocol.hasQuorums);
-  const stranded = sides.flatMap((side) => (side === quorum ? [] : side.ids));
-  const cutOff = stranded.find((id) => isLeading(view.nodes[id].state) && !view.nodes[id].crashed);
-  const leader = quorum && leaderOf({ view, nodes: quorum.ids });
+  const { situation, protocol } = model;
+  const cutOff = strandedLeader(model);
+  const leader = situation?.leader;
   const writes = writesSinceCut(model);
   // Without quorums, every side is stranded, and one write makes the point.
   const isAsked = (/** @type {string} */ id) => writes.some(({ node }) => node === id || !protocol.hasQuorums);
@@ -100,7 +121,7 @@ function partitionMoves(model) {
   const canWatch = isWorthWatching(model);
   return [
     cutOff && !isAsked(cutOff) && { name: 'stranded', node: cutOff, commands: writeTo(cutOff) },
-    canWatch && quorum && !leader && hasLeaders(protocol) && { name: 'watch.election', commands: [], watches: true },
+    canWatch && hasOutlook(model) && !leader && watchElection(model),
     leader && !isAsked(leader) && { name: 'quorum', node: leader, commands: writeTo(leader) },
     canWatch && leader && watchReply(model, leader),
   ];
@@ -130,7 +151,7 @@ function outcomesToWatch(model) {
   const isDeciding =
     canBlock(model) && (Object.keys(view.messages).length > 0 || nodes.some(({ phase }) => phase === 'uncertain'));
   return [
-    !leader && hasLeaders(protocol) && { name: 'watch.election', commands: [], watches: true },
+    !leader && watchElection(model),
     isRepairing && { name: 'watch.repair', node: leader, commands: [], watches: true },
     isDeciding && { name: 'watch.decision', commands: [], watches: true },
     watchReply(model),
@@ -229,7 +250,7 @@ function dropInFlight(model) {
 }
 
 /** Lists the moves that the displayed state calls for. @param {Model} model @returns {Candidates} */
-function situations(model) {
+function candidateMoves(model) {
   const { nodes, view, protocol } = model;
   const count = requestCount(model);
   const leader = leaderOf(model);
@@ -266,7 +287,7 @@ function situations(model) {
  * @returns {Move|null}
  */
 export function nextMove(model, chosen, dismissed = 0) {
-  const moves = chosen ? decidedMoves(model, chosen) : situations(model);
+  const moves = chosen ? decidedMoves(model, chosen) : candidateMoves(model);
   const isAllowed = (/** @type {Command} */ command) => Object.keys(command).every(model.may);
   return moves.find((move) => move && move.request !== dismissed && move.commands.every(isAllowed)) || null;
 }

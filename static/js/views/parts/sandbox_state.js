@@ -1,7 +1,5 @@
-/** Queries on the user's actions and the faults that they left, for the questions and answers of "Try next". */
+/** Queries on the user's actions and the faults that they left, for the suggestion's questions and answers. */
 
-import { partitionSides } from '../../geometry/sides.js';
-import { changesRule } from '../../lib/changed_rules.js';
 import { entryLabel } from '../../lib/format.js';
 import { votersOf } from '../../lib/quorums.js';
 import { currentConfiguration } from './roles.js';
@@ -23,14 +21,6 @@ export function writeBeforeCrash(model) {
 
 /** Returns the voting members, also in a protocol without configurations. @param {Model} model */
 export const votingOf = (model) => currentConfiguration(model) ?? { members: votersOf(model), old: [] };
-
-/** Lists the sides of a partition, unless a changed rule decides what a quorum is. @param {Model} model */
-export function sidesOf(model) {
-  const { nodes, view } = model;
-  if (changesRule(view.options, 'wins', 'commit')) return [];
-  const stopped = nodes.filter((id) => view.nodes[id].crashed || view.nodes[id].paused);
-  return partitionSides(nodes, view.links, votingOf(model), stopped, view.options);
-}
 
 /**
  * Finds an entry that a crashed node sent, and that can still reach a running node.

@@ -116,7 +116,7 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
     const key = Object.keys(shown)
       .filter((id) => shown[id]?.cut)
       .join();
-    if (key !== previewKey) preview({ ...model, view: { ...model.view, links: shown } }, layout);
+    if (key !== previewKey) preview({ ...model, situation: null, view: { ...model.view, links: shown } }, layout);
     previewKey = key;
   }
 

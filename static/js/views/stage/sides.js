@@ -40,6 +40,21 @@ export const sideLayers = () => ({
 });
 
 /**
+ * Marks the sides that have enough nodes but can neither commit nor elect, as when a leader can be heard but cannot hear.
+ * @param {Side[]} sides
+ * @param {Model['situation']} situation
+ * @returns {Side[]}
+ */
+export function withOutlook(sides, situation) {
+  if (!situation?.outlook || situation.outlook === 'unsure') return sides;
+  return sides.map((side) =>
+    side.hasQuorum && !side.ids.some((id) => situation.side.includes(id))
+      ? { ...side, hasQuorum: false, isBlocked: true }
+      : side,
+  );
+}
+
+/**
  * Returns the texts of a side's label, longest first.
  * @param {Side} side
  * @param {string[]} stopped The nodes that are not running.
@@ -47,9 +62,11 @@ export const sideLayers = () => ({
  * @param {Enough} [enough]
  * @returns {Array<[verdict: string, detail: string]>}
  */
-export function sideCaptions({ ids, hasQuorum, only, counts }, stopped, counted = 'nodes', enough = 'quorum') {
+export function sideCaptions(side, stopped, counted = 'nodes', enough = 'quorum') {
+  const { ids, hasQuorum, isBlocked, only, counts } = side;
   const phased = counted === 'acceptors' ? '.phase' : '';
-  const verdict = t(only ? `side.only.${only}${phased}` : hasQuorum ? `side.${enough}` : `side.no_${enough}`);
+  const byCount = t(only ? `side.only.${only}${phased}` : hasQuorum ? `side.${enough}` : `side.no_${enough}`);
+  const verdict = isBlocked ? t('side.blocked') : byCount;
   const brief = counts.map((count) => t('side.count', count)).join(t('comma.clause'));
   const full =
     counts.length > 1
@@ -109,6 +126,7 @@ function wallNames({ arms }, sides, isTight, hasClients, enough) {
 export function wallVerdict(sides, enough = 'quorum') {
   const params = { quorum: t(`wall.${enough}`) };
   const able = sides.filter(({ hasQuorum, only }) => hasQuorum || only);
+  if (able.length === 0 && sides.some(({ isBlocked }) => isBlocked)) return t('wall.blocked');
   if (able.length !== 1) return t(able.length === 0 ? 'wall.no_quorum' : 'wall.quorums', params);
   return t(able[0] === sides[0] ? 'wall.no_quorum.below' : 'wall.no_quorum.above', params);
 }
@@ -122,7 +140,7 @@ export function createSides({ walls, names, wallLabels }) {
   const drawWall = createWall(walls, wallLabels);
   /** @type {Partition} */
   let partition = { wall: null, button: null, boxes: [], wallAreas: [] };
-  /** @type {{view: Model['view'], layout: Layout, canHeal: boolean, enough: Enough, key: string}|null} */
+  /** @type {Pick<Model, 'view'|'situation'> & {layout: Layout, canHeal: boolean, enough: Enough, key: string}|null} */
   let last = null;
 
   /**
@@ -162,12 +180,16 @@ export function createSides({ walls, names, wallLabels }) {
   }
 
   return (model, layout, canHeal = false) => {
-    const { view } = model;
+    const { view, situation } = model;
     // Under a changed rule, a majority need not be a quorum.
     const isPlain = model.screen.hidden.includes('quorum') || changesRule(view.options, 'wins', 'commit');
     const enough = isPlain && !hasQuorumSizes(view.options) ? 'majority' : 'quorum';
     const isSame =
-      last?.layout === layout && last.view.links === view.links && last.canHeal === canHeal && last.enough === enough;
+      last?.layout === layout &&
+      last.view.links === view.links &&
+      last.canHeal === canHeal &&
+      last.enough === enough &&
+      last.situation === situation;
     if (isSame && last?.view.nodes === view.nodes && last.view.clients === view.clients) return partition;
     const hasClients = Object.keys(view.clients).length > 0;
     const voters = votersOf(model);
@@ -175,10 +197,10 @@ export function createSides({ walls, names, wallLabels }) {
     const stopped = layout.ids.filter((id) => view.nodes[id]?.crashed || view.nodes[id]?.paused);
     const key = `${configuration.members}/${configuration.old}/${stopped}/${hasClients}`;
     const isCurrent = isSame && key === last?.key;
-    last = { view, layout, canHeal, enough, key };
+    last = { view, situation, layout, canHeal, enough, key };
     if (isCurrent) return partition;
 
-    const sides = partitionSides(layout.ids, view.links, configuration, stopped, view.options);
+    const sides = withOutlook(partitionSides(layout.ids, view.links, configuration, stopped, view.options), situation);
     const isUniform = voters.length === model.nodes.length && !hasQuorumSizes(view.options);
     const counted = isUniform ? 'nodes' : model.protocol.owned ? 'acceptors' : 'voters';
     const wall = wallBetween(
