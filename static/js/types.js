@@ -556,6 +556,7 @@
  *   | {type: 'toggle'}
  *   | {type: 'step'}
  *   | {type: 'stepBack'}
+ *   | {type: 'wholeStep', direction: 1|-1, held?: boolean}
  *   | {type: 'toStart'}
  *   | {type: 'toEnd'}
  *   | {type: 'nextElection'}
@@ -572,7 +573,7 @@
  *   | {type: 'moment', direction: 1|-1}
  *   | {type: 'moments', moments: Moment[]}
  *   | {type: 'lessonStep', index: number}
- *   | {type: 'next'}
+ *   | {type: 'next', held?: boolean}
  *   | {type: 'back'}
  *   | {type: 'select', selection: Selection|null}
  *   | {type: 'why', question: Question}

@@ -18,6 +18,7 @@ import { isPresenting } from '../lib/presenting.js';
 import { respondsByItself } from '../store/lesson_texts.js';
 import { adjacentEvent, nextMark, nodesAt, previousMark } from '../store/queries.js';
 import { gestureText } from '../ui/gesture_text.js';
+import { createStepper } from './stepper.js';
 import { createUndo } from './undo.js';
 import { createWhyActions } from './why_actions.js';
 
@@ -110,6 +111,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
   let awaited = [];
   const undoHistory = createUndo({ store, player, room, arrival });
   const showError = errorReporter(uiState, changed);
+  const stepper = createStepper({ store, player, now, changed }, { stop: stopPlayback, rejectIfReadOnly, sendSteps });
 
   /** @param {string} text */
   function showNotice(text) {
@@ -120,6 +122,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
   /** Stops local playback, and also the server's if this page is the presenter. */
   function stopPlayback() {
     uiState.notice = null;
+    stepper.cancel();
     lessonPlayer.stop();
     if (store.playing().on && store.role() === 'presenter') {
       store.setPlaying({ ...store.playing(), on: false });
@@ -147,10 +150,11 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
    * @param {Record<string, any>} command
    * @param {() => string} [timeoutNotice] Returns a notice to show instead of the server's error if the awaited event
    *   never occurs.
+   * @param {boolean} [continues] Whether the command continues the previous one, and so its animation.
    * @returns {Promise<CommandResult|null>} The result, or null if the server rejected the command.
    */
-  async function sendCommand(command, timeoutNotice) {
-    const first = pendingCommands === 0;
+  async function sendCommand(command, timeoutNotice, continues = false) {
+    const first = pendingCommands === 0 && !continues;
     const before = latest;
     pendingCommands += 1;
     maxDuration = 'step' in command ? MAX_ANIMATION_TIME.step : MAX_ANIMATION_TIME.command;
@@ -299,6 +303,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
 
   function play() {
     uiState.notice = null;
+    stepper.cancel();
     if (store.lesson()) lessonPlayer.play(now());
     else if (store.playing().on) player.live(now());
     else if (player.seq() < player.journal().last()) playRecorded();
@@ -374,7 +379,13 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     }
   }
 
-  /** @param {1|-1} direction */
+  /** @param {number} count @param {boolean} [continues] */
+  function sendSteps(count, continues) {
+    const notice = uiState.parallelRun?.pending ? () => t('note.step.beside') : undefined;
+    return sendCommand({ step: count }, notice, continues);
+  }
+
+  /** Moves by one event. @param {1|-1} direction */
   function stepOnce(direction) {
     stopPlayback();
     if (store.lesson()) {
@@ -383,8 +394,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     }
     const target = adjacentEvent(player.journal(), player.seq(), direction);
     if (target === null) {
-      if (direction > 0 && !rejectIfReadOnly())
-        void sendCommand({ step: 1 }, uiState.parallelRun?.pending ? () => t('note.step.beside') : undefined);
+      if (direction > 0 && !rejectIfReadOnly()) void sendSteps(1);
       return;
     }
     if (direction > 0) player.moveTo(target, now(), { maxDuration: MAX_ANIMATION_TIME.step });
@@ -445,6 +455,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
    */
   function toBranch(id, arrived) {
     gestures += 1; // A later consequence would bring the room back to its branch.
+    stepper.cancel();
     const shown = store.role() === 'presenter' ? room.switchTo(id) : room.visit(id);
     shown.then(arrived).then(changed, showError);
   }
@@ -506,6 +517,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
       stepOnce(1);
     },
     stepBack: () => stepOnce(-1),
+    wholeStep: ({ direction, held }) => stepper.press(direction, held),
     toStart: () => (store.lesson() ? lessonPlayer.go(0) : jump(() => player.seek(0))),
     toEnd() {
       if (store.lesson()) lessonPlayer.go(/** @type {any} */ (store.lesson()).steps.length - 1);

@@ -135,14 +135,23 @@ export function withLessonActions(
     else guess({ type: 'guess', guess: made });
   }
 
+  /** Moves by a whole step of the simulation, unless a guess is pending. @type {Handlers['wholeStep']} */
+  function wholeStep(action) {
+    const isForward = action.direction > 0;
+    // A challenge has its own handler.
+    if (store.session()?.challenge || (isForward && unsubmittedGuess() !== undefined))
+      dispatch({ type: isForward ? 'step' : 'stepBack' });
+    else handlers.wholeStep(action);
+  }
+
   /**
-   * Goes to the next lesson step, or to the next event in a run without steps. A pending guess is scored against the
+   * Goes to the next step of the lesson, or of the simulation if there is no lesson. A pending guess is scored against the
    * first change on the way.
    * @type {Handlers['next']}
    */
   function next(action) {
     if (!store.session()?.lesson) {
-      dispatch({ type: 'step' }); // A challenge has its own handler.
+      dispatch({ type: 'wholeStep', direction: 1, held: action.held });
       return;
     }
     const made = store.lesson() && !player.moving() && !lessonPlayer.aside() ? unsubmittedGuess() : undefined;
@@ -231,8 +240,10 @@ export function withLessonActions(
       if (uiState.round) uiState.round = { ...uiState.round, draft };
     },
     step,
+    wholeStep,
     next,
-    back: (action) => (store.session()?.lesson ? handlers.back(action) : dispatch({ type: 'stepBack' })),
+    back: (action) =>
+      store.session()?.lesson ? handlers.back(action) : dispatch({ type: 'wholeStep', direction: -1 }),
     replay: () => lessonPlayer.replay(now()),
     slides: () => withSlideshow('slides'),
     notes: () => withSlideshow('notes'),

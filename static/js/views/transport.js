@@ -35,7 +35,12 @@ export function createTransport(root, dispatch) {
     ]);
   const replay = button('replay', t('transport.replay'), t('transport.replay.hint'), { type: 'replay' }, 'replay');
   const play = createPlayButton(dispatch);
-  const step = iconButton(t('transport.forward'), 'end', () => dispatch({ type: 'step' }));
+  const step = iconButton(t('transport.forward'), 'end', () => dispatch({ type: 'wholeStep', direction: 1 }));
+  step.addEventListener('keydown', (event) => {
+    if (event.key !== 'Enter' || !event.repeat) return;
+    event.preventDefault(); // A held key must not queue presses that would run after its release.
+    dispatch({ type: 'wholeStep', direction: 1, held: true });
+  });
   const speed = createSpeedButton('speed-button', dispatch);
   const tryIt = button('plain try-button wide-only', t('transport.try'), t('transport.try.hint'), { type: 'tryIt' });
   const arrangements = ARRANGEMENTS.map((arrangement) =>

@@ -53,6 +53,7 @@ const NAVIGATION_ACTIONS = new Set([
   'toggle',
   'step',
   'stepBack',
+  'wholeStep',
   'toStart',
   'toEnd',
   'nextElection',

@@ -17,11 +17,11 @@ export function createClassNavigation(context, { press, isPending, mayGoBack }, 
   const isTeaching = () => classroom().taught && store.role() === 'presenter';
 
   /** Moves this page on. From an experiment, it returns to the class's step, which Skip may have changed. */
-  function next() {
+  function next(held = false) {
     const index = isTeaching() && !store.lesson() ? classroom().progress?.step : null;
     if (typeof index === 'number' && index !== lessonPlayer.lastStep())
       handlers.lessonStep({ type: 'lessonStep', index });
-    else handlers.next({ type: 'next' });
+    else handlers.next({ type: 'next', ...(held && { held }) });
   }
 
   /**
@@ -41,8 +41,8 @@ export function createClassNavigation(context, { press, isPending, mayGoBack }, 
       .catch((error) => (error.code === 'forbidden' ? end() : showError(error)));
   }
 
-  /** @param {ReturnType<typeof classActivity>} activity */
-  function forwardInClass(activity) {
+  /** @param {ReturnType<typeof classActivity>} activity @param {boolean} held */
+  function forwardInClass(activity, held) {
     const { challenge, question, upcoming } = classroom();
     const lesson = store.lesson();
     const step = lessonPlayer.step();
@@ -51,7 +51,7 @@ export function createClassNavigation(context, { press, isPending, mayGoBack }, 
     if (!lesson && activity !== 'join' && !challenge && question?.step !== undefined) next();
     else if (isCovered) press('forward');
     else if (challenge) forwardInChallenge(challenge).catch(showError);
-    else if (!lesson || lessonPlayer.partway()) next();
+    else if (!lesson || lessonPlayer.partway()) next(held);
     else if (lessonPlayer.ended() ? mayGoBack() : isPending()) press('forward');
     else if (lessonPlayer.ended() && upcoming) room.ask('next', { lesson: upcoming.id }).catch(showError);
     else if (lessonPlayer.ended()) context.showDialog('report');
@@ -59,13 +59,14 @@ export function createClassNavigation(context, { press, isPending, mayGoBack }, 
     else press('forward');
   }
 
-  function forwardAlone() {
+  /** @param {boolean} held */
+  function forwardAlone(held) {
     const { question, projecting } = classroom();
     if (projecting && question?.open) revealLocally();
     else if (lessonPlayer.ended()) context.openNextLesson?.();
     else if (projecting && !question && player.moving() && lessonPlayer.needsReader())
       lessonPlayer.go(lessonPlayer.step()); // Finishing the step shows its question.
-    else next();
+    else next(held);
   }
 
   /**
@@ -94,8 +95,8 @@ export function createClassNavigation(context, { press, isPending, mayGoBack }, 
         return;
       }
       if (isPresenting(uiState) && store.session()?.lesson) Object.assign(uiState, { question: null, inspect: false });
-      if (isTeaching()) forwardInClass(activity);
-      else forwardAlone();
+      if (isTeaching()) forwardInClass(activity, held);
+      else forwardAlone(held);
     },
     next: () => move(classroom().question?.open ? 'skip' : 'forward', next),
     back: (action) => move('back', () => handlers.back(action)),

@@ -1,0 +1,119 @@
+/** Handles Step forward and its reverse, in a recorded run and at its end, where the server must take the steps. */
+
+import { protocolNamed } from '../lib/protocol.js';
+import { MAX_EVENT_TIME } from '../store/lesson_player.js';
+import { eventsOfPress, findStep, findStop, idleLeader, messagesBefore } from '../store/steps.js';
+
+/** @import { Run } from '../store/steps.js' */
+
+/** Keeps rapid presses well within the server's default rate limit: a burst of requests, and then one per interval, ms. */
+const PACE = Object.freeze({ burst: 25, interval: 80 });
+
+/** The most requests for one press. A step at a paused node has no events, so a run may have nothing to stop at. */
+const MAX_REQUESTS = 40;
+
+/**
+ * Returns how many steps the server can take at once without passing a change. After a round of heartbeats that changed
+ * nothing, the next one changes nothing either, unless a timer interrupts it or a message was lost by chance.
+ * @param {Run} run
+ * @param {import('../types.js').View} head
+ */
+function safeStepCount(run, head) {
+  const stop = findStop(run, head.seq, -1);
+  const round = stop && idleLeader(run, stop) ? eventsOfPress(run, stop) : [];
+  if (!round.some(({ kind }) => kind === 'timer_fired') || round.some(({ data }) => data.why === 'loss')) return 1;
+  const timers = Object.values(head.nodes).flatMap((node) => Object.values(node.timers ?? {}));
+  const due = messagesBefore(head, timers);
+  return due.every(({ type }) => type === run.protocol.heartbeat) ? Math.max(1, due.length) : 1;
+}
+
+/**
+ * Creates the queue of presses. Each one waits for the server's responses to those before it.
+ * @param {Pick<import('./actions.js').Context, 'store'|'player'|'now'|'changed'>} context
+ * @param {object} playback
+ * @param {() => void} playback.stop
+ * @param {() => boolean} playback.rejectIfReadOnly
+ * @param {(count: number, continues: boolean) => Promise<unknown>} playback.sendSteps Resolves to null on failure.
+ */
+export function createStepper({ store, player, now, changed }, { stop, rejectIfReadOnly, sendSteps }) {
+  /** The directions of the unfinished presses. Cancelling them replaces the array. @type {Array<1|-1>} */
+  let presses = [];
+  /** The wall time up to which earlier requests have used the rate limit, ms. */
+  let usedUntil = -Infinity;
+
+  /** @returns {Run} */
+  function currentRun() {
+    const { event, viewAt } = player.journal();
+    return { event, viewAt, protocol: protocolNamed(store.session()?.cluster?.protocol) };
+  }
+
+  async function pace() {
+    usedUntil = Math.max(usedUntil, now() - PACE.burst * PACE.interval) + PACE.interval;
+    if (usedUntil > now()) await new Promise((resolve) => setTimeout(resolve, usedUntil - now()));
+  }
+
+  /**
+   * Has the server take steps until the run has a stop after event `from`.
+   * @param {number} from
+   * @param {() => boolean} isCancelled
+   * @returns {Promise<boolean>} Whether it succeeded.
+   */
+  async function extendRun(from, isCancelled) {
+    player.seekSeq(player.journal().last()); // A command in the past would start a branch.
+    for (let sent = 0; sent < MAX_REQUESTS && !findStop(currentRun(), from + 1, 1); sent += 1) {
+      await pace();
+      if (isCancelled() || !(await sendSteps(safeStepCount(currentRun(), player.journal().head()), sent > 0)))
+        return false;
+    }
+    return !isCancelled();
+  }
+
+  /** Plays to the next stop after event `from`, or to the end of the run. @param {number} from */
+  function playForward(from) {
+    const run = currentRun();
+    const end = findStop(run, from + 1, 1)?.end;
+    const target = end !== undefined && findStep(run, end + 1, 1) ? end : player.journal().last();
+    player.moveTo(target, now(), { maxDuration: MAX_EVENT_TIME });
+  }
+
+  function jumpBack() {
+    const run = currentRun();
+    const current = findStep(run, player.seq(), -1);
+    const previous = current && findStop(run, current.start - 1, -1);
+    if (previous) player.seekSeq(previous.end);
+  }
+
+  /** @param {Array<1|-1>} queue */
+  async function work(queue) {
+    const isCancelled = () => queue !== presses;
+    for (; queue.length > 0 && !isCancelled(); queue.shift()) {
+      player.finish();
+      const from = player.seq();
+      const hasSteps = findStep(currentRun(), from + 1, 1) !== null;
+      const canExtend = store.role() === 'presenter' && store.session()?.program?.source !== 'trace';
+      if (queue[0] < 0) jumpBack();
+      else if (findStop(currentRun(), from + 1, 1) || (hasSteps && !canExtend)) playForward(from);
+      else if (!rejectIfReadOnly() && (await extendRun(from, isCancelled))) playForward(from);
+      else queue.length = 0;
+      changed();
+    }
+  }
+
+  return {
+    /**
+     * @param {1|-1} direction
+     * @param {boolean} [held] Whether a held key repeats the press. It is ignored while another one is unfinished.
+     */
+    press(direction, held = false) {
+      if (presses.length > 0) {
+        if (!held) presses.push(direction);
+        return;
+      }
+      if (player.moving() && !player.following()) player.finish();
+      stop();
+      presses = [direction];
+      void work(presses);
+    },
+    cancel: () => void (presses = []),
+  };
+}
