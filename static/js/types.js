@@ -325,6 +325,7 @@
 /**
  * @typedef {object} Frame
  * @property {SituationUpdate} [situation] The situation after the last event, if it is new.
+ * @property {SituationRange} [situations] The earlier ones, if commands spread the changes of a playing run.
  * @property {Coverage} [coverage]
  * @property {string} branch
  * @property {number} first

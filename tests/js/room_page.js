@@ -150,7 +150,7 @@ export async function openRoom(what) {
       player.seekSeq(seq);
       if (situationAt(store, player) === undefined) {
         const { situations } = await request({ branch: store.active(), seq, brief: true });
-        for (const change of situations.changes) store.journal().situations.add(change, situations.last);
+        store.journal().situations.addRange(situations, store.journal().last());
       }
       draw();
     },

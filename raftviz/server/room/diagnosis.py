@@ -14,8 +14,9 @@ from raftviz.narrate import describe_resolution, describe_wait, sentence, wait_s
 from raftviz.server.core.errors import internal_error
 from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.room.branches import Branch
-from raftviz.server.room.situations import has_situations, situations_between
-from raftviz.server.wire.responses import SituationRange, Wait, WhyResponse
+from raftviz.server.room.situations import SITUATION_BLOCK, has_situations, situations_between
+from raftviz.server.wire.broadcasts import SituationRange
+from raftviz.server.wire.responses import Wait, WhyResponse
 from raftviz.server.wire.serialize import Encoded, Say
 from raftviz.simulation import Simulation
 from raftviz.utils.yielding import yield_between
@@ -28,9 +29,6 @@ Computing them takes up to about ten seconds.
 
 CACHE_SIZE = 200
 """Number of cached results. A whole class tends to ask about the same moment."""
-
-SITUATION_BLOCK = 2_000
-"""Number of events whose situations are found together, in one replay."""
 
 Result = TypeVar("Result")
 

@@ -9,7 +9,7 @@ from raftviz.server.core.rate_limit import TokenBucket
 from raftviz.server.room.branches import Branch, Branches
 from raftviz.server.room.playback import Playback
 from raftviz.server.room.programs import coverage
-from raftviz.server.room.situations import SituationTracker
+from raftviz.server.room.situations import SituationTracker, situations_within_frame
 from raftviz.server.wire.broadcasts import (
     BranchUpdate,
     Broadcast,
@@ -134,6 +134,8 @@ class Outbox:
             payload["coverage"] = found
         if situation := self.situations.update(branch, last):
             payload["situation"] = situation
+        if self._playback.on and (within := situations_within_frame(branch, last)):
+            payload["situations"] = within
         branch.sent = last
         self.time_passed = False
         self._pending.append(FrameMessage("frame", payload))

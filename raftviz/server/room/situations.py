@@ -9,19 +9,25 @@ gets the current one. Rooms store no situations: a page that stops at any other 
 from __future__ import annotations
 
 import logging
+from collections.abc import Callable
+from typing import TypeVar
 
 from raftviz.diagnosis.summary import Summary
 from raftviz.engine.core.events import Event
 from raftviz.narrate import describe_wait, wire
-from raftviz.server.room.branches import RETAINED_EVENTS, Branch
-from raftviz.server.wire.broadcasts import SituationUpdate
-from raftviz.server.wire.responses import SituationRange
+from raftviz.server.room.branches import Branch
+from raftviz.server.wire.broadcasts import SituationRange, SituationUpdate
 
 ROUTINE_PREFIXES = ("message_", "timer_", "command", "lease_changed", "rule_used", "program_output")
 """The kinds of event that also occur in an idle cluster. A command's changes have their own events.
 
 The page gets this list when it joins a room.
 """
+
+SITUATION_BLOCK = 2_000
+"""Maximum number of events whose situations are found together, in one replay."""
+
+Result = TypeVar("Result")
 
 _log = logging.getLogger("raftviz.room")
 
@@ -57,6 +63,25 @@ def situations_between(branch: Branch, first: int, last: int) -> SituationRange:
     return {"last": last, "changes": [serialize_situation(*each) for each in found]}
 
 
+def situations_within_frame(branch: Branch, last: int) -> SituationRange | None:
+    """Return the situations among the unsent events up to `last`, if commands spread their changes.
+
+    A page pauses before each command and plays the time that it skips, so the previous situation
+    would stand in for too long.
+    """
+    if not has_situations(branch) or branch.last - branch.sent > SITUATION_BLOCK:
+        return None
+    unsent = branch.simulation.event_log[branch.sent : last]
+    commands = [event for event in unsent if event.kind == "command"]
+    changes = list(filter(is_change, unsent)) if commands else []
+    if not changes:
+        return None
+    first, final = changes[0], changes[-1]
+    if first.time == final.time and not any(first.seq < each.seq < final.seq for each in commands):
+        return None
+    return _or_none(lambda: situations_between(branch, first.seq, last))
+
+
 class SituationTracker:
     """Observer of a room's frames, which reports each new situation."""
 
@@ -90,15 +115,19 @@ class SituationTracker:
 
 def _last_change(branch: Branch, last: int) -> int | None:
     """Return the last unsent event up to `last` that is not routine, or may not be."""
-    if branch.last - branch.sent > RETAINED_EVENTS:
-        return last  # Reading the events would need a replay.
+    if branch.last - branch.sent > SITUATION_BLOCK:
+        return last  # Reading so many events can need a replay.
     unsent = branch.simulation.event_log[branch.sent : last]
     return next((event.seq for event in reversed(unsent) if is_change(event)), None)
 
 
 def _summarize(branch: Branch, seq: int) -> Summary | None:
+    return _or_none(lambda: branch.simulation.summary(seq))
+
+
+def _or_none(describe: Callable[[], Result]) -> Result | None:
     try:
-        return branch.simulation.summary(seq)
+        return describe()
     except Exception:  # A fault in a diagnosis must not hold back the room's frames.
         _log.exception("describing the situation failed")
         return None

@@ -60,6 +60,13 @@ class SituationUpdate(TypedDict):
     stale: NotRequired[list[str]]
 
 
+class SituationRange(TypedDict):
+    """Every situation from the event of the first change to event `last`."""
+
+    last: int
+    changes: list[SituationUpdate]
+
+
 class Frame(TypedDict):
     """The events of a branch from `first` to `last`. There are none if only time has passed."""
 
@@ -72,6 +79,7 @@ class Frame(TypedDict):
     log: LogUpdate
     coverage: NotRequired[Coverage]
     situation: NotRequired[SituationUpdate]
+    situations: NotRequired[SituationRange]
 
 
 class BranchInfo(TypedDict):

@@ -14,6 +14,7 @@ from raftviz.server.wire.broadcasts import (
     PlaybackState,
     Poll,
     PollResults,
+    SituationRange,
     SituationUpdate,
 )
 from raftviz.server.wire.challenges import ChallengeInfo, ChallengeKey
@@ -335,13 +336,6 @@ class Wait(TypedDict, total=False):
     counts: list[QuorumCount]
     terms: list[int]
     main: bool
-
-
-class SituationRange(TypedDict):
-    """Every situation from the event of the first change to event `last`."""
-
-    last: int
-    changes: list[SituationUpdate]
 
 
 class WhyResponse(Ok):

@@ -36,10 +36,7 @@ export function createSituationFetcher({ store, player, room, changed }) {
     try {
       /** @type {{situations: SituationRange}} */
       const { situations } = await room.ask('why', { branch: store.active(), seq, brief: true });
-      const { changes, last } = situations;
-      // The frames that follow the journal's last event describe themselves.
-      const end = Math.min(last, journal.last());
-      for (const change of changes.filter((each) => each.seq <= end)) journal.situations.add(change, end);
+      journal.situations.addRange(situations, journal.last());
       changed();
     } catch {
       pause = RETRY_INTERVAL; // The user asked for nothing, so no error is shown.

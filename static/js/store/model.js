@@ -300,7 +300,7 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     arrows: journal.presentation.arrows,
     flight: journal.presentation.maxFlightTime(),
     roles: journal.roles,
-    situationNear: (seq) => journal.situations.before(seq)?.situation ?? null,
+    situationNear: journal.situations.near,
     marks: journal.marks,
     session,
     nodes: nodesAt(view, session),

@@ -13,7 +13,9 @@ import { countUpTo } from './bisect.js';
 /**
  * @typedef {object} Situations
  * @property {(seq: number) => Span|undefined} before Returns the last span that starts at or before an event.
+ * @property {(seq: number) => Situation|null} near Returns that span's situation.
  * @property {(update: SituationUpdate, last: number) => void} add Stores a situation that holds up to event `last`.
+ * @property {(range: import('../types.js').SituationRange, end: number) => void} addRange Stores a range up to `end`.
  * @property {(events: readonly WireEvent[], update?: SituationUpdate) => void} follow Stores what a frame shows.
  * @property {(seq: number) => void} evict Forgets the spans that end before an event.
  * @property {(seq: number) => Situations} until Returns a copy that ends at an event.
@@ -78,7 +80,11 @@ export function createSituations(spans = []) {
 
   return {
     before,
+    near: (seq) => before(seq)?.situation ?? null,
     add,
+    addRange({ changes, last }, end) {
+      for (const change of changes) if (change.seq <= end) add(change, Math.min(last, end));
+    },
     follow,
     evict: (seq) => void spans.splice(0, countEnded(seq - 1)),
     until: (seq) =>

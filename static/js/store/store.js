@@ -155,14 +155,15 @@ export function createStore(texts = null) {
   }
 
   /** @type {Store['frame']} */
-  function frame({ branch, events, now, last: reached, playing: state, log, coverage, situation }) {
+  function frame({ branch, events, now, last: reached, playing: state, log, coverage, ...described }) {
     let journal = journals.get(branch);
     if (!journal) {
       journal = createJournal();
       journals.set(branch, journal);
     }
     journal.append(events, now);
-    journal.situations.follow(events, situation);
+    journal.situations.follow(events, described.situation);
+    if (described.situations) journal.situations.addRange(described.situations, reached);
     updateBranch(branch, { last: events.length ? reached : journal.last(), now, ...(coverage && { coverage }) });
     mergeLog(branch, log);
     if (branch === active && state) playing = state;

@@ -1,7 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { openRoom } from '../room_page.js';
+import { createSituationFetcher } from '../../../static/js/controllers/situation_fetcher.js';
+import { createPlayer } from '../../../static/js/store/player.js';
+import { createSituations, situationAt, situationIn } from '../../../static/js/store/situations.js';
+import { createStore } from '../../../static/js/store/store.js';
+import { flush } from '../fake_dom.js';
+import { openRoom, request } from '../room_page.js';
 
 const SECOND = { advance: 1000 };
 
@@ -20,3 +25,87 @@ for (const protocol of ['raft', 'multi-paxos', 'zab']) {
     assert.notDeepEqual(room.model().situation.say, situation.say);
   });
 }
+
+const update = (seq, key) => ({ seq, say: [key, {}] });
+
+/** Returns events from `first` on: a change for each "x" in `pattern`, and a message for each ".". */
+const events = (first, pattern) =>
+  [...pattern].map((each, i) => ({ seq: first + i, kind: each === 'x' ? 'role_changed' : 'message_sent' }));
+
+/** Returns the key of the situation at each event up to `last`, with "?" for an unknown one. */
+const known = (situations, last) =>
+  Array.from({ length: last }, (_, i) => situationIn({ situations }, i + 1)?.say[0] ?? '?').join('');
+
+test('a frame leaves a gap between its first and last change', () => {
+  const situations = createSituations();
+  situations.add(update(1, 'a'), 1);
+  situations.follow(events(2, '..'));
+  situations.follow(events(4, '.x.x.'));
+  situations.follow(events(9, 'x.x'), update(11, 'b'));
+  situations.follow(events(12, '.x.'));
+  assert.equal(known(situations, 15), 'aaaa??aa??bbbb?');
+  situations.add(update(3, 'c'), 7);
+  situations.add(update(13, 'd'), 13);
+  assert.equal(known(situations, 14), 'aaccccca??bbdb');
+  assert.equal(known(situations.until(5), 6), 'aaccc?');
+  situations.evict(8);
+  assert.equal(known(situations, 8), '???????a');
+});
+
+test('only a moving cursor keeps the previous situation in a gap, and not for long', () => {
+  const journal = { situations: createSituations(), pOf: (seq) => seq * 1000 };
+  journal.situations.add(update(1, 'a'), 1);
+  assert.equal(situationIn(journal, 2), undefined);
+  assert.equal(situationIn(journal, 3, { p: 3000, rate: 1 / 20 }).say[0], 'a');
+  assert.equal(situationIn(journal, 15, { p: 15_000, rate: 1 / 20 }), undefined);
+});
+
+/** Joins a room that has replaced its leader, as a page does after a reload. */
+async function joinAfterFailover(context) {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  await room.run(SECOND, { crash: 'leader' }, SECOND);
+  const store = createStore();
+  store.opened(await request({ join: 'viewer' }));
+  const player = createPlayer(store.journal(), 1);
+  const responses = [];
+  const ask = (_, message) => responses[responses.push(request(message)) - 1];
+  const fetcher = createSituationFetcher({ store, player, room: { ask }, changed() {} });
+  context.mock.timers.enable({ apis: ['setTimeout'] });
+
+  async function visit(seq, fields) {
+    player.seekSeq(seq);
+    fetcher.update({ situation: situationAt(store, player), connection: 'open', role: 'viewer', ...fields });
+    await Promise.all(responses);
+    await flush();
+    context.mock.timers.tick(1000);
+    return situationAt(store, player);
+  }
+  return { store, player, visit, responses };
+}
+
+test('a page that joins asks nothing, and a rewind through every event asks once', async (context) => {
+  const { store, visit, responses } = await joinAfterFailover(context);
+  const last = store.journal().last();
+  assert.ok(await visit(last));
+  assert.equal(responses.length, 0);
+  for (let seq = last; seq > 0; seq -= 1) assert.ok(await visit(seq));
+  assert.equal(responses.length, 1);
+});
+
+test('a live viewer and a page without a connection do not ask', async (context) => {
+  const { visit, responses } = await joinAfterFailover(context);
+  await visit(5, { live: true });
+  await visit(5, { connection: 'reconnecting' });
+  assert.equal(responses.length, 0);
+});
+
+test('challenges, programs and lessons have no situation', async (context) => {
+  const { store, player } = await joinAfterFailover(context);
+  for (const other of [
+    { session: () => ({ challenge: {} }) },
+    { session: () => ({ program: {} }) },
+    { lesson: () => ({}) },
+  ]) {
+    assert.equal(situationAt({ ...store, ...other }, player), null);
+  }
+});

@@ -13,7 +13,7 @@ from raftviz.raft.rulebook import RULES
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.room.diagnosis import DiagnosisCache, precompute_waits
 from raftviz.server.room.situations import SituationTracker, is_change, serialize_situation
-from raftviz.server.wire.requests import Fork, HistoryPoint, Play
+from raftviz.server.wire.requests import Do, Fork, HistoryPoint, Play
 from raftviz.simulation import Simulation
 from tests.server.room_helpers import RoomHarness, manual, sandbox
 
@@ -70,9 +70,12 @@ def test_playing_room_describes_only_changes_and_sends_only_new_situations(
     play_a_second(harness)
     assert harness.room.welcome(ClientRole.VIEWER, None)["situation"]["say"]
     assert not calls
-    harness.do({"write": {"key": "x", "value": 1}})
+    harness.do({"isolate": "node2"})
     play_a_second(harness)
-    assert calls
+    harness.messages.clear()
+    calls.clear()
+    play_a_second(harness)
+    assert calls, "node2's elections keep failing"
     assert situations(harness) == []
     harness.do({"crash": "leader"})
     (situation,) = situations(harness)
@@ -89,6 +92,32 @@ def test_idle_cluster_has_a_situation_under_a_changed_rule(rule: str) -> None:
     assert situation["say"]
     idle = harness.do({"advance": 200})
     assert not any(map(is_change, harness.room.active.simulation.events[idle["first"] :]))
+
+
+@pytest.mark.parametrize(
+    ("commands", "is_spread"),
+    [
+        ([{"crash": "leader"}], False),
+        ([{"crash": "node1"}, {"crash": "node2"}], True),
+        ([{"timeout": "node1"}, {"advance": 500}], True),
+    ],
+)
+def test_playing_frame_has_every_situation_if_commands_spread_its_changes(
+    commands: list[dict[str, Any]], is_spread: bool
+) -> None:
+    harness = sandbox()
+    harness.do({"advance": 1000})
+    harness.request(Play(0.01))
+    harness.messages.clear()
+    for command in commands:
+        harness.room.submit(Do(command), lambda _: None)
+    harness.update(after=0.1)
+    (frame,) = harness.sent("frame")
+    assert ("situations" in frame) == is_spread
+    if is_spread:
+        changes = frame["situations"]["changes"]
+        assert len(changes) > 1
+        assert changes == [expected(harness, each["seq"]) for each in changes]
 
 
 def test_room_with_manual_timers_has_situations() -> None:
@@ -161,7 +190,7 @@ def test_failed_diagnosis_does_not_stop_the_room(monkeypatch: pytest.MonkeyPatch
 
 
 def test_long_command_is_described_only_at_its_end(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("raftviz.server.room.situations.RETAINED_EVENTS", 10)
+    monkeypatch.setattr("raftviz.server.room.situations.SITUATION_BLOCK", 10)
     harness = sandbox()
     harness.do({"advance": 1000})
     assert situations(harness) == [expected(harness, harness.room.active.last)]

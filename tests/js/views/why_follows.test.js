@@ -1,0 +1,103 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { createWhyActions } from '../../../static/js/controllers/why_actions.js';
+import { createModel, createUiState } from '../../../static/js/store/model.js';
+import { createPlayer } from '../../../static/js/store/player.js';
+import { createWhy } from '../../../static/js/views/why.js';
+import { flush } from '../fake_dom.js';
+import { all, openRoom, request, texts } from '../room_page.js';
+
+const explain = ({ say }) => ({ text: JSON.stringify(say), sources: [] });
+
+/** Opens Why? about the cluster in a run that consists of `commands`, at the first event of the last one. */
+async function openWhy(context, ...commands) {
+  const { store, run, seekSeq } = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  await run(...commands);
+  await seekSeq(2); // This fetches every situation.
+  const journal = store.journal();
+  const player = createPlayer(journal, 1 / 20);
+  const uiState = { ...createUiState(), connection: 'open' };
+  const lessonPlayer = new Proxy({}, { get: () => () => null });
+  const [responses, gestures] = [[], []];
+  const ask = (_, message) => responses[responses.push(request({ ...message, brief: false })) - 1];
+  const handlers = createWhyActions(
+    { store, player, lessonPlayer, uiState, room: { ask }, changed() {} },
+    async (fix) => void gestures.push(fix),
+  );
+  const root = document.body.appendChild(document.createElement('div'));
+  const view = createWhy(root, (action) => handlers[action.type](action));
+  context.mock.timers.enable({ apis: ['setTimeout'] });
+
+  function draw(seq, fields) {
+    player.seekSeq(seq);
+    const model = { ...createModel(store, player, lessonPlayer, uiState, explain), playing: true, ...fields };
+    view.update(model);
+    return model;
+  }
+
+  /** Draws an event, lets a second pass, and draws it again with any response. */
+  async function stay(seq, fields) {
+    draw(seq, fields);
+    context.mock.timers.tick(1000);
+    await Promise.all(responses);
+    await flush();
+    return draw(seq, fields);
+  }
+
+  const start = journal.events.findLast(({ kind }) => kind === 'command').seq;
+  player.seekSeq(start);
+  handlers.why({ question: { kind: 'all', at: start } });
+  await stay(start);
+  return { root, draw, stay, start, last: journal.last(), responses, gestures, handlers };
+}
+
+const CRASHED = [{ advance: 1000 }, { crash: 'leader' }, { advance: 1000 }];
+
+test('the headline changes with the situation, and the old details go with it', async (context) => {
+  const { root, draw, stay, start, last } = await openWhy(context, ...CRASHED);
+  const before = draw(start).situation;
+  assert.ok(all('.why-not', root).length > 0);
+  const { situation } = draw(last);
+  assert.notEqual(situation, before);
+  assert.deepEqual(texts('.why-answer', root), [JSON.stringify(situation.headline)]);
+  assert.deepEqual(all('.why-not', root), []);
+  await stay(last);
+  assert.ok(all('.why-not', root).length > 0);
+});
+
+test('heartbeats cause no requests, and leave the fix in place', async (context) => {
+  const { root, stay, start, last, responses, gestures } = await openWhy(context, ...CRASHED, { advance: 200 });
+  const [fix] = all('.why-help', root);
+  for (let seq = start; seq <= last; seq += 1) await stay(seq);
+  assert.equal(responses.length, 1);
+  assert.ok(root.contains(fix));
+  fix.click();
+  assert.equal(gestures.length, 1);
+});
+
+test('a burst of changes causes one request', async (context) => {
+  const { draw, start, last, responses } = await openWhy(context, ...CRASHED);
+  for (let seq = start; seq <= last; seq += 1) {
+    draw(seq);
+    await Promise.all(responses);
+    await flush();
+  }
+  assert.equal(responses.length, 2);
+});
+
+test('a student who follows a live class leaves the asking to the teacher', async (context) => {
+  const { stay, last, responses } = await openWhy(context, ...CRASHED);
+  await stay(last, { live: true, role: 'viewer', classroom: { following: true } });
+  assert.equal(responses.length, 1);
+});
+
+test('an answer about an event stays, and gives its time', async (context) => {
+  const { root, stay, start, last, handlers } = await openWhy(context, ...CRASHED);
+  handlers.why({ question: { kind: 'event', seq: start - 1 } });
+  await stay(start);
+  const answer = root.textContent;
+  await stay(last);
+  assert.equal(root.textContent, answer);
+  assert.match(texts('.why-moment', root)[0], /1,000/);
+});
