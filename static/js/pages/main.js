@@ -55,7 +55,7 @@ import { INSPECT_KEY, advanceModel, createModel, createUiState } from '../store/
 import { createObserverModel } from '../store/observer.js';
 import { createPlayer } from '../store/player.js';
 import { createStore } from '../store/store.js';
-import { createAnnouncer, shownSuggestion } from '../ui/announce.js';
+import { createAnnouncer, shownSituation, shownSuggestion } from '../ui/announce.js';
 import { guardCharacterKeys } from '../ui/character_keys.js';
 import { listenToQuestions } from '../ui/ask_why.js';
 import { copy } from '../ui/clipboard.js';
@@ -431,7 +431,7 @@ const parts = [
         }),
       ]
     : []),
-  ...(region ? [createAnnouncer(region, undefined, shownSuggestion)] : []),
+  ...(region ? [createAnnouncer(region, undefined, shownSuggestion, shownSituation)] : []),
 ];
 
 guardCharacterKeys();

@@ -7,7 +7,6 @@ import { t } from '../lib/i18n.js';
 import { shownStep } from '../lib/shown_step.js';
 import { isLeading } from '../lib/protocol.js';
 import { stepText } from '../views/parts/last_step.js';
-import { situationText } from '../views/parts/situation_text.js';
 
 /** @import { Model, WireEvent } from '../types.js' */
 
@@ -144,6 +143,9 @@ function stepLines(model, previous) {
   return step && event?.kind !== 'command' ? [{ text: step.text, priority: PAGE_PRIORITY }] : [];
 }
 
+/** Returns the words of "Now"; '' if there are none. */
+export const shownSituation = () => document.querySelector('.caption-now')?.getAttribute('title') ?? '';
+
 /** Returns what the visible suggestion has to say; '' if there is none. */
 export const shownSuggestion = () =>
   document.querySelector('#suggestion:not([hidden])')?.getAttribute('data-announce') ?? '';
@@ -153,22 +155,24 @@ export const shownSuggestion = () =>
  * @param {Element} region The ARIA live region.
  * @param {(callback: () => void, ms: number) => void} [schedule]
  * @param {() => string} [readSuggestion] Returns the current suggestion, which is read after the pending lines.
+ * @param {() => string} [readSituation] Returns the current situation, which is read before the suggestion.
  * @returns {{update: (model: Model, previous: Model|null) => void}}
  */
 export function createAnnouncer(
   region,
   schedule = (callback, ms) => void setTimeout(callback, ms),
   readSuggestion = () => '',
+  readSituation = () => '',
 ) {
   /** @type {Line[]} */
   let pending = [];
   let waiting = false;
   let lastSuggestion = '';
-  let situation = '';
   let lastSituation = '';
 
   function speak() {
     // Only the current situation is read, so one that passes between two announcements is never heard.
+    const situation = readSituation() || lastSituation;
     if (situation !== lastSituation) pending.push({ text: situation, priority: PAGE_PRIORITY });
     lastSituation = situation;
     const suggestion = readSuggestion();
@@ -184,7 +188,6 @@ export function createAnnouncer(
   return {
     update(model, previous) {
       if (!previous) return;
-      situation = situationText(model) || situation;
       const message = pageMessage(model, previous);
       // The user has acted since the pending lines, so a message replaces them.
       if (message) pending = [{ text: message, priority: PAGE_PRIORITY }];

@@ -3,7 +3,7 @@
  * during playback, and the step just taken at a paused cursor. The caption also marks joint consensus.
  */
 
-import { attr, hide, html, text } from '../lib/dom.js';
+import { attr, hide, html, text, toggle } from '../lib/dom.js';
 import { withOutput } from '../lib/program.js';
 import { isRefused } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
@@ -11,9 +11,10 @@ import { whyTopic } from '../lib/why_topic.js';
 import { stepText } from './parts/last_step.js';
 import { createHeadlines } from './parts/narration.js';
 import { currentConfiguration } from './parts/roles.js';
-import { situationText } from './parts/situation_text.js';
 
-/** @import { Model, WireEvent } from '../types.js' */
+/** @import { Model, Say, WireEvent } from '../types.js' */
+
+/** @typedef {{text: string, seq: number, output?: string}} Last The words, their event, and what a program printed. */
 
 /** The fields of a model on which the words depend. */
 const INPUTS = /** @type {const} */ (['seq', 'branch', 'lesson', 'role', 'session', 'explain', 'playing', 'situation']);
@@ -40,24 +41,63 @@ const withBoldNames = (sentence, nodes) =>
   sentence.split(/([\w-]+)/).map((word) => (nodes.includes(word) ? html('b', { text: word }) : word));
 
 /**
+ * Returns whether "Last" omits a notable event. A violation has its own banner, and a challenge sends `settle` without
+ * the student asking for it.
+ * @param {Model} model
+ * @param {WireEvent} event
+ */
+const isQuiet = ({ session }, { kind, data }) =>
+  kind === 'invariant_violated' || (kind === 'command' && 'settle' in data.command && session.challenge);
+
+/** @param {Model} model @param {WireEvent} notable @returns {Last} */
+function describeEvent(model, notable) {
+  const { event, output } = withOutput(model, notable);
+  return { text: model.explain(event)?.text ?? '', seq: event.seq, output };
+}
+
+/** @param {Model} model @returns {Last|null} The step just taken, or its event if a lab program printed something. */
+function describeStep(model) {
+  const step = stepText(model);
+  const event = step && model.event(step.seq);
+  const printing = event && describeEvent(model, event);
+  return printing?.output ? printing : step;
+}
+
+/**
+ * Splits the words of "Now" into the headline and the rest.
+ * @param {Model} model
+ * @returns {[headline: string, rest: string]}
+ */
+function situationTexts({ situation, explain }) {
+  if (!situation) return ['', ''];
+  const textOf = (/** @type {Say} */ say) => explain(/** @type {WireEvent} */ ({ say, kind: '' }))?.text ?? '';
+  const headline = textOf(situation.headline);
+  return [headline, textOf(situation.say).slice(headline.length)];
+}
+
+/**
  * Creates one of the caption's two lines. Its tooltip has the whole text, which may be cut off.
  * @param {'now'|'last'} name
  */
 function createLine(name) {
-  const label = html('span', { class: 'caption-label' });
-  const words = html('span', { class: 'caption-words' });
-  const root = html('span', { class: `caption-${name}`, hidden: true }, [html('span', {}, [label, words])]);
+  const [label, main, rest] = [html('span', { class: 'caption-label' }), html('span'), html('span')];
+  const box = html('span', {}, [label, main, rest]);
+  const root = html('span', { class: `caption-${name}`, hidden: true }, [box]);
   let shown = '';
   return {
     root,
-    /** @param {string} sentence @param {string[]} nodes @param {boolean} isLabeled */
-    draw(sentence, nodes, isLabeled) {
-      text(label, sentence && isLabeled ? `${t(`caption.${name}`)} ` : '');
-      if (sentence === shown) return;
-      shown = sentence;
-      hide(root, !sentence);
-      attr(root, 'title', sentence);
-      words.replaceChildren(...withBoldNames(sentence, nodes), sentence && ' ');
+    rest,
+    isCutOff: () => box.scrollHeight > box.clientHeight + 1,
+    /** @param {[main: string, rest: string]} texts @param {string[]} nodes @param {boolean} isLabeled */
+    draw(texts, nodes, isLabeled) {
+      const whole = texts.join('');
+      text(label, whole && isLabeled ? `${t(`caption.${name}`)} ` : '');
+      if (whole === shown) return;
+      shown = whole;
+      hide(root, !whole);
+      attr(root, 'title', whole);
+      main.replaceChildren(...withBoldNames(texts[0], nodes));
+      rest.replaceChildren(...withBoldNames(texts[1], nodes));
     },
   };
 }
@@ -70,6 +110,8 @@ function createLine(name) {
  */
 export function createCaption(root, dispatch) {
   let topic = '';
+  /** Where the cursor last came to rest. @type {{branch: string, seq: number, words: Last|null}|null} */
+  let stop = null;
   const headlines = createHeadlines();
   const joint = html('span', { class: 'stage-joint', hidden: true }, [
     t('stage.joint'),
@@ -89,7 +131,7 @@ export function createCaption(root, dispatch) {
     },
     [
       html('span', { class: 'caption-lines' }, [
-        html('span', { class: 'caption-text' }, [nowLine.root, lastLine.root]),
+        html('span', { class: 'caption-text' }, [nowLine.root, ' ', lastLine.root]),
         output,
       ]),
       html('span', { class: 'caption-why', text: t('tab.why') }),
@@ -107,52 +149,62 @@ export function createCaption(root, dispatch) {
   }
 
   /**
-   * Returns the words of "Last", the event that they are about, and what a lab program printed.
+   * Returns the words of "Last". A step stays while the cursor moves on to the next one, unless a notable event follows.
    * @param {Model} model
-   * @returns {{text: string, seq: number, output?: string}|null}
+   * @returns {Last|null}
    */
   function latest(model) {
-    const { challenge, program } = model.session;
+    const { playing, live, branch, seq, origin, session } = model;
+    if (live || stop?.branch !== branch || stop.seq > seq) stop = null;
     // A challenge has no steps: it shows the outcome of each move.
-    const step = model.playing || challenge || model.seq <= model.origin.seq ? null : stepText(model);
-    if (step && !program) return step;
-    // A violation has its own banner, and a challenge sends `settle` without the student asking for it.
-    const isQuiet = (/** @type {WireEvent} */ { kind, data }) =>
-      kind === 'invariant_violated' || (kind === 'command' && 'settle' in data.command && challenge);
-    const notable = step
-      ? model.event(step.seq)
-      : headlines(model).find((each) => each.seq > model.origin.seq && !isQuiet(each));
-    if (!notable) return null;
-    const { event, output } = withOutput(model, notable);
-    return { text: (!output && step?.text) || (model.explain(event)?.text ?? ''), seq: event.seq, output };
+    if (!playing && !session.challenge && seq > origin.seq) stop = { branch, seq, words: describeStep(model) };
+    const event = headlines(model).find((each) => each.seq > origin.seq && !isQuiet(model, each));
+    if (stop?.words && stop.seq >= (event?.seq ?? 0)) return stop.words;
+    return event ? describeEvent(model, event) : null;
   }
 
   /** @param {Model} model */
   function drawWords(model) {
     const { nodes, session } = model;
     const isFree = model.lesson === null && nodes.length > 0;
+    // The strip keeps its layout while the room has yet to describe the situation.
     const hasNow = isFree && !session.challenge && !session.program;
-    const now = situationText(model);
+    const hasSituation = model.situation !== null;
     const last = isFree ? latest(model) : null;
     const hintText = t(openingHint(model));
     attr(root, 'data-now', hasNow);
-    nowLine.draw(now, nodes, true);
-    lastLine.draw(last?.text || (now && hintText), nodes, hasNow && Boolean(last?.text));
+    lastLine.draw([last?.text || (hasSituation ? hintText : ''), ''], nodes, hasNow && Boolean(last?.text));
     const lastTopic = last && whyTopic('event', last.seq);
-    topic = now || !lastTopic ? whyTopic('all') : lastTopic;
+    topic = hasSituation || !lastTopic ? whyTopic('all') : lastTopic;
     attr(button, 'data-ask', topic);
     attr(lastLine.root, 'data-ask', lastTopic);
     hide(output, !last?.output);
     text(output, last?.output?.replaceAll('\n', ' ⏎ ') ?? '');
-    hide(button, !now && !last?.text);
+    hide(button, !hasSituation && !last?.text);
     hide(hint, !isFree || !button.hidden);
     text(hint, hintText);
+    fit(model, last !== null && last === stop?.words);
+  }
+
+  /**
+   * Hides the second sentence of "Now" while a step needs its room.
+   * @param {Model} model
+   * @param {boolean} isStep
+   */
+  function fit({ playing }, isStep) {
+    // Measuring forces a layout, which playback cannot afford.
+    if (playing && isStep) return;
+    toggle(nowLine.rest, 'visually-hidden', false);
+    if (isStep && nowLine.rest.textContent) toggle(nowLine.rest, 'visually-hidden', lastLine.isCutOff());
   }
 
   return {
     update(model, previous) {
       if (previous?.view.nodes !== model.view.nodes) drawJoint(model);
-      if (INPUTS.some((name) => previous?.[name] !== model[name])) drawWords(model);
+      if (INPUTS.every((name) => previous?.[name] === model[name])) return;
+      if (previous?.situation !== model.situation || previous.explain !== model.explain)
+        nowLine.draw(situationTexts(model), model.nodes, true);
+      drawWords(model);
     },
   };
 }

@@ -2,9 +2,10 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import { t } from '../../../static/js/lib/i18n.js';
-import { createAnnouncer, MAX_SENTENCES, shownSuggestion } from '../../../static/js/ui/announce.js';
+import { createAnnouncer, MAX_SENTENCES, shownSituation, shownSuggestion } from '../../../static/js/ui/announce.js';
 import { createPhrases } from '../../../static/js/ui/phrases.js';
 import { createStatus } from '../../../static/js/views/status.js';
+import { stepText } from '../../../static/js/views/parts/last_step.js';
 import { PHRASES } from '../english.js';
 import { openRoom, texts } from '../room_page.js';
 
@@ -13,11 +14,11 @@ const explain = createPhrases(PHRASES.en);
 const switchTo = (name) => t('announce.branch', { name });
 
 /** Opens a sandbox with a leader, and listens to its live region. */
-async function listen(readSuggestion) {
+async function listen(readSuggestion, readSituation) {
   const room = await openRoom({ sandbox: { nodes: 5, seed: 1 } });
   const region = { textContent: '' };
   const timers = [];
-  const announcer = createAnnouncer(region, (callback) => timers.push(callback), readSuggestion);
+  const announcer = createAnnouncer(region, (callback) => timers.push(callback), readSuggestion, readSituation);
   let previous = null;
 
   /** Shows the announcer the current model, with other values for some fields. */
@@ -144,4 +145,22 @@ test('names the write that hangs before it suggests healing', async () => {
   }
   assert.equal(root.dataset.move, 'heal');
   assert.match(shownSuggestion().split('\n')[0], /y=2/);
+});
+
+test('announces a changed situation once, however often an election fails', async () => {
+  const { room, hear, leader } = await listen(undefined, shownSituation);
+  const heard = await hear({ isolate: room.model().nodes.find((id) => id !== leader) });
+  for (let round = 0; round < 6; round += 1) heard.push(...(await hear({ advance: 300 })));
+  assert.equal(heard.filter((line) => line === shownSituation()).length, 1);
+});
+
+test('announces the step at which the cursor comes to rest, once', async () => {
+  const { room, update, take } = await listen();
+  take();
+  await room.run({ step: 3 });
+  update();
+  update({ playing: false });
+  assert.deepEqual(take(), [stepText({ ...room.model(), explain }).text]);
+  update({ playing: false });
+  assert.deepEqual(take(), []);
 });

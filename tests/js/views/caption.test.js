@@ -1,40 +1,88 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { t } from '../../../static/js/lib/i18n.js';
 import { parseTopic } from '../../../static/js/lib/why_topic.js';
+import { createPhrases } from '../../../static/js/ui/phrases.js';
 import { createCaption } from '../../../static/js/views/caption.js';
+import { stepText } from '../../../static/js/views/parts/last_step.js';
+import { PHRASES } from '../english.js';
 import { openRoom } from '../room_page.js';
 
 const SECOND = { advance: 1000 };
-const explain = ({ say }) => ({ text: JSON.stringify(say) });
+const LIVE = { playing: true, live: true };
+const explain = createPhrases(PHRASES.en);
 
-/** Opens a sandbox whose leader has crashed, restarted and caught up. */
-async function afterRestart(protocol = 'raft') {
+/** Opens a sandbox with a leader. `show` draws the caption, with other values for some fields of the model. */
+async function openCaption(protocol = 'raft') {
   const room = await openRoom({ sandbox: { nodes: 3, seed: 1, protocol } });
-  await room.run(SECOND, { write: { key: 'x', value: 1 } }, SECOND, { crash: 'leader' }, SECOND);
-  const { events, pOf, last } = room.store.journal();
-  await room.run({ restart: events.find(({ kind }) => kind === 'crashed').node }, SECOND);
+  await room.run(SECOND);
   const root = document.createElement('div');
   const caption = createCaption(root, () => {});
   let previous = null;
 
-  function show(seq = last(), fields = {}) {
-    const model = { ...room.model(), seq, p: pOf(seq), explain, connection: 'open', ...fields };
+  function show(fields = {}) {
+    const model = { ...room.model(), explain, ...fields };
     caption.update(model, previous);
     previous = model;
-    const [topic] = parseTopic(root.querySelector('button').dataset.ask);
-    return { topic, say: JSON.parse(root.querySelector('.caption-text').textContent || 'null') };
+    const [now, last] = ['now', 'last'].map((name) => root.querySelector(`.caption-${name}`).title);
+    return { now, last, topic: parseTopic(root.querySelector('.caption-event').dataset.ask)[0] };
   }
-  return { store: room.store, show };
+  const follower = room.model().nodes.find((id) => id !== room.model().situation.leader);
+  return { room, root, show, follower };
 }
 
-test('a changed decision without a mark gets the caption only at a paused cursor', async () => {
-  const { store, show } = await afterRestart();
-  const { event: eventAt } = store.journal();
-  const seq = store.journal().last() - 1;
-  const decision = { ...eventAt(seq), kind: 'rule_used', data: { value: true, raft: false }, say: ['decision', {}] };
-  const event = (each) => (each === seq ? decision : eventAt(each));
-  assert.notDeepEqual(show(seq, { event, playing: true }).say, decision.say);
-  show();
-  assert.deepEqual(show(seq, { event, playing: false, situation: null }).say, decision.say);
+for (const protocol of ['raft', 'multi-paxos', 'zab']) {
+  test(`${protocol}: Now stays while an isolated node keeps failing to be elected`, async () => {
+    const { room, root, show, follower } = await openCaption(protocol);
+    await room.run({ isolate: follower }, SECOND);
+    const now = explain(room.model().situation).text;
+    for (let round = 0; round < 5; round += 1) {
+      await room.run({ advance: 130 });
+      const shown = show(LIVE);
+      assert.deepEqual([shown.now, shown.topic], [now, 'all']);
+      assert.ok([now, shown.last].every((each) => root.querySelector('.caption-text').textContent.includes(each)));
+    }
+  });
+}
+
+test('Last is the latest notable event during playback, and the step at a paused cursor', async () => {
+  const { room, show, follower } = await openCaption();
+  await room.run({ crash: follower }, SECOND);
+  assert.equal(show().last, stepText({ ...room.model(), explain }).text);
+  assert.equal(show(LIVE).last, explain(room.model().events.find(({ kind }) => kind === 'crashed')).text);
+});
+
+test('a step stays while the cursor moves to the next one, until a notable event', async () => {
+  const { room, show, follower } = await openCaption();
+  const { last } = show();
+  await room.run({ step: 1 });
+  assert.equal(show({ playing: true }).last, last);
+  await room.run({ crash: follower });
+  assert.notEqual(show({ playing: true }).last, last);
+});
+
+test('heartbeats do not touch the caption', async () => {
+  const { room, root, show } = await openCaption();
+  show(LIVE);
+  const observer = new window.MutationObserver(() => {});
+  observer.observe(root, { subtree: true, childList: true, attributes: true, characterData: true });
+  await room.run(SECOND);
+  show(LIVE);
+  assert.deepEqual(observer.takeRecords(), []);
+});
+
+test('a challenge and a program have only Last, and Why? asks about its event', async () => {
+  const { room, root, show } = await openCaption();
+  for (const kind of [{ program: {} }, { challenge: {} }]) {
+    const { now, last, topic } = show({ session: { ...room.store.session(), ...kind }, situation: null });
+    assert.deepEqual([now, topic, root.hasAttribute('data-now')], ['', 'event', false]);
+    assert.equal(root.querySelector('.caption-text').textContent.trim(), last);
+  }
+});
+
+test('a hint takes the place of Last until something happens', async () => {
+  const { room, show } = await openCaption();
+  await room.seekSeq(room.model().origin.seq + 1);
+  assert.equal(show({ ...LIVE, situation: { say: ['crashed', {}], headline: ['crashed', {}] } }).last, t('caption.free'));
 });

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import { createChosenValue } from '../../../static/js/lib/chosen_value.js';
+import { t } from '../../../static/js/lib/i18n.js';
 import { moveTexts, nextMove } from '../../../static/js/views/parts/next_move.js';
 import { ENDING_GUARD_TIME } from '../../../static/js/views/suggestion.js';
 import { all, openRoom, texts } from '../room_page.js';
@@ -43,7 +44,8 @@ for (const [protocol, tour] of Object.entries(TOURS)) {
         click();
         assert.equal(shownMove(), name, 'a click that was meant for the previous suggestion is ignored');
       }
-      const isAnswered = tour === TOUR && !['write', 'lost'].includes(name);
+      // "Now" answers the questions about a partition and a crash.
+      const isAnswered = tour === TOUR && !['write', 'stranded', 'lost', 'restart'].includes(name);
       assert.equal(texts('#suggestion > strong')[0] !== '', isAnswered, name);
       mock.timers.tick(ENDING_GUARD_TIME);
       click();
@@ -107,6 +109,31 @@ test('an outcome that does not come is not watched forever', async () => {
   assert.equal(shownMove(), 'watch.election');
   await room.run({ advance: 2000 });
   assert.equal(shownMove(), 'write');
+});
+
+for (const protocol of ['raft', 'multipaxos']) {
+  test(`a leader that is heard but cannot hear leaves no election to watch, and no side a quorum, in ${protocol}`, async () => {
+    const room = await openRoom({ sandbox: { protocol, nodes: 3, seed: 7 } });
+    await room.run({ advance: 1000 });
+    const { nodes, situation } = room.model();
+    const cuts = nodes.filter((id) => id !== situation.leader).map((from) => ({ cut: { from, to: situation.leader } }));
+    await room.run(...cuts);
+    assert.deepEqual([suggested(room).name, suggested(room).node], ['stranded', situation.leader]);
+    await room.run(...suggested(room).commands, { advance: 1000 });
+    assert.equal(shownMove(), 'heal');
+    assert.deepEqual(texts('.side-name tspan').sort(), [t('side.blocked'), t('side.no_quorum')].sort());
+  });
+}
+
+test('an election is promised only if the situation does', async () => {
+  const room = await openRoom({ sandbox: { nodes: 5, seed: 1 } });
+  await room.run({ advance: 1000 }, { write: { key: 'x', value: 1 } }, { advance: 100 }, { crash: 'leader' });
+  const model = room.model();
+  const moveWith = (situation) => nextMove({ ...model, live: true, situation }, null).name;
+  assert.equal(moveWith(model.situation), 'watch.election');
+  assert.equal(moveWith({ ...model.situation, outlook: 'unsure' }), 'watch.cluster');
+  assert.equal(moveWith(null), 'watch.cluster');
+  assert.equal(moveWith({ ...model.situation, outlook: 'blocked' }), 'restart');
 });
 
 test('the suggestion follows the displayed state, not the latest one', async () => {

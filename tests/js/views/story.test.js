@@ -1,4 +1,4 @@
-// The story that "Try next" tells in the sandbox. tests/explanations/test_story.py runs it with more seeds.
+// The story that the suggestions tell in the sandbox. tests/explanations/test_story.py runs it with more seeds.
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
@@ -181,9 +181,10 @@ for (const protocol of ['raft', 'multipaxos', 'zab']) {
       const { model, follow } = await openDialogue(protocol, seed, nodes);
       const first = await follow(['ok'], 'partition');
       assert.deepEqual([first.entry, first.move.pauses], ['x=1', protocol === 'zab']);
-      const side = await follow(['side'], 'stranded');
-      assert.ok(model().view.links[`${side.move.node}>${side.node}`].cut);
-      assert.equal(side.count, (nodes + 1) / 2);
+      const { move: cutOff } = await follow(null, 'stranded');
+      const { side } = model().situation;
+      assert.ok(side.every((id) => model().view.links[`${cutOff.node}>${id}`].cut));
+      assert.equal(side.length, (nodes + 1) / 2);
       const stranded = await follow(['waiting', 'uncommitted'], 'quorum');
       assert.deepEqual([stranded.entry, stranded.count, stranded.of], ['y=2', (nodes - 1) / 2, nodes]);
       assert.equal((await follow(['ok', 'both'], 'heal')).entry, 'z=3');
@@ -191,7 +192,8 @@ for (const protocol of ['raft', 'multipaxos', 'zab']) {
       const { move: ending } = await follow(null, 'lost');
       assert.deepEqual(ending.params, { entry: 'y=2', replacement: 'z=3' });
       const { move: crash } = await follow(['agreed'], 'crash', ending.request);
-      assert.equal((await follow(['successor'], 'restart')).node, leaderOf(model()));
+      await follow(null, 'restart');
+      assert.notEqual(leaderOf(model()) ?? crash.node, crash.node);
       // The crashed leader may have been the only node to know that z=3 is committed.
       const isKnown = protocol !== 'raft' || model().view.nodes[leaderOf(model())].commitIndex === 2;
       const kept = await follow(['kept'], isKnown ? 'partition' : 'resolve');
@@ -233,14 +235,8 @@ test('a restarted node is not said to have kept an entry that never reached its 
 test('an even split has no quorum, and logs that still differ are not said to agree', async () => {
   const { model, run } = await openDialogue('raft', 1, 4);
   await run({ advance: 100 }, { split: [2, 2] });
-  assert.equal(lastAnswer(model()).name, 'no_side');
+  assert.equal(model().situation.outlook, 'blocked');
   await run({ write: { key: 'y', value: 2 } }, { heal: true });
-  assert.equal(lastAnswer(model()), null);
-});
-
-test('no side is said to lack a quorum when a bug changes its size', async () => {
-  const { model, run } = await openDialogue('raft', 1);
-  await run({ option: { bugs: ['majority-minus-one'] } }, { split: [2, 3] });
   assert.equal(lastAnswer(model()), null);
 });
 
