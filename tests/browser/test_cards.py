@@ -120,9 +120,7 @@ def test_cards_show_five_fields_in_a_laptop_window(open_room: Open) -> None:
             for arrangement in ("Rows", "Ring"):
                 room.arrange(arrangement)
                 assert_five_fields(room)
-            caption = room.page.locator(".stage-foot > .caption").bounding_box()
-            legend = room.page.locator("#legend").bounding_box()
-            assert caption and legend and legend["y"] - caption["y"] - caption["height"] >= 3
+            expect(room.page.locator("#legend")).to_be_in_viewport(ratio=1)
     expect(room.node(candidate, "candidate")).to_be_visible()
     expect(room.node(others[0], "crashed")).to_be_visible()
 

@@ -13,19 +13,8 @@ from tests.browser.room import Room
 Open = Callable[..., Room]
 
 MAX_BARS_HEIGHT = 112
-"""The height that the caption, "Try next" and the bottom bar may take together, px."""
+"""The height that the strip and the bottom bar may take together, px."""
 
-LONG_SENTENCE = (
-    "node4 accepted y=2 while it was cut off from the majority, so the new leader replaced "
-    "that entry, and its client was never told that the write had succeeded."
-)
-
-SHOWS_ALL = """(elements, sentence) => elements.map((element) => {
-  element.textContent = sentence;
-  const row = element.closest('.caption, .suggestion');
-  return [element, row].every((each) => each.scrollHeight <= each.clientHeight + 1);
-})"""
-"""Script that puts a sentence into elements, and returns whether each shows all of it."""
 
 
 @pytest.mark.slow
@@ -102,13 +91,10 @@ def test_laptop_window_leaves_most_of_its_height_to_the_stage(open_room: Open) -
     room = open_room("/sandbox?nodes=5&seed=1")
     room.do("advance: 1000")
     room.wait_until_idle()
-    texts = room.page.locator(".caption-text, #suggestion > p")
     for width, height in ((1366, 650), (1280, 600)):
         room.resize(width, height)
         stage = box_of(room, "#stage")
         assert height - stage["y"] - stage["height"] <= MAX_BARS_HEIGHT
-        assert texts.evaluate_all(SHOWS_ALL, LONG_SENTENCE) == [True, True]
-        assert box_of(room, "#stage") == stage
 
 
 def test_only_a_sandbox_remembers_whether_the_drawer_was_open(open_room: Open) -> None:

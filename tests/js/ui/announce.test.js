@@ -5,6 +5,7 @@ import { t } from '../../../static/js/lib/i18n.js';
 import { createAnnouncer, MAX_SENTENCES, shownSituation, shownSuggestion } from '../../../static/js/ui/announce.js';
 import { createPhrases } from '../../../static/js/ui/phrases.js';
 import { createStatus } from '../../../static/js/views/status.js';
+import { createCaption } from '../../../static/js/views/caption.js';
 import { stepText } from '../../../static/js/views/parts/last_step.js';
 import { PHRASES } from '../english.js';
 import { openRoom, texts } from '../room_page.js';
@@ -19,11 +20,13 @@ async function listen(readSuggestion, readSituation) {
   const region = { textContent: '' };
   const timers = [];
   const announcer = createAnnouncer(region, (callback) => timers.push(callback), readSuggestion, readSituation);
+  const caption = createCaption(document.body.appendChild(document.createElement('div')), () => {});
   let previous = null;
 
   /** Shows the announcer the current model, with other values for some fields. */
   function update(fields = {}) {
     const model = { ...room.model(), playing: true, explain, ...fields };
+    caption.update(model, previous);
     announcer.update(model, previous);
     previous = model;
   }

@@ -84,5 +84,8 @@ test('a challenge and a program have only Last, and Why? asks about its event', 
 test('a hint takes the place of Last until something happens', async () => {
   const { room, show } = await openCaption();
   await room.seekSeq(room.model().origin.seq + 1);
-  assert.equal(show({ ...LIVE, situation: { say: ['crashed', {}], headline: ['crashed', {}] } }).last, t('caption.free'));
+  assert.equal(
+    show({ ...LIVE, situation: { say: ['crashed', {}], headline: ['crashed', {}] } }).last,
+    t('caption.free'),
+  );
 });

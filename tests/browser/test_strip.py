@@ -1,0 +1,50 @@
+"""The layout of the strip under the cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.room import Room
+
+MAX_HEIGHTS = {(1366, 650): 56, (1024, 700): 110, (390, 664): 126, (844, 390): 62}
+"""The height that the strip may take, px, by the size of the window."""
+
+FAULTS = """() => {
+  const find = (selector) => document.querySelector(selector);
+  const box = (selector) => find(selector).getBoundingClientRect();
+  const isInside = (inner, outer) =>
+    inner.top >= outer.top - 1.5 && inner.bottom <= outer.bottom + 1.5 && inner.right <= outer.right + 1;
+  const parts = ['.caption-last', '#suggestion > p', '#suggestion > button', '#legend'];
+  const faults = parts.filter((part) => !isInside(box(part), box('.stage-foot')));
+  if (!isInside(box('.caption-label + span'), box('.caption-now'))) faults.push('headline');
+  if (box('.caption-last').height < 14) faults.push('last');
+  if (box('.stage-foot').bottom > innerHeight) faults.push('window');
+  return faults;
+}"""
+"""Script that lists the parts of the strip that are cut off."""
+
+
+@pytest.mark.parametrize("nodes", [5, 9])
+def test_strip_keeps_its_height_and_shows_its_headline(
+    open_room: Callable[..., Room], nodes: int
+) -> None:
+    room = open_room(f"/sandbox?nodes={nodes}&seed=1")
+    strip = room.page.locator(".stage-foot")
+    heights: dict[tuple[int, int], float] = {}
+    for commands in (
+        ["advance: 1000", "write: {key: 'x', value: 1}", "advance: 100"],
+        [f"split: [2, {nodes - 2}]"],
+        ["advance: 1000", "write: {key: 'y', value: 2}", "advance: 100"],
+    ):
+        room.do(*commands)
+        room.page.evaluate("raftviz.seekSeq(raftviz.last)")
+        expect(room.page.locator(".caption-now")).to_be_visible()
+        for size, limit in MAX_HEIGHTS.items():
+            room.resize(*size)
+            box = strip.bounding_box()
+            assert box
+            assert box["height"] == heights.setdefault(size, box["height"]) <= limit, size
+            assert room.page.evaluate(FAULTS) == [], size
