@@ -43,8 +43,9 @@ export function createStepper({ store, player, now, changed }, { stop, rejectIfR
 
   /** @returns {Run} */
   function currentRun() {
-    const { event, viewAt } = player.journal();
-    return { event, viewAt, protocol: protocolNamed(store.session()?.cluster?.protocol) };
+    const { event, viewAt, presentation } = player.journal();
+    const protocol = protocolNamed(store.session()?.cluster?.protocol);
+    return { event, viewAt, arrow: (id) => presentation.byId.get(id), protocol };
   }
 
   async function pace() {

@@ -8,7 +8,7 @@ import { isHeartbeat, verdictOf } from '../lib/messages.js';
 import { isRoutine } from '../lib/routine.js';
 
 /** @import { Message, Model, NodeId, WireEvent } from '../types.js' */
-/** @typedef {Pick<Model, 'event'|'viewAt'|'protocol'>} Run */
+/** @typedef {Pick<Model, 'event'|'viewAt'|'arrow'|'protocol'>} Run */
 
 /**
  * @typedef {object} Step
@@ -80,7 +80,7 @@ function roundLeader(run, event) {
   if (!event.kind.startsWith('message_') || message.type !== run.protocol.heartbeat || isRejection(run, event))
     return null;
   if (isHeartbeat(message, run.protocol)) return message.from;
-  let input = run.event(event.cause ?? 0);
+  let input = run.event(run.arrow(event.data.message)?.sentSeq ?? 0);
   while (input && !INPUTS.has(input.kind)) input = run.event(input.cause ?? 0);
   if (message.reply) return input && !input.data.reply ? roundLeader(run, input) : null;
   return input?.kind === 'timer_fired' ? message.from : null;

@@ -1,0 +1,165 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { isRoutine } from '../../../static/js/lib/routine.js';
+import { openSandbox } from '../stepping_page.js';
+
+const WRITE = { write: { key: 'x', value: 1 } };
+const SPLIT = {
+  partition: [
+    ['node1', 'node2'],
+    ['node3', 'node4', 'node5'],
+  ],
+};
+
+const cursors = (results) => results.map(({ seq }) => seq);
+
+/** Lists the events after `from`, up to the cursor. */
+const eventsSince = (page, from) => page.model().events.slice(from, page.model().seq);
+
+/** Returns a Raft sandbox between two rounds of heartbeats that change nothing. */
+async function idleSandbox(more = {}) {
+  const page = await openSandbox({ nodes: 5, seed: 7, ...more });
+  await page.run({ advance: 1000 }, { settle: true });
+  return page;
+}
+
+const FAULTS = [SPLIT, { heal: true }, { network: { loss: 0.3, duplicate: 0.3 } }, { pause: 'node2' }];
+
+for (const protocol of ['raft', 'multipaxos', 'zab', 'paxos', 'primary-backup', '2pc']) {
+  test(`${protocol}: every press has new words, and the same ones when it is taken back and repeated`, async () => {
+    const page = await openSandbox({ nodes: 5, seed: 3, protocol });
+    const request = protocol === 'paxos' ? { propose: { node: 'node1', value: 'a' } } : WRITE;
+    const results = [];
+    const step = async (count) => {
+      for (let i = 0; i < count && !page.uiState.error; i += 1) {
+        const [result] = await page.step();
+        if (!page.uiState.error) results.push(result);
+        assert.equal(result.seq, page.model().last, 'the server took no step too many');
+      }
+      page.uiState.error = null; // Paxos and two-phase commit run out of steps.
+    };
+    await step(protocol === 'zab' ? 160 : 40);
+    for (const command of [request, ...FAULTS]) {
+      results.push(await page.run(command));
+      await step(20);
+    }
+    assert.ok(results.length > 15);
+    results.forEach(({ text, seq }, i) => {
+      assert.match(text, /^(?!.*\{\w+\}).{15,}$/);
+      assert.notEqual(text, results[i - 1]?.text, `event ${seq}`);
+    });
+    for (const expected of results.slice(0, -1).reverse()) {
+      page.key('ArrowLeft');
+      assert.deepEqual(await page.rest(), expected);
+    }
+    page.sent.length = 0;
+    assert.deepEqual(await page.step(results.length - 1), results.slice(1));
+    assert.deepEqual(page.sent, []);
+  });
+}
+
+test('a press names each node that votes, refuses, stores or commits, with the sentence that gives its reason', async () => {
+  const page = await openSandbox({ nodes: 5, seed: 7 });
+  const isDecision = ({ kind, data }) =>
+    (kind === 'voted' && data.why !== 'self') || data.why === 'append_entries' || data.what === 'commitIndex';
+  const told = [];
+  for (let press = 0; press < 45; press += 1) {
+    if (press === 25) await page.run(WRITE);
+    const from = page.model().seq;
+    const [{ text }] = await page.step();
+    for (const event of eventsSince(page, from).filter(isDecision)) {
+      assert.ok(text.includes(page.model().explain(event).text), text);
+      told.push(event.data.why);
+    }
+  }
+  const reasons = ['granted', 'refused_already_voted', 'append_entries', 'majority', 'leader_commit'];
+  assert.deepEqual([...new Set(told)], reasons);
+});
+
+test('a press in a run that was played stops where one at the end of the run would', async () => {
+  const texts = (results) => results.map(({ text }) => text);
+  const stepped = texts(await (await openSandbox({ nodes: 5, seed: 7 })).step(30));
+  const page = await openSandbox({ nodes: 5, seed: 7 });
+  await page.run(...Array(100).fill({ advance: 13 }));
+  page.dispatch({ type: 'toStart' });
+  assert.deepEqual(texts(await page.step(30)), stepped);
+});
+
+test('an idle round is one press and a few requests, also across a partition', async () => {
+  const page = await idleSandbox();
+  const leader = Object.entries(page.model().view.nodes).find(([, { state }]) => state === 'leader')[0];
+  const follower = leader === 'node1' ? 'node2' : 'node1';
+  for (const lost of [0, 1]) {
+    await page.step();
+    const from = page.model().seq;
+    page.sent.length = 0;
+    const [{ text }] = await page.step();
+    const events = eventsSince(page, from);
+    const count = (kind) => events.filter((each) => each.kind === kind).length;
+    assert.deepEqual(['timer_fired', 'message_delivered', 'message_dropped'].map(count), [1, 8 - 2 * lost, lost]);
+    assert.ok(events.every(isRoutine) && page.sent.length <= 3);
+    assert.deepEqual([text.includes(leader), text.includes(follower)], [true, lost > 0]);
+    await page.run({ isolate: follower });
+  }
+});
+
+test('a press ends although heartbeats are always in flight', async () => {
+  const page = await idleSandbox();
+  await page.run({ network: { latency: [60, 70] } });
+  for (let press = 0; press < 10; press += 1) {
+    const { time } = page.model();
+    await page.step();
+    assert.ok(page.model().time - time <= 100_000);
+  }
+});
+
+test('a changed rule is told with the decision that it caused', async () => {
+  const page = await openSandbox({ nodes: 3, seed: 7, options: { rules: { may_vote: 'False' } } });
+  const { text } = (await page.step(3)).at(-1);
+  const { events, explain } = page.model();
+  for (const kind of ['rule_used', 'voted'])
+    assert.ok(text.includes(explain(events.findLast((each) => each.kind === kind)).text), text);
+});
+
+test('rapid presses of the button and the keys all count, but the repeats of a held key do not pile up', async () => {
+  const expected = cursors(await (await idleSandbox()).step(4));
+  const page = await idleSandbox();
+  page.button.click();
+  for (const key of ['ArrowRight', 'PageDown', 'PageUp', 'ArrowRight']) page.key(key);
+  assert.equal((await page.rest()).seq, expected[2]);
+  page.key('ArrowRight');
+  for (let i = 0; i < 5; i += 1) {
+    page.key('ArrowRight', { repeat: true });
+    page.button.dispatchEvent(new window.KeyboardEvent('keydown', { key: 'Enter', repeat: true }));
+  }
+  assert.equal((await page.rest()).seq, expected[3]);
+});
+
+test('a seek cancels the presses that still wait', async () => {
+  const page = await idleSandbox();
+  for (let i = 0; i < 5; i += 1) page.button.click();
+  page.dispatch({ type: 'seekSeq', seq: 20 });
+  assert.equal((await page.rest()).seq, 20);
+  assert.ok(page.sent.length <= 1);
+});
+
+test('Shift and an arrow move by one event and tell it, and the next press finishes the step', async () => {
+  const page = await openSandbox({ nodes: 5, seed: 7 });
+  const [first, second] = await page.step(2);
+  page.key('ArrowLeft');
+  page.key('ArrowRight', { shiftKey: true });
+  page.key('ArrowRight', { shiftKey: true });
+  const { seq, text } = await page.rest();
+  assert.ok(first.seq < seq && seq < second.seq);
+  assert.equal(text, page.model().explain(page.model().event(seq)).text);
+  assert.deepEqual(await page.step(), [second]);
+});
+
+test('a viewer steps to the end of the run, and sends nothing', async () => {
+  const page = await idleSandbox();
+  await page.run({ step: 2 });
+  page.store.setRole('viewer');
+  page.key('ArrowLeft');
+  assert.deepEqual(cursors(await page.step(2)), [page.model().last, page.model().last]);
+  assert.deepEqual([page.sent, Boolean(page.uiState.notice)], [[], true]);
+});
