@@ -13,8 +13,9 @@ from dataclasses import dataclass, field, replace
 from raftviz.diagnosis.connections import revive_command
 from raftviz.diagnosis.faults import describe_faults, mentions
 from raftviz.diagnosis.instability import Instability, find_instability
-from raftviz.diagnosis.overview import LEADERLESS, MAX_SENTENCES, NO_QUORUM
+from raftviz.diagnosis.overview import MAX_SENTENCES
 from raftviz.diagnosis.situation import CommitLookup, situation
+from raftviz.diagnosis.summary import ClusterWait
 from raftviz.diagnosis.trials import Forecast, Trials
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import Event
@@ -34,6 +35,10 @@ from raftviz.protocols.waits import (
 AUTOMATIC_COMMANDS = ("heartbeat", "timeout", "timer", "advance")
 """Commands whose effect also occurs on its own when timers are automatic."""
 
+REPAIR_COMMANDS = frozenset({"heal", "restart", "resume"})
+
+HEAL: Command = {"heal": True}
+
 
 @dataclass(frozen=True, slots=True)
 class WaitAnswer:
@@ -45,7 +50,8 @@ class WaitAnswer:
     `verdict` is the fate of every entry in the topic's range, or None for other topics.
 
     `fault_lasts` means that `reason` names a fault that only a command can end. An election may
-    pass even so. `shortcut` then lists the commands that end it without waiting.
+    pass even so. `shortcut` then lists the commands that end it without waiting. `repairs` is the
+    part of `helps` that is enough if automatic timers are left to do the rest.
     """
 
     about: Topic
@@ -56,11 +62,12 @@ class WaitAnswer:
     verdict: Verdict | None = None
     fault_lasts: bool = field(default=False, kw_only=True)
     shortcut: CommandSequence = field(default=(), kw_only=True)
+    repairs: CommandSequence = field(default=(), kw_only=True)
 
     @property
     def advice(self) -> tuple[bool, CommandSequence]:
         """`passes` and `helps` as shown to a reader, who must not think that a fault ends by itself."""
-        return self.passes and not self.fault_lasts, self.helps or self.shortcut
+        return self.passes and not self.fault_lasts, self.repairs or self.helps or self.shortcut
 
 
 def diagnose(
@@ -86,16 +93,19 @@ def _diagnose(
     for wait in cluster.rules.waits(now):
         is_cluster = wait.about == ("cluster",)
         fault = next(describe_faults(now), None) if is_cluster else None
-        fix = trials.find_fix(wait)
+        fix = trials.find_fix(_prefer_heal(wait) if is_cluster else wait)
         may_pass = fix == () or (not now.manual_timers and _timers_suffice(wait, fix, trials))
         passes = (fault is None or wait.is_election) and may_pass and forecast.ends(wait)
         helps = () if fix is None or (passes and fault is None) else fix
         reason, caveat = wait.reason, _caveat(wait.about, now.voided, cluster.has_bugs)
         if is_cluster:
             if trouble:
-                passes, (reason, helps) = False, _explain_instability(trouble, reason, helps)
+                passes, (reason, helps) = False, _explain_instability(trouble, wait, helps)
             has_overview = cluster.protocol.has_quorums and not cluster.protocol.single_decree
-            limit = MAX_SENTENCES - bool(caveat) if has_overview else len(reason.said) + 1
+            is_unstable = trouble is not None and trouble.said in reason.said[:MAX_SENTENCES]
+            limit = MAX_SENTENCES + is_unstable - bool(caveat)
+            if not has_overview:
+                limit = len(reason.said) + 1
             reason = replace(reason, said=_shorten(reason.said, limit, fault))
         if caveat:
             reason = replace(reason, said=(*reason.said, phrase(caveat)))
@@ -108,8 +118,33 @@ def _diagnose(
             _verdict(wait, now),
             fault_lasts=fault is not None,
             shortcut=helps if passes else (),
+            repairs=_repairs(wait, helps, trials)
+            if _has_reliable_timers(now) and not passes
+            else (),
         )
     yield from _diagnose_faults(now, f"{cluster.protocol.phrase_prefix}waits")
+
+
+def _prefer_heal(wait: Wait) -> Wait:
+    """Return a wait whose fixes first try *Heal*, which is one button, in place of single links."""
+    fixes: list[CommandSequence] = []
+    for fix in wait.reason.fixes:
+        rest = tuple(command for command in fix if "heal" not in command)
+        fixes += [fix] if rest == fix or HEAL in fix else [(HEAL, *rest), fix]
+    return replace(wait, reason=replace(wait.reason, fixes=tuple(fixes)))
+
+
+def _has_reliable_timers(now: Situation) -> bool:
+    """Return whether timers alone will lead a connected quorum to a leader."""
+    return not (now.manual_timers or now.lossy or now.slow or now.clock_rates or now.is_mistimed)
+
+
+def _repairs(wait: Wait, helps: CommandSequence, trials: Trials) -> CommandSequence:
+    """Return the repairs in `helps`, if a cluster that cannot commit needs only them and time."""
+    if not isinstance(wait, ClusterWait) or wait.summary.leader:
+        return ()
+    repairs = tuple(command for command in helps if REPAIR_COMMANDS.issuperset(command))
+    return repairs if repairs and trials.restores_quorum(repairs) else ()
 
 
 def _shorten(
@@ -122,23 +157,26 @@ def _shorten(
 
 
 def _explain_instability(
-    trouble: Instability, present: Reason, helps: CommandSequence
+    trouble: Instability, wait: Wait, helps: CommandSequence
 ) -> tuple[Reason, CommandSequence]:
     """Return the cluster's explanation and fix, given those of the present moment alone.
 
-    The moment is misleading if its leader will not last, or if timing defeats every election.
+    The moment's details mislead if its leader will not last, or if timing defeats every election.
     """
-    said = (trouble.said, *(cause.said for cause in trouble.causes))
-    if present.said[0] == NO_QUORUM:
-        return (replace(present, said=(NO_QUORUM, *said)) if trouble.causes else present), helps
+    present = wait.reason
+    outlook = wait.summary.outlook if isinstance(wait, ClusterWait) else "unsure"
+    if outlook == "blocked":  # The summary says why, whether or not nodes keep trying.
+        return replace(present, said=(*present.said, trouble.said)), helps
+    headline, *details = present.said
+    said = (headline, trouble.said, *(cause.said for cause in trouble.causes))
     repairs = tuple(cause.repair for cause in trouble.causes)
     is_timing = any("heal" not in repair for repair in repairs)
-    if trouble.symptom == "failing" and not is_timing:
-        # Failing elections already imply that there is no leader.
-        details = present.said[1:] if present.said[0].key == LEADERLESS else present.said
-        new = (each for each in details if not mentions(said, each))
-        return replace(present, said=(*said, *new)), helps
-    return Reason(said), () if is_timing else repairs
+    if trouble.symptom == "changing" or is_timing:
+        return Reason(said), () if is_timing else repairs
+    if outlook != "unsure":  # Some elections fail, but that does not hold back the quorum.
+        return present, helps
+    new = (each for each in details if not mentions(said, each))
+    return replace(present, said=(*said, *new)), helps
 
 
 def _caveat(about: Topic, voided: tuple[str, ...], has_bugs: bool) -> str | None:

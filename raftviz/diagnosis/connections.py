@@ -62,6 +62,14 @@ class Connections:
         """Return whether `target` would receive and process a message that `source` sent now."""
         return target not in self.situation.stalled and (source, target) not in self._cuts
 
+    def are_linked(self, a: NodeId, b: NodeId) -> bool:
+        """Return whether the link between two nodes works in both directions."""
+        return (a, b) not in self._cuts and (b, a) not in self._cuts
+
+    def linked_to(self, node_id: NodeId) -> list[NodeId]:
+        """Return a node and those that it has a two-way link to, whether or not they are running."""
+        return [peer for peer in self.situation.states if self.are_linked(node_id, peer)]
+
     def obstacle(self, sender_id: NodeId, peer: NodeId) -> str:
         """Return a code for why `sender_id` has not heard from `peer`.
 

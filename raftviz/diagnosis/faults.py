@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from raftviz.diagnosis.connections import peers_phrase
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.waits import Situation, WaitPhrase, phrase
+from raftviz.protocols.waits import Link, Situation, WaitPhrase, phrase
 
 
 def describe_faults(situation: Situation, center: NodeId | None = None) -> Iterator[WaitPhrase]:
     """Yield a phrase for each kind of lasting fault, most important first.
 
-    A partition is described as seen from `center`, or else from its largest side.
+    A partition is described as seen from `center`, if that is given.
     """
     cuts = list(_describe_cuts(situation, center)) if situation.cuts else []
     yield from cuts[:1]
@@ -20,9 +21,9 @@ def describe_faults(situation: Situation, center: NodeId | None = None) -> Itera
         if nodes := [node for node, reasons in situation.stalled.items() if reasons[0] == why]:
             yield peers_phrase(why, nodes, "")
     yield from cuts[1:]
-    if situation.is_lossy:
+    if situation.lossy:
         yield phrase("waits.cluster.loss")
-    if situation.is_slow:
+    if situation.slow:
         yield phrase("waits.cluster.slow")
 
 
@@ -32,25 +33,51 @@ def mentions(said: Sequence[WaitPhrase], fault: WaitPhrase) -> bool:
 
 
 def _describe_cuts(situation: Situation, center: NodeId | None) -> Iterator[WaitPhrase]:
-    """Yield a phrase for the nodes outside the main side, and one for the cut links inside it."""
-    starts = [center] if center else list(situation.states)
-    side = max((_component(situation, node) for node in starts), key=len)
-    if outside := [node for node in situation.states if node not in side]:
+    """Yield a phrase for the sides of a partition, and one for the cut links within a side."""
+    sides = _components(situation)
+    main = max(sides, key=lambda side: (center in side, len(side)))
+    outside = [node for node in situation.states if node not in main]
+    if len(sides) == 2 and (center or len(outside) == 1):
         yield phrase(f"waits.cluster.cut.off.{'many' if outside[1:] else 'one'}", peers=outside)
-    if inside := [(a, b) for a, b in situation.cuts if a in side and b in side]:
-        sources, targets = (list(dict.fromkeys(ends)) for ends in zip(*inside, strict=True))
-        if len(sources) == 1 or len(targets) == 1:
-            yield phrase("waits.cluster.cut.one_way", sources=sources, targets=targets)
-        else:
-            a, b = min(inside, key=lambda link: center not in link)
-            kind = "link" if {*inside} == {(a, b), (b, a)} else "links"
-            yield phrase(f"waits.cluster.cut.{kind}", a=a, b=b)
+    elif outside:
+        yield phrase("waits.cluster.cut.sides", count=len(sides), sides=sides)
+    up = [node for node in main if "down" not in situation.stalled.get(node, ())]
+    for nodes in (up, main):
+        if cuts := [(a, b) for a, b in situation.cuts if a in nodes and b in nodes]:
+            yield _describe_links(cuts, nodes, is_whole=nodes is up and not outside)
+            return
 
 
-def _component(situation: Situation, start: NodeId) -> list[NodeId]:
-    """Return the nodes that a chain of links, in either direction, connects to `start`."""
-    cuts, found = set(situation.cuts), [start]
-    for node in found:
-        others = [each for each in situation.states if each not in found]
-        found.extend(each for each in others if not {(node, each), (each, node)} <= cuts)
-    return found
+def _describe_links(cuts: Sequence[Link], nodes: Sequence[NodeId], is_whole: bool) -> WaitPhrase:
+    """Describe the cut links among `nodes`. With `is_whole`, those are all the nodes that are up."""
+    sources = [node for node in nodes if any(a == node for a, _ in cuts)]
+    targets = [node for node in nodes if any(b == node for _, b in cuts)]
+    if len(nodes) > 2 and is_whole:
+        for kind, end in (("deaf", 1), ("mute", 0)):
+            counts = Counter(link[end] for link in cuts)
+            if peers := [node for node in nodes if counts[node] == len(nodes) - 1]:
+                return phrase(f"waits.cluster.cut.{kind}", peers=peers)
+    if len(sources) == 1 or len(targets) == 1:
+        return phrase("waits.cluster.cut.one_way", sources=sources, targets=targets)
+    a, b = cuts[0]
+    if {*cuts} == {(a, b), (b, a)}:
+        return phrase("waits.cluster.cut.link", a=a, b=b)
+    if is_whole and len(bridges := {*nodes} - {*sources, *targets}) == 1:
+        return phrase("waits.cluster.cut.bridge", node=bridges.pop())
+    for node in (a, b):
+        if all(node in link and link[::-1] in cuts for link in cuts):
+            peers = [each for each in targets if each != node]
+            return phrase("waits.cluster.cut.node", node=node, peers=peers)
+    return phrase("waits.cluster.cut.links", a=a, b=b)
+
+
+def _components(situation: Situation) -> list[list[NodeId]]:
+    """Return the groups of nodes that chains of links, in either direction, connect."""
+    cuts, rest, sides = set(situation.cuts), list(situation.states), []
+    while rest:
+        found = [rest.pop(0)]
+        for node in found:
+            found += [each for each in rest if (node, each) not in cuts or (each, node) not in cuts]
+            rest = [each for each in rest if each not in found]
+        sides.append([node for node in situation.states if node in found])
+    return sides

@@ -14,7 +14,8 @@ from itertools import combinations, permutations
 from typing import Literal
 
 from raftviz.diagnosis.connections import format_ms
-from raftviz.diagnosis.situation import CommitLookup
+from raftviz.diagnosis.faults import describe_faults
+from raftviz.diagnosis.situation import NARROW_RANGE, CommitLookup, situation
 from raftviz.engine.actions import ACTIONS
 from raftviz.engine.core import loop
 from raftviz.engine.core.cluster import Cluster
@@ -44,9 +45,6 @@ TRIALS = 3
 
 MAX_NAMED_CUTS = 3
 """How many cut links are tried one by one."""
-
-NARROW_RANGE = 1.1
-"""The ratio of longest to shortest timeout up to which timeouts count as nearly identical."""
 
 Symptom = Literal["changing", "failing"]
 
@@ -163,7 +161,7 @@ def find_instability(
         # Heartbeats matter only once there is a leader to send them.
         *(_rare_heartbeats(cluster, future) if symptom == "changing" else ()),
         *_slow_links(cluster, future),
-        *_cuts(cluster),
+        *_cuts(cluster, known),
     )
     is_same = before and (before.symptom, before.suspects) == (symptom, suspects)
     causes = before.causes if before and is_same else ()
@@ -278,7 +276,7 @@ def _slow_links(cluster: Cluster, future: _Activity) -> Iterator[Cause]:
         yield Cause(said, {"network": {"latency": [timeout_us / 20_000, timeout_us / 10_000]}})
 
 
-def _cuts(cluster: Cluster) -> list[Cause]:
+def _cuts(cluster: Cluster, known: CommitLookup) -> list[Cause]:
     """Return a suspect for each cut link between running nodes, or one for all if there are many."""
     found = []
     for a, b in combinations(_running(cluster), 2):
@@ -290,5 +288,5 @@ def _cuts(cluster: Cluster) -> list[Cause]:
             said = phrase("waits.unstable.cut.one_way", a=source, b=target)
             found.append(Cause(said, {"heal": {"from": source, "to": target}}))
     if len(found) > MAX_NAMED_CUTS:
-        return [Cause(phrase("waits.unstable.cuts", count=len(found)), {"heal": True})]
+        return [Cause(next(describe_faults(situation(cluster, known))), {"heal": True})]
     return found

@@ -1,27 +1,24 @@
 """The answer about a whole cluster, for the protocols in which a leader commits with a quorum.
 
-Its first sentence also serves as a caption. It therefore depends only on the nodes' states and on
-lasting faults, and not on the messages that happen to be in flight.
+It begins with the `Summary`, which depends only on the nodes' states and on lasting faults, and not
+on the messages that happen to be in flight.
 """
 
 from __future__ import annotations
 
-from abc import ABC, abstractmethod
-from collections.abc import Callable, Collection, Iterator, Sequence
+from abc import abstractmethod
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from raftviz.diagnosis.connections import (
-    Connections,
-    answered_predicate,
-    heartbeat_command,
-    peers_phrase,
-)
+from raftviz.diagnosis.connections import answered_predicate, heartbeat_command, peers_phrase
+from raftviz.diagnosis.electorate import Electorate
 from raftviz.diagnosis.faults import describe_faults, mentions
 from raftviz.diagnosis.summary import ClusterWait, Prospect, Summary
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.waits import (
     CommandSequence,
     LastRequest,
+    Link,
     Reason,
     Situation,
     Wait,
@@ -31,54 +28,38 @@ from raftviz.protocols.waits import (
 
 MAX_SENTENCES = 3
 
-LEADERLESS = "waits.cluster.leaderless"
 NO_QUORUM = phrase("waits.cluster.no_quorum")
-_BY_CHANCE = ("loss", "slow")
+NO_WINNER = phrase("waits.cluster.no_winner")
+_VACANT = phrase("waits.cluster.vacant")
+_REJECTED = "waits.cluster.leads.rejected"
+_BY_CHANCE = ("loss", "slow", "clock")
 
 
-class Overview(ABC):
-    """Which side of a cluster can commit, and what holds back the rest.
-
-    `leaders` are the nodes that are up and consider themselves the leader.
-    """
-
-    def __init__(self, links: Connections, leaders: Sequence[NodeId]) -> None:
-        self._links = links
-        self._now = links.situation
-        self._leaders = leaders
-        self._working = [node for node in self._now.states if node not in self._now.stalled]
-        self._obeys_quorums = not {"bugs", "rules"}.intersection(self._now.voided)
-
-    @abstractmethod
-    def voters(self, node: NodeId) -> Collection[NodeId]:
-        """Return the nodes that count toward a node's quorums."""
-
-    @abstractmethod
-    def is_commit_quorum(self, node: NodeId, side: Collection[NodeId]) -> bool:
-        """Return whether `side` is enough for `node` to commit as its leader."""
-
-    @abstractmethod
-    def is_election_quorum(self, node: NodeId, side: Collection[NodeId]) -> bool:
-        """Return whether `node` may become the leader, and `side` is enough to elect it."""
+class Overview(Electorate):
+    """Which side of a cluster can commit, and what holds back the rest."""
 
     @abstractmethod
     def describe_leader(self, leader: NodeId, key: str) -> WaitPhrase:
-        """Return the protocol's own phrase for a key such as "idle" or "leader.paused"."""
+        """Return the protocol's own phrase for a key such as "idle" or "leader.disk"."""
+
+    def explain_deadlock(self, contender: NodeId) -> WaitPhrase | None:
+        """Say why a node with enough links cannot collect the votes, if that is known."""
+        return None
+
+    def is_deadlock_certain(self) -> bool:
+        """Return whether no lucky timing can get a node the votes that it would otherwise lack."""
+        return True
 
     def without_leader(self, election: Wait) -> Wait:
         """Return the wait for an election, with any lasting faults before its details."""
-        electors = self._electors()
-        faults = self._describe_faults(electors)
-        headline, *details = election.reason.said
-        details = [each for each in details if not mentions(faults, each)]
-        if faults and self._lacks_quorum():
-            headline, details = NO_QUORUM, [*self._describe_stale(), *details]
-        elif faults and electors and not self._leaders:
-            headline = phrase(LEADERLESS, nodes=electors)
-            # That says who can elect a leader, so the timer that they wait for matters most.
+        vacancy, *details = election.reason.said
+        summary = self._summarize_vacancy(vacancy)
+        if summary.said[0] == phrase(_REJECTED, node=vacancy.params.get("node", "")):
+            details.insert(0, vacancy)  # It says which nodes have moved on.
+        if summary.outlook == "electing" and summary.said[0] != vacancy:
+            # The headline says who can elect a leader, so the timer that they wait for matters most.
             details.sort(key=lambda each: each.cause != "timer")
-        said = (headline, *faults, *details)[:MAX_SENTENCES]
-        reason, summary = replace(election.reason, said=said), self._summarize(headline, None)
+        reason = replace(election.reason, said=self._elaborate(summary, details))
         return ClusterWait(
             election.about, reason, election.over, main=True, is_election=True, summary=summary
         )
@@ -92,122 +73,172 @@ class Overview(ABC):
         """
         write = (*unblock, self._links.write_command())
         fixes: tuple[CommandSequence, ...] = ((*unblock, heartbeat_command(leader)), write)
-        over = _commits_past_predicate(last_index)
-        if leader in self._now.stalled or self._is_stranded(leader):
-            said = self._explain_blocked(leader)
-            if request := self._pending_write(leader):
-                over = answered_predicate(request.client)
+        over, details = _commits_past_predicate(last_index), []
+        if request := self._pending_write(leader):
+            over = answered_predicate(request.client)
+        if rejecting := self._rejecting(leader):
+            why = self._links.rejection_reason(leader, rejecting[0])
+            details.append(peers_phrase(why, rejecting, leader))
+        own = None
+        if leader in self._now.stalled or leader in self._stranded:
+            stall = self._links.stall_reason(leader)
+            if stall or not (rejecting or request or self._lacks_quorum):
+                own = self.describe_leader(leader, f"leader.{stall or 'alone'}")
+            summary = self._summarize_vacancy(own if own and stall else _VACANT)
         else:
-            headline = self.describe_leader(leader, busy) if busy else self._describe_side(leader)
-            faults = list(describe_faults(self._now, leader))
-            if headline.cause in _BY_CHANCE:
-                faults = [each for each in faults if not mentions([headline], each)]
-            said = [headline, *faults[:1], *self._describe_stale(), *faults[1:]]
+            summary = self._summarize_leader(leader, busy)
+            if request:
+                details.append(phrase("waits.cluster.writing", node=leader, write=_label(request)))
             if repairs := self._links.heal_all_commands():
                 fixes, over = (repairs,), lambda later: not (later.cuts or later.stalled)
-            elif request := self._pending_write(leader):
-                over = answered_predicate(request.client)
-        reason = Reason(tuple(said[:MAX_SENTENCES]), fixes)
-        summary = self._summarize(said[0], leader)
+        reason = Reason(self._elaborate(summary, details, own), fixes)
         return ClusterWait(("cluster",), reason, over, main=True, summary=summary)
 
-    def _summarize(self, headline: WaitPhrase, leader: NodeId | None) -> Summary:
-        if leader and (leader in self._now.stalled or self._is_stranded(leader)):
-            leader = None
-        side = self._side(leader) if leader else self._electors()
-        outlook: Prospect = "commits" if leader else "electing" if side else "blocked"
-        if not self._obeys_quorums:
-            outlook = "unsure"
-        faults = (each for each in self._describe_faults(side) if not mentions([headline], each))
-        stale = tuple(filter(self._is_stranded, filter(self._links.can_act, self._leaders)))
-        return Summary((headline, *faults)[:2], outlook, leader, tuple(side), stale)
+    def _summarize(
+        self,
+        outlook: Prospect,
+        *said: WaitPhrase,
+        leader: NodeId | None = None,
+        side: Sequence[NodeId] = (),
+    ) -> Summary:
+        """Return a summary that begins with `said`, and names the main fault if there is room."""
+        said = (*said, *_unmentioned(said, self._describe_faults(leader, side)))
+        stale = tuple(filter(self._links.can_act, self._stranded))
+        return Summary(said[:2], outlook, leader, tuple(side), stale)
 
-    def _describe_side(self, leader: NodeId) -> WaitPhrase:
+    def _summarize_leader(self, leader: NodeId, busy: str | None) -> Summary:
         """Say that a leader's side can commit or, if that is uncertain, what is known."""
+        side = self._side(leader)
+        doubt = self.describe_leader(leader, busy) if busy else self._describe_doubt(leader)
+        if doubt and not self._has_support(leader):  # A bug or a changed rule may let it commit.
+            return self._summarize("unsure", doubt)
+        if doubt:
+            return self._summarize("unsure", doubt, leader=leader, side=side)
+        headline = self.describe_leader(leader, "idle")
+        if self._now.cuts or self._now.stalled:
+            headline = phrase("waits.cluster.commits", node=leader, nodes=side)
+        return self._summarize("commits", headline, leader=leader, side=side)
+
+    def _describe_doubt(self, leader: NodeId) -> WaitPhrase | None:
+        """Say what could keep a leader that has a quorum from committing, if anything."""
         now, side = self._now, self._side(leader)
-        if now.is_lossy or now.is_slow:
-            return phrase(f"waits.cluster.leads.{'loss' if now.is_lossy else 'slow'}", node=leader)
+        lossless = [node for node in side if not {(leader, node), (node, leader)} & {*now.lossy}]
+        if lossless != side and not self.is_commit_quorum(leader, lossless):
+            return phrase("waits.cluster.leads.loss", node=leader)
+        if any(leader in link for link in self._in_use(now.slow)):
+            return phrase("waits.cluster.leads.slow", node=leader)
+        if drifting := self._drifting(leader):
+            return phrase("waits.cluster.leads.clock", node=leader, peers=drifting)
         if now.voided:
             return phrase("waits.cluster.leads", node=leader)
-        if rejecting := self._rejecting(leader):
-            return phrase("waits.cluster.leads.rejected", node=leader, peers=rejecting)
-        # A node that has lost touch with the leader, but is still heard, may depose it.
-        outside = [node for node in self._working if self._links.reconnect_commands(leader, node)]
-        if any(self._links.can_reach(node, each) for node in outside for each in side):
-            return phrase("waits.cluster.leads.cut", node=leader, peers=outside)
-        if now.cuts or now.stalled:
-            return phrase("waits.cluster.commits", node=leader, nodes=side)
-        if request := self._pending_write(leader):
-            return phrase("waits.cluster.writing", node=leader, write=_label(request))
-        return self.describe_leader(leader, "idle")
-
-    def _explain_blocked(self, leader: NodeId) -> list[WaitPhrase]:
-        """Explain a leader that is stalled or lacks a quorum, and say who could replace it."""
-        electors = self._electors()
-        faults = self._describe_faults(electors)
-        if self._lacks_quorum():
-            return [NO_QUORUM, *faults, *self._describe_stale()]
-        why = self._links.stall_reason(leader)
-        said = [self.describe_leader(leader, f"leader.{why or 'alone'}")]
-        said += [each for each in faults if not why or each != peers_phrase(why, [leader], "")]
-        if rejecting := self._rejecting(leader):
-            reason = self._links.rejection_reason(leader, rejecting[0])
-            said.append(peers_phrase(reason, rejecting, leader))
-            if not why:  # It may reach enough nodes, but too few of them accept it.
-                said[0] = phrase("waits.cluster.stale", node=leader)
-        is_heard = self._links.can_act(leader) and any(
-            self._links.can_reach(leader, node) for node in electors
-        )
-        if electors and not is_heard:
-            said.append(phrase("waits.cluster.electors", nodes=electors))
-        return said
-
-    def _describe_faults(self, electors: Sequence[NodeId]) -> list[WaitPhrase]:
-        """Describe the faults as `electors` see them. Without a quorum, luck makes no difference."""
-        faults = list(describe_faults(self._now, electors[0] if electors else None))
-        certain = [each for each in faults if each.cause not in _BY_CHANCE]
-        return certain if certain and self._lacks_quorum() else faults
-
-    def _describe_stale(self) -> Iterator[WaitPhrase]:
-        """Yield a phrase for each node that acts as a leader without a quorum."""
-        for node in filter(self._is_stranded, self._leaders):
-            if request := self._pending_write(node):
-                yield phrase("waits.cluster.stale.write", node=node, write=_label(request))
-            else:
-                yield phrase("waits.cluster.stale", node=node)
-
-    def _side(self, node: NodeId) -> list[NodeId]:
-        """Return a node and the working voters that it can exchange messages with."""
-        voters, cuts = self.voters(node), self._now.cuts
-        return [
-            peer
-            for peer in self._now.states
-            if peer == node
-            or (peer in voters and self._links.can_reach(node, peer) and (peer, node) not in cuts)
+        if self._rejecting(leader):
+            return phrase(_REJECTED, node=leader)
+        # A node that loses touch with the leader, but is still heard, may depose it.
+        outside = [
+            node
+            for node in self._working
+            if not self._links.are_linked(leader, node) or (leader, node) in now.lossy
         ]
+        if any(self._links.can_reach(node, each) for node in outside for each in side):
+            return phrase("waits.cluster.leads.cut", node=leader)
+        return None
 
-    def _rejecting(self, leader: NodeId) -> list[NodeId]:
-        """Return the nodes on a leader's side that have moved past it."""
-        peers = (node for node in self._side(leader) if node != leader)
-        return [node for node in peers if self._links.rejection_reason(leader, node) != "silent"]
+    def _summarize_vacancy(self, vacancy: WaitPhrase) -> Summary:
+        """Say who can elect a leader, or what prevents that. `vacancy` is the protocol's headline."""
+        if not self._obeys_quorums:
+            if acting := [node for node in self._leaders if node not in self._now.stalled]:
+                vacancy = phrase("waits.cluster.leads", node=acting[0])
+            return self._summarize("unsure", vacancy)
+        if self._lacks_quorum:
+            return self._summarize("blocked", NO_QUORUM)
+        for node in filter(self._links.can_act, self._leaders):
+            if node in self._now.stalled and node not in self._stranded:
+                # It sends heartbeats until it has to write.
+                return self._summarize("unsure", self.describe_leader(node, "leader.disk"))
+            if self._rejecting(node) and self.is_commit_quorum(node, self._side(node)):
+                rejected = phrase(_REJECTED, node=node)
+                return self._summarize("unsure", rejected, side=self._electors)
+        if not self._contenders:
+            return self._summarize("blocked", phrase("waits.cluster.no_election_quorum"))
+        if not (self._leaders or self._describe_faults(None, ())):
+            outlook: Prospect = "unsure" if self._is_chancy() or not self._electors else "electing"
+            return self._summarize(outlook, vacancy, side=self._electors)
+        if self._is_chancy():
+            return self._summarize("unsure", _VACANT, side=self._electors)
+        if self._electors:
+            leaderless = phrase("waits.cluster.leaderless", nodes=self._electors)
+            return self._summarize("electing", leaderless, side=self._electors)
+        return self._summarize_deadlock()
 
-    def _is_stranded(self, leader: NodeId) -> bool:
-        supporters = {*self._side(leader)} - {*self._rejecting(leader)}
-        return self._obeys_quorums and not self.is_commit_quorum(leader, supporters)
+    def _summarize_deadlock(self) -> Summary:
+        """Say why no node that has the links to lead will be elected."""
+        for leader in self._leaders:
+            if {*self._held_by(leader)} & {*self._side(self._contenders[0])}:
+                alone = self.describe_leader(leader, "leader.alone")
+                if leader in self._now.stalled or not self._is_hold_firm():
+                    return self._summarize("unsure", alone)
+                return self._summarize("blocked", alone, phrase("waits.cluster.held", node=leader))
+        why = None if self._held else self.explain_deadlock(self._contenders[0])
+        if why and self.is_deadlock_certain():
+            return self._summarize("blocked", NO_WINNER, why)
+        return self._summarize("unsure", _VACANT, *([why] if why else []))
 
-    def _lacks_quorum(self) -> bool:
-        """Return whether no node could commit, even as the leader."""
-        # A leader may be able to commit without its own disk.
-        nodes = (*self._working, *filter(self._links.can_act, self._leaders))
-        return self._obeys_quorums and not any(
-            self.is_commit_quorum(node, self._side(node)) for node in nodes
+    def _is_chancy(self) -> bool:
+        """Return whether luck or timing decides if an election takes place and succeeds."""
+        now = self._now
+        return bool(self._in_use((*now.lossy, *now.slow)) or self._drifting() or now.is_mistimed)
+
+    def _in_use(self, links: Iterable[Link]) -> list[Link]:
+        return [link for link in links if self._now.stalled.keys().isdisjoint(link)]
+
+    def _drifting(self, leader: NodeId | None = None) -> list[NodeId]:
+        """Return the working nodes whose clocks can cause timeouts. A slow one must be a leader's."""
+        rates, leaders = self._now.clock_rates, [leader] if leader else self._leaders
+        skewed = (node for node in self._working if node in rates)
+        return [node for node in skewed if rates[node] > 1 or node in leaders]
+
+    def _elaborate(
+        self, summary: Summary, details: Iterable[WaitPhrase], own: WaitPhrase | None = None
+    ) -> tuple[WaitPhrase, ...]:
+        """Return a summary's phrases, followed by stale leaders, other faults and `details`.
+
+        `own` is the protocol's phrase for what holds back its latest leader.
+        """
+        said = list(summary.said)
+        faults = [
+            each
+            for each in self._describe_faults(summary.leader, summary.side)
+            if each not in said and not mentions(said[:1], each)
+        ]
+        stale = [own] if own and own not in said else []
+        named = [each.params.get("node") for each in (said[0], *stale)]
+        stale += self._describe_stale([node for node in summary.stale if node not in named])
+        # If the cuts alone leave a quorum, the reader needs the other faults to see why it is gone.
+        needs_faults = self._lacks_quorum and any(
+            self.is_commit_quorum(node, self._links.linked_to(node)) for node in self._now.states
         )
+        said += [*faults, *stale] if needs_faults else [*stale, *faults]
+        return (*said, *_unmentioned(said, details))[:MAX_SENTENCES]
 
-    def _electors(self) -> list[NodeId]:
-        """Return the largest side that is enough to elect a leader, or an empty list."""
-        sides = {node: self._side(node) for node in self._working if self._obeys_quorums}
-        enough = (side for node, side in sides.items() if self.is_election_quorum(node, side))
-        return max(enough, key=len, default=[])
+    def _describe_faults(self, leader: NodeId | None, side: Sequence[NodeId]) -> list[WaitPhrase]:
+        """Describe the faults as a side sees them. Without a quorum, luck makes no difference."""
+        faults = list(describe_faults(self._now, leader or next(iter(side), None)))
+        if drifting := self._drifting(leader):
+            faults.append(phrase("waits.cluster.clock", peers=drifting))
+        if leader or not self._lacks_quorum:
+            return faults
+        if not any(self.is_commit_quorum(node, self._working) for node in self._working):
+            faults.sort(key=lambda each: each.cause == "cut")  # Healing would not be enough.
+        return [each for each in faults if each.cause not in _BY_CHANCE] or faults
+
+    def _describe_stale(self, stale: Sequence[NodeId]) -> Iterator[WaitPhrase]:
+        """Yield a phrase for the nodes that act as a leader without a quorum, if there are any."""
+        if len(stale) > 1:
+            yield phrase("waits.cluster.stale.several", nodes=stale)
+        elif stale and (request := self._pending_write(stale[0])):
+            yield phrase("waits.cluster.stale.write", node=stale[0], write=_label(request))
+        elif stale:
+            yield phrase("waits.cluster.stale", node=stale[0])
 
     def _pending_write(self, node: NodeId) -> LastRequest | None:
         for request in self._now.clients.values():
@@ -215,6 +246,10 @@ class Overview(ABC):
             if is_here and request.operation["op"] == "set":
                 return request
         return None
+
+
+def _unmentioned(said: Sequence[WaitPhrase], more: Iterable[WaitPhrase]) -> list[WaitPhrase]:
+    return [each for each in more if not mentions(said, each)]
 
 
 def _label(write: LastRequest) -> str:

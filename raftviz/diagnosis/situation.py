@@ -7,17 +7,24 @@ internal state at the end of the step. A node that is blocked on its disk is als
 
 from __future__ import annotations
 
+from math import inf
 from typing import Protocol
 
 from raftviz.engine.core.cluster import Cluster
-from raftviz.engine.core.network import Link
+from raftviz.engine.core.network import Link, LinkKey
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.node import ELECTION
+from raftviz.protocols.node import ELECTION, HEARTBEAT
 from raftviz.protocols.waits import (
     CommittedEntry,
     LastRequest,
     Situation,
 )
+
+NARROW_RANGE = 1.1
+"""The ratio of longest to shortest timeout up to which timeouts count as nearly identical."""
+
+MIN_DRIFT = 1.5
+"""The factor from which a fast or slow clock counts as a fault."""
 
 
 class CommitLookup(Protocol):
@@ -80,15 +87,37 @@ def situation(cluster: Cluster, known: CommitLookup, then: Cluster | None = None
         queued=[flight for flight in flights if flight.id in seen.held[flight.target]],
         final_states={node_id: cluster.nodes[node_id].state for node_id in seen.shown},
         is_committed_copy=known.is_copy,
-        is_lossy=any(link.loss and _can_deliver(link) for link in seen.network.links.values()),
-        is_slow=_is_slow(seen),
+        lossy=[key for key, link in seen.network.links.items() if link.loss and _can_deliver(link)],
+        slow=_slow_links(seen),
+        clock_rates={
+            node_id: rate
+            for node_id, rate in seen.clocks.items()
+            if max(rate, 1 / rate) >= MIN_DRIFT and not cluster.manual
+        },
+        is_mistimed=not cluster.manual and _is_mistimed(seen),
     )
 
 
-def _is_slow(cluster: Cluster) -> bool:
-    """Return whether an election timer can expire within a round trip at the highest latency."""
-    trip_us = 2 * cluster.network.max_latency_us()
-    return any(each.name == ELECTION and each.low_us <= trip_us for each in cluster.timers.values())
+def _slow_links(cluster: Cluster) -> list[LinkKey]:
+    """Return the links whose round trip, at their highest latency, can outlast an election timeout."""
+    network = cluster.network
+    timeouts = (each.low_us for each in cluster.timers.values() if each.name == ELECTION)
+    limit_us = min(timeouts, default=inf) / 2
+    if network.max_latency_us() < limit_us:
+        return []
+    working = (key for key in network.pairs() if _can_deliver(network.link(key)))
+    return [key for key in working if network.latency_us(key)[1] >= limit_us]
+
+
+def _is_mistimed(cluster: Cluster) -> bool:
+    """Return whether two election timeouts are nearly identical, or one fits between heartbeats."""
+    timers = cluster.timers.values()
+    ranges = [(each.low_us, each.high_us) for each in timers if each.name == ELECTION]
+    interval_us = max((each.low_us for each in timers if each.name == HEARTBEAT), default=0)
+    return any(
+        low <= interval_us or (high <= low * NARROW_RANGE and ranges.count((low, high)) > 1)
+        for low, high in ranges
+    )
 
 
 def _can_deliver(link: Link) -> bool:

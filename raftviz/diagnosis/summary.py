@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from typing import Literal
 
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.waits import Wait, WaitPhrase
+from raftviz.protocols.rules import Rules
+from raftviz.protocols.waits import Situation, Wait, WaitPhrase
 
 Prospect = Literal["commits", "electing", "blocked", "unsure"]
 """What becomes of new writes while the faults last.
@@ -27,10 +27,10 @@ class Summary:
     """
 
     said: tuple[WaitPhrase, ...]
-    """The headline of the answer about the cluster, and the main fault if that does not name it."""
+    """The headline of the answer about the cluster, and then the main fault or obstacle."""
     outlook: Prospect = "unsure"
     leader: NodeId | None = None
-    """The node that can commit."""
+    """The node that leads a quorum. It is certain to commit only if `outlook` says so."""
     side: tuple[NodeId, ...] = ()
     """The nodes that can commit or elect a leader."""
     stale: tuple[NodeId, ...] = ()
@@ -44,12 +44,13 @@ class ClusterWait(Wait):
     summary: Summary = field(kw_only=True)
 
 
-def summarize(waits: Iterable[Wait]) -> Summary | None:
-    """Return the summary of the wait about the whole cluster, if there is one."""
+def summarize(rules: Rules, situation: Situation) -> Summary | None:
+    """Return the summary of a situation, or None if the protocol says nothing about the cluster."""
+    waits = rules.waits(replace(situation, headline_only=True))
     wait = next((each for each in waits if each.about == ("cluster",)), None)
     if wait is None or not wait.reason.said:
         return None
-    headline = wait.reason.said[0]
+    headline = wait.reason.said[0]  # The protocol may have reworded it for its options.
     if isinstance(wait, ClusterWait):
         return replace(wait.summary, said=(headline, *wait.summary.said[1:]))
     return Summary((headline,))

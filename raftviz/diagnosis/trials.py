@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from raftviz.diagnosis.situation import CommitLookup, situation
+from raftviz.diagnosis.summary import summarize
 from raftviz.engine.actions import ACTIONS, settle
 from raftviz.engine.core import loop
 from raftviz.engine.core.cluster import Cluster
@@ -74,6 +75,12 @@ class Trials:
                 if wait.over(after[1]):
                     return self._minimize(wait, fix[:length])
         return None
+
+    def restores_quorum(self, repairs: CommandSequence) -> bool:
+        """Return whether some nodes can commit or elect a leader after `repairs`."""
+        after = self._after(repairs)
+        summary = summarize(after[0].rules, after[1]) if after else None
+        return summary is not None and bool(summary.side)
 
     def _minimize(self, wait: Wait, fix: CommandSequence) -> CommandSequence:
         """Return the command sequence `fix` without the commands that the cluster rejects.

@@ -7,10 +7,10 @@ from functools import reduce
 from typing import Any
 
 from raftviz.i18n.narration import Sentence, Value, catalog, chained, sentence, sources
-from raftviz.narrate.formatting import clip, format_names, format_write, milliseconds
+from raftviz.narrate.formatting import clip, format_write, milliseconds
 from raftviz.protocols import command_types as ct
 from raftviz.protocols import event_data as ev
-from raftviz.protocols.waits import CommandSequence, Topic, Verdict, WaitPhrase
+from raftviz.protocols.waits import CommandSequence, PhraseParam, Topic, Verdict, WaitPhrase
 
 
 def describe_wait(told: Sequence[WaitPhrase]) -> Sentence:
@@ -31,10 +31,10 @@ def _to_sentence(reason: WaitPhrase) -> Sentence:
     return sentence(reason.key, **{name: _value(value) for name, value in reason.params.items()})
 
 
-def _value(param: str | int | Sequence[str]) -> Value:
+def _value(param: PhraseParam) -> Value:
     if isinstance(param, int):
         return param
-    return clip(param) if isinstance(param, str) else format_names(param)
+    return clip(param) if isinstance(param, str) else [_value(each) for each in param]
 
 
 def describe_fix(command: ct.Command, *, prefix: str = "") -> Sentence:

@@ -29,7 +29,10 @@ A "committed" entry can never be lost, whether or not any node knows that. A "lo
 be committed. Every other entry is "open", as is every entry once the guarantees are void.
 """
 
-PhraseParam = str | int | Sequence[str]
+PhraseParam = str | int | Sequence[str] | Sequence[Sequence[str]]
+
+Link = tuple[NodeId, NodeId]
+"""A one-way link, as (source, target)."""
 
 CommandSequence = tuple[Command, ...]
 """A sequence of commands. Each runs after the messages sent by the previous one have arrived."""
@@ -191,15 +194,18 @@ class Situation:
       only inside a step, which includes a blocked node.
     - `is_committed_copy`: whether the entry with a given index and term is the one committed there.
       In Paxos, entries from different ballots can hold the same value.
-    - `is_lossy`: whether a link loses messages at random.
-    - `is_slow`: whether a message can take half an election timeout or more.
-    - `headline_only`: whether only the first phrase about the cluster is needed, as for a caption.
+    - `lossy`: the links that lose messages at random.
+    - `slow`: the links on which a message can take half an election timeout or more.
+    - `clock_rates`: the rates of the clocks that are far enough off to upset automatic timers.
+    - `is_mistimed`: whether automatic timers can defeat elections, because two nodes have nearly
+      identical election timeouts, or one can expire between two heartbeats.
+    - `headline_only`: whether only the summary of the cluster is needed.
     """
 
     states: Mapping[NodeId, Any]
     node_rules: Mapping[NodeId, object]
     stalled: Mapping[NodeId, Sequence[str]]
-    cuts: Collection[tuple[NodeId, NodeId]]
+    cuts: Collection[Link]
     in_flight: Sequence[InFlight]
     now_us: int
     due_us: Mapping[tuple[NodeId, str], int | None]
@@ -213,6 +219,8 @@ class Situation:
     queued: Sequence[InFlight] = ()
     final_states: Mapping[NodeId, Any] = field(default_factory=dict)
     is_committed_copy: Callable[[int, int], bool] = field(default=lambda *_: False, compare=False)
-    is_lossy: bool = False
-    is_slow: bool = False
+    lossy: Collection[Link] = ()
+    slow: Collection[Link] = ()
+    clock_rates: Mapping[NodeId, float] = field(default_factory=dict)
+    is_mistimed: bool = False
     headline_only: bool = False

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
-from dataclasses import replace
 from itertools import chain, takewhile
 from pathlib import Path
 from typing import Any
@@ -31,6 +30,7 @@ from raftviz.protocols.base import NodeId, Value
 from raftviz.protocols.description import Description, leading_roles
 from raftviz.protocols.quorums import Quorums
 from raftviz.protocols.rules import Rules
+from raftviz.protocols.waits import WaitPhrase
 from raftviz.raft.node import RaftNode
 from raftviz.raft.waiting.outlook import Outlook, find_outlook
 from raftviz.utils import files
@@ -284,6 +284,11 @@ class SimulationQueries:
         """
         return _summarize(*self._moment_to_diagnose(at))
 
+    def situation_phrase(self, at: int | None = None) -> WaitPhrase | None:
+        """Return the headline of `summary`, if there is one. It is not a public interface."""
+        summary = self.summary(at)
+        return summary.said[0] if summary else None
+
     def summaries(
         self, first: int, last: int, is_change: Callable[[Event], bool]
     ) -> list[tuple[int, Summary | None]]:
@@ -400,5 +405,4 @@ def _copy_changes(event: Event) -> Event:
 
 
 def _summarize(cluster: Cluster, known: CommitLookup, then: Cluster | None) -> Summary | None:
-    now = replace(situation(cluster, known, then), headline_only=True)
-    return summarize(cluster.rules.waits(now))
+    return summarize(cluster.rules, situation(cluster, known, then))

@@ -10,6 +10,7 @@ from raftviz.protocols.base import NodeId
 from raftviz.utils.immutable import replace
 from raftviz.zab import discovering
 from raftviz.zab.core import MORE_VOTES, Core
+from raftviz.zab.history import Epoch, Zxid
 from raftviz.zab.messages import FollowerInfo, Notification, Vote
 from raftviz.zab.state import ElectionState, Follower, Phase
 
@@ -53,12 +54,13 @@ def build_notification(node: Core) -> Notification:
 
 def is_better(node: Core, vote: Vote, other: Vote) -> bool:
     """Return whether `vote` beats `other`: by later epoch, then later zxid, then the tie-break."""
+    return weigh_vote(node, vote) > weigh_vote(node, other)
+
+
+def weigh_vote(node: Core, vote: Vote) -> tuple[Epoch, Zxid, int]:
+    """Return the key by which votes are compared."""
     sign = 1 if node.prefers_highest_id else -1
-
-    def weight(each: Vote) -> tuple[object, ...]:
-        return each.epoch, each.zxid, sign * node.members.index(each.node)
-
-    return weight(vote) > weight(other)
+    return vote.epoch, vote.zxid, sign * node.members.index(vote.node)
 
 
 def receive_notification(node: Core, source: NodeId, message: Notification) -> None:

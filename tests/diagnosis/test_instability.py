@@ -44,7 +44,7 @@ def said(found: WaitAnswer, prefix: str = "waits.unstable.") -> dict[str, Any]:
 def test_cut_link_is_named_and_healing_it_helps(protocol: str) -> None:
     sim = run(protocol, *ELECT, CUT, LATER)
     found = answer(sim)
-    assert list(said(found, "")) == ["waits.unstable.changing", "waits.unstable.cut"]
+    assert list(said(found, ""))[1:] == ["waits.unstable.changing", "waits.unstable.cut"]
     assert (found.passes, found.helps) == (False, ({"heal": ["node1", "node3"]},))
     sim.do(found.helps[0])
     for _ in range(6):
@@ -105,14 +105,18 @@ def test_one_node_that_is_elected_again_and_again_is_reported() -> None:
 
 def test_link_that_is_cut_one_way_is_named_with_its_direction() -> None:
     sim = run("raft", {"cut": {"from": "node2", "to": "node1"}}, LATER, nodes=2)
-    assert said(answer(sim)) == {"failing": {}, "cut.one_way": {"a": "node2", "b": "node1"}}
+    found = answer(sim)
+    assert said(found) == {"failing": {}}
+    assert said(found, "waits.cluster.cut.") == {
+        "one_way": {"sources": ["node2"], "targets": ["node1"]}
+    }
 
 
-def test_many_cuts_are_one_cause_beside_the_missing_quorum() -> None:
+def test_sides_are_named_beside_the_missing_quorum() -> None:
     apart = {"partition": [[f"node{number}"] for number in range(1, 5)]}
     found = answer(run("raft", apart, LATER, nodes=4))
-    assert said(found) == {"failing": {}, "cuts": {"count": 6}}
-    assert "waits.cluster.no_quorum" in said(found, "")
+    assert said(found) == {"failing": {}}
+    assert list(said(found, "waits.cluster.")) == ["no_quorum", "cut.sides"]
 
 
 @pytest.mark.parametrize("protocol", LED)

@@ -5,12 +5,19 @@ from __future__ import annotations
 from collections.abc import Sequence
 from itertools import permutations
 
+from raftviz.engine.core.timers import arm
+from raftviz.protocols.base import SetTimer
 from tests.explanations.claims import Claim, Said, all_of, each_peer
 from tests.explanations.continuations import Future
 from tests.explanations.facts import Facts
 
 ROUNDS = 12
 """How often a client sends its write, 150 ms apart. A timer that is about to expire can cost it some."""
+
+ELECTION_MS = 30_000
+"""How long an election may take, after the longest timeout."""
+
+MAX_ELECTION_EVENTS = 100_000
 
 
 def commits(facts: Facts, nodes: Sequence[str], times_out: bool = False) -> bool:
@@ -32,6 +39,61 @@ def commits(facts: Facts, nodes: Sequence[str], times_out: bool = False) -> bool
         if any(each and each.outcome == "ok" and each.to in nodes for each in sent):
             return True
     return False
+
+
+def automatic_future(facts: Facts) -> Future:
+    """Return a future in which timers expire by themselves, even if they are manual in the run."""
+    future = Future(facts.sim)
+    cluster = future.cluster
+    cluster.limit_at = cluster.last_seq + MAX_ELECTION_EVENTS
+    if cluster.manual:
+        cluster.manual = False
+        for (node, name), timer in list(cluster.timers.items()):
+            if timer.due_us is None:
+                arm(cluster, node, SetTimer(name, timer.low_us, timer.high_us), cluster.last_seq)
+    return future
+
+
+def _wins(future: Future) -> list[str]:
+    changes = (event for event in future.cluster.events if event.kind == "role_changed")
+    return [event.node for event in changes if event.data["to"] == "leader"]
+
+
+def elects(facts: Facts, nodes: Sequence[str]) -> bool:
+    """Return whether the nodes are a connected quorum, and timers alone get a leader elected."""
+    future = automatic_future(facts)
+    longest_ms = max((timer.high_us for timer in future.cluster.timers.values()), default=0) // 1000
+    step_ms = max(300, longest_ms // 4)
+    for _ in range(0, longest_ms + ELECTION_MS, step_ms):
+        future.do({"advance": step_ms})
+        if _wins(future):
+            return _is_quorum(facts, nodes)
+    return False
+
+
+def stays_blocked(facts: Facts) -> bool:
+    """Return whether no new write succeeds at any leader, although timers keep expiring."""
+    future, clients = automatic_future(facts), []
+    for _ in range(ROUNDS):
+        for node in facts.nodes:
+            if future.node(node)["state"] == "leader" and len(clients) < ROUNDS:
+                clients.append(f"probe{len(clients)}")
+                future.do(
+                    {"write": {"key": "probe", "value": 1, "to": node, "client": clients[-1]}}
+                )
+        future.do({"advance": 250})
+    sent = (future.cluster.clients.get(name) for name in clients)
+    return not any(each and each.outcome == "ok" for each in sent)
+
+
+def sides(facts: Facts) -> set[frozenset[str]]:
+    """Return the groups of nodes between which no message can pass."""
+    group = {node: frozenset([node]) for node in facts.nodes}
+    for a, b in permutations(facts.nodes, 2):
+        if not facts.is_cut(a, b):
+            merged = group[a] | group[b]
+            group |= dict.fromkeys(merged, merged)
+    return set(group.values())
 
 
 def cuts(facts: Facts) -> list[tuple[str, str]]:
@@ -59,16 +121,37 @@ def _leads(s: Said) -> bool:
 
 def _can_commit(s: Said) -> bool:
     side = s.params.get("nodes", s.sim.node_ids)
-    return not is_lossy(s.facts) and commits(s.facts, side, times_out=True)
+    return not _is_chancy(s) and commits(s.facts, side, times_out=True)
+
+
+def _is_chancy(s: Said) -> bool:
+    """Return whether the leader needs a lossy link to a running node to have a quorum."""
+    link = s.sim._cluster.network.link
+    peers = [
+        peer
+        for peer, node in s.facts.nodes.items()
+        if not (node["crashed"] or node["paused"] or node["stalled"])
+        and not _is_cut_from_leader(s, peer)
+    ]
+    sure = [
+        peer for peer in peers if not link((s["node"], peer)).loss + link((peer, s["node"])).loss
+    ]
+    if has_new_members(s.facts):
+        return sure != peers and not s.sim._cluster.nodes[s["node"]].is_commit_quorum(sure)
+    return sure != peers and len({*sure} & {*s.sim.quorums.voters}) < s.sim.quorums.commit
+
+
+def cannot_commit(facts: Facts, node: str) -> bool:
+    """Return whether a write that is sent to a node now fails to commit there in its current term."""
+    future = Future(facts.sim)
+    future.do({"write": {"key": "probe", "value": 1, "to": node, "client": "probe"}})
+    future.do(*({"heartbeat": node}, {"advance": 150}) * 3)
+    client, term = future.cluster.clients["probe"], facts.nodes[node]["term"]
+    return (client.outcome, client.to, future.node(node)["term"]) != ("ok", node, term)
 
 
 def _cannot_commit(s: Said) -> bool:
-    """Return whether a write that is sent to the node now fails to commit there in its current term."""
-    future, node = Future(s.sim), s["node"]
-    future.do({"write": {"key": "probe", "value": 1, "to": node, "client": "probe"}})
-    future.do(*({"heartbeat": node}, {"advance": 150}) * 3)
-    client = future.cluster.clients["probe"]
-    return (client.outcome, client.to, future.node(node)["term"]) != ("ok", node, s.node["term"])
+    return cannot_commit(s.facts, s["node"])
 
 
 def _holds_write(s: Said) -> bool:
@@ -88,14 +171,82 @@ def _is_cut_from_leader(s: Said, peer: str) -> bool:
     return s.facts.is_cut(s["node"], peer) or s.facts.is_cut(peer, s["node"])
 
 
-def _is_quorum(s: Said) -> bool:
+def _is_quorum(facts: Facts, nodes: Sequence[str]) -> bool:
     """Return whether the nodes all work, and one of them is linked to the others, who are enough."""
-    nodes, quorums = s["nodes"], s.sim.quorums
     return (
-        all(s.facts.can_act(node) for node in nodes)
-        and any(not any(s.facts.is_cut(a, b) or s.facts.is_cut(b, a) for b in nodes) for a in nodes)
-        and (len(nodes) >= quorums.election or has_new_members(s.facts))
+        all(facts.can_act(node) for node in nodes)
+        and any(not any(facts.is_cut(a, b) or facts.is_cut(b, a) for b in nodes) for a in nodes)
+        and (len(nodes) >= facts.sim.quorums.election or has_new_members(facts))
     )
+
+
+def _others_up(s: Said, node: str) -> list[str]:
+    return [each for each, state in s.facts.nodes.items() if each != node and not state["crashed"]]
+
+
+def _is_linked_to_all(s: Said, node: str) -> bool:
+    is_cut = s.facts.is_cut
+    return not any(is_cut(node, each) or is_cut(each, node) for each in _others_up(s, node))
+
+
+def _is_only_bridge(s: Said) -> bool:
+    others = _others_up(s, s["node"])
+    return _is_linked_to_all(s, s["node"]) and not any(_is_linked_to_all(s, n) for n in others)
+
+
+def _has_no_working_leader(s: Said) -> bool:
+    leading = (node for node, state in s.facts.nodes.items() if state["state"] == "leader")
+    return all(cannot_commit(s.facts, node) for node in leading if s.facts.can_act(node))
+
+
+def _nobody_wins(s: Said) -> bool:
+    future = automatic_future(s.facts)
+    future.do({"advance": 3000})
+    return not _wins(future)
+
+
+def _holds_followers(s: Said) -> bool:
+    """Return whether the leader has followers, and none that it reaches times out."""
+    future, leader = automatic_future(s.facts), s["node"]
+    future.do({"advance": 100})
+    reached = [node for node in _others_up(s, leader) if not s.facts.is_cut(leader, node)]
+    followers = [node for node in reached if future.node(node)["leader"] == leader]
+    start = len(future.cluster.events)
+    future.do({"advance": 1000})
+    fired = (event for event in future.cluster.events[start:] if event.kind == "timer_fired")
+    return followers and not any(
+        event.node in followers and event.data["name"] == "election" for event in fired
+    )
+
+
+def _is_behind(s: Said, peer: str) -> bool:
+    own, other = (s.facts.state(node).persistent.log for node in (s["node"], peer))
+    is_older = (own.last_term, own.last_index) < (other.last_term, other.last_index)
+    return is_older and not _is_cut_from_leader(s, peer)
+
+
+def _is_unreachable_favorite(s: Said) -> bool:
+    """Return whether other nodes vote for the node, which is linked to less than a quorum."""
+    future, node = automatic_future(s.facts), s["node"]
+    linked = [each for each in s.sim.quorums.voters if not _is_cut_from_leader(s, each)]
+    future.do({"advance": 1500})
+    votes = (event for event in future.cluster.events if event.kind == "vote_changed")
+    return any(event.node != node and event.data["to"] == node for event in votes) and (
+        sum(not s.facts.nodes[each]["stalled"] and s.facts.can_act(each) for each in linked)
+        < s.sim.quorums.election
+    )
+
+
+def _is_overtaken(s: Said) -> bool:
+    def promised(node: str) -> int:
+        state = s.facts.nodes[node]
+        return state.get("acceptedEpoch", state["term"])
+
+    return any(promised(node) > promised(s["node"]) for node in _others_up(s, s["node"]))
+
+
+def _drifts(s: Said, peer: str) -> bool:
+    return s.sim._cluster.clocks.get(peer, 1) != 1
 
 
 def _is_slow(s: Said) -> bool:
@@ -108,14 +259,39 @@ _OWN: dict[str, Claim] = {
     "commits": all_of(_leads, _can_commit),
     "writing": all_of(_leads, _holds_write),
     "leads": _leads,
-    "leads.cut": all_of(_leads, each_peer(_is_cut_from_leader)),
-    "leads.loss": all_of(_leads, lambda s: is_lossy(s.facts)),
+    "leads.cut": all_of(_leads, lambda s: cuts(s.facts) or is_lossy(s.facts)),
+    "leads.loss": all_of(_leads, _is_chancy),
     "leads.slow": all_of(_leads, _is_slow),
-    "leads.rejected": all_of(_leads, each_peer(lambda s, peer: s.facts.can_act(peer))),
+    "leads.clock": all_of(_leads, each_peer(_drifts)),
+    "leads.rejected": all_of(_leads, _is_overtaken),
     "stale": all_of(_leads, _cannot_commit),
     "stale.write": all_of(_leads, _cannot_commit, _holds_write),
-    "leaderless": all_of(_is_quorum, lambda s: s.sim.leader is None),
-    "electors": _is_quorum,
+    "stale.several": lambda s: all(
+        s.facts.nodes[node]["state"] == "leader" and cannot_commit(s.facts, node)
+        for node in s["nodes"]
+    ),
+    "vacant": _has_no_working_leader,
+    "leaderless": all_of(_has_no_working_leader, lambda s: elects(s.facts, s["nodes"])),
+    "electors": lambda s: elects(s.facts, s["nodes"]),
+    "no_election_quorum": lambda s: stays_blocked(s.facts),
+    "no_winner": _nobody_wins,
+    "behind": each_peer(_is_behind),
+    "favorite": _is_unreachable_favorite,
+    "held": _holds_followers,
+    "clock": each_peer(_drifts),
+    "cut.sides": lambda s: (
+        {*map(frozenset, s["sides"])} == sides(s.facts) and s["count"] == len(s["sides"])
+    ),
+    "cut.deaf": each_peer(
+        lambda s, peer: all(s.facts.is_cut(n, peer) for n in _others_up(s, peer))
+    ),
+    "cut.mute": each_peer(
+        lambda s, peer: all(s.facts.is_cut(peer, n) for n in _others_up(s, peer))
+    ),
+    "cut.bridge": _is_only_bridge,
+    "cut.node": each_peer(
+        lambda s, peer: s.facts.is_cut(s["node"], peer) and s.facts.is_cut(peer, s["node"])
+    ),
     "cut.off": each_peer(_is_cut_off),
     "cut.link": lambda s: s.facts.is_cut(s["a"], s["b"]) and s.facts.is_cut(s["b"], s["a"]),
     "cut.one_way": lambda s: all(

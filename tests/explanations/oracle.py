@@ -11,10 +11,19 @@ from raftviz.diagnosis.answers import WaitAnswer
 from raftviz.diagnosis.situation import situation
 from raftviz.engine.core import loop
 from tests.explanations.claims import FLAGS, Said, find_claim, table_for
-from tests.explanations.cluster_claims import CLAIMS, PREDICTIONS, cuts, has_new_members, is_lossy
+from tests.explanations.cluster_claims import (
+    CLAIMS,
+    PREDICTIONS,
+    cuts,
+    elects,
+    has_new_members,
+    is_lossy,
+    stays_blocked,
+)
 from tests.explanations.continuations import Future, continuations
 from tests.explanations.facts import Entry, Facts, entry_at
 from tests.explanations.scenarios import SETTLE, Command
+from tests.explanations.summary_claims import omissions, summary_faults
 
 HORIZON_US = 10_000_000
 """How long a wait that is said to end by itself may last."""
@@ -138,14 +147,29 @@ def check_situation(facts: Facts) -> Iterator[Fault]:
         if not any(words.intersection(each.key.split(".")) for each in said):
             yield Fault("lasting fault is not named", answer, str(sorted(words)))
     if facts.sim.protocol in ("raft", "multipaxos", "zab"):
-        if len(said) > 3:
+        if len(said) > 3 + any(each.key.startswith("waits.unstable.") for each in said):
             yield Fault("too long", answer)
         if _lacks_quorum(facts) and said[0].key != "waits.cluster.no_quorum":
             yield Fault("missing quorum does not come first", answer)
-    for each in said:
+    yield from (Fault(kind, answer) for kind in summary_faults(facts, answer))
+    yield from (Fault(kind, answer) for kind in omissions(facts, answer))
+    if answer.advice[1] != (answer.helps or answer.shortcut) and not _repairs_suffice(
+        facts, answer
+    ):
+        yield Fault("advice does not help", answer, str(answer.advice[1]))
+    for each in (*said, *(each for each in facts.sim.summary().said if each not in said)):
         claim = find_claim(CLAIMS | PREDICTIONS, each.key)
         if claim and not claim(Said(each.key, each.params, answer, facts)):
             yield Fault(f"false prediction {each.key}", answer)
+
+
+def _repairs_suffice(facts: Facts, answer: WaitAnswer) -> bool:
+    """Return whether a write commits after the advice, or a leader is elected, with timers alone."""
+    sim = facts.sim.fork()
+    for command in answer.advice[1]:
+        sim.do(command)
+    later = Facts(sim, ())
+    return sim.timers == "auto" and (not stays_blocked(later) or elects(later, sim.summary().side))
 
 
 def _lasting_fault(facts: Facts) -> set[str]:
@@ -184,7 +208,7 @@ def check_resolutions(facts: Facts) -> Iterator[Fault]:
         over = _ending(facts, answer, waits[position].over if position < len(waits) else None)
         if answer.passes:
             pending.append((answer, over))
-        if helps := answer.advice[1]:
+        if helps := answer.helps or answer.shortcut:
             future = Future(sim)
             future.do(SETTLE, *(each for command in helps for each in (command, SETTLE)))
             if len(future.commands) <= 2 * len(helps):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import random
 from collections.abc import Iterator
-from itertools import islice
+from itertools import combinations, islice
 
 from raftviz import Simulation
 from tests.explanations.campaign import Finding
@@ -32,11 +32,26 @@ def states(protocol: str, seed: int) -> Iterator[tuple[Scenario, Simulation]]:
     commands: list[Command] = [{"timeout": "node1"}, {"advance": 400}]
     sim = Scenario(settings, tuple(commands)).run()
     while True:
-        if attempt(sim, action := _action(sim, rng)):
+        actions = _cuts(sim, rng) if rng.random() < 0.15 else [_action(sim, rng)]
+        if accepted := [each for each in actions if attempt(sim, each)]:
             wait = {"advance": rng.choice((1, 15, 60, 250, 700))}
             sim.do(wait)
-            commands += [action, wait]
+            commands += [*accepted, wait]
             yield Scenario(settings, tuple(commands)), sim
+
+
+def _cuts(sim: Simulation, rng: random.Random) -> list[Command]:
+    """Return commands that make a node deaf or mute, or leave it one link or the only links."""
+    nodes = rng.sample(sim.node_ids, len(sim.node_ids))
+    node = rng.choice((nodes[0], rng.choice(leaders(sim) or nodes)))
+    others = [each for each in nodes if each != node]
+    links = rng.choice((
+        [{"from": each, "to": node} for each in others],
+        [{"from": node, "to": each} for each in others],
+        [[node, each] for each in others[1:]],
+        [list(pair) for pair in combinations(others, 2)],
+    ))  # fmt: skip
+    return [{"heal": True}, *({"cut": link} for link in links)]
 
 
 def _action(sim: Simulation, rng: random.Random) -> Command:
@@ -51,6 +66,9 @@ def _action(sim: Simulation, rng: random.Random) -> Command:
         *({"partition": [nodes[:2], nodes[2:]]}, {"crash": target}) * 2,
         {"isolate": target}, {"cut": [target, b]}, {"cut": {"from": a, "to": b}},
         {"pause": target}, {"pause": {"disk": target}}, {"reconfigure": nodes[:3]},
+        {"cut": {"from": a, "to": target}}, {"link": {"from": target, "to": b, "loss": 0.3}},
+        {"partition": [nodes[:2], nodes[2:4], nodes[4:]]},
+        {"clock": {"node": target, "rate": rng.choice((0.2, 1, 1, 10))}},
         {"network": rng.choice(({"loss": 0.3}, {"latency": [40, 60]}, {"latency": [100, 200]}))},
     ))  # fmt: skip
 

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
+from itertools import combinations, groupby
 
 import pytest
 
+from raftviz import Simulation
 from raftviz.cli.plain_output import explain_wait
 from raftviz.narrate import catalog, describe_resolution, text
 from raftviz.protocols.waits import Reason, phrase
@@ -14,10 +16,11 @@ from raftviz.server.room.diagnosis import serialize_wait
 from raftviz.simulation import PROTOCOLS
 from tests.diagnosis.waits import SETTLE, run
 from tests.explanations.facts import Facts
-from tests.explanations.oracle import check_situation
+from tests.explanations.oracle import check_resolutions, check_situation
 from tests.explanations.situations import false_claims
 
 LED = ("raft", "multipaxos", "zab")
+ROUTINE = ("message_", "timer_", "command")
 MAJORITY = ["node3", "node4", "node5"]
 SPLIT = {"partition": [["node1", "node2"], MAJORITY]}
 REELECT = (
@@ -28,27 +31,64 @@ REELECT = (
 )
 WRITE = {"write": {"key": "y", "value": 2, "to": "node1"}}
 LOSS, SLOW = {"network": {"loss": 0.3}}, {"network": {"latency": [100, 200]}}
+FAST_CLOCK = {"clock": {"node": "node1", "rate": 10}}
+
+
+def cut_to(target, *sources):
+    """Return the commands that keep `target` from hearing `sources`."""
+    return [{"cut": {"from": source, "to": target}} for source in sources]
+
+
+def cut_from(node, *peers):
+    """Return the commands that cut a node's links to `peers` in both directions."""
+    return [{"cut": [node, peer]} for peer in peers]
+
 
 CASES = {
     "healthy": ([], "idle"),
-    "write": ([WRITE], "writing"),
+    "write": ([WRITE], "idle writing"),
     "follower down": ([{"crash": "node2"}], "commits peer.down.one"),
     "follower isolated": ([{"isolate": "node2"}], "commits cut.off.one"),
     "followers apart": ([{"cut": ["node2", "node3"]}, LOSS], "leads.loss cut.link"),
-    "leader paused": ([{"pause": "node1"}], "leader.paused electors"),
+    "leader paused": ([{"pause": "node1"}], "leaderless peer.paused.one leader.paused"),
     "leader's disk": ([{"pause": {"disk": "node1"}}, SLOW], "leader.disk slow"),
-    "leader down": ([{"crash": "node1"}, LOSS], "leaderless peer.down.one loss"),
-    "leader in a minority": ([SPLIT], "leader.alone cut.off.many electors"),
+    "leader down": ([{"crash": "node1"}, LOSS], "vacant peer.down.one loss"),
+    "leader in a minority": ([SPLIT], "leaderless cut.off.many leader.alone"),
     "two leaders": ([SPLIT, WRITE, *REELECT], "commits cut.off.many stale.write"),
     "no quorum": ([{"crash": MAJORITY}], "no_quorum peer.down.many stale"),
     "no quorum and loss": ([{"crash": MAJORITY}, LOSS, SLOW], "no_quorum peer.down.many stale"),
     "one way": ([{"cut": {"from": "node1", "to": "node2"}}], "leads.cut cut.one_way"),
     "deaf": ([{"cut": {"from": n, "to": "node2"}} for n in MAJORITY], "commits cut.one_way"),
-    "leader is deaf": (
-        [{"cut": {"from": n, "to": "node1"}} for n in MAJORITY],
-        "leader.alone cut.one_way",
+    "deaf to all": (cut_to("node2", "node1", *MAJORITY), "leads.cut cut.deaf"),
+    "mute": (
+        [{"cut": {"from": "node2", "to": n}} for n in ("node1", *MAJORITY)],
+        "commits cut.mute",
     ),
-    "bridge": ([{"cut": ["node1", "node2"]}, {"cut": ["node1", "node3"]}], "leads.cut cut.links"),
+    "leader lacks links": (cut_from("node1", "node2", "node3"), "leads.cut cut.node"),
+    "bridge": (
+        [*cut_from("node2", "node4", "node5"), *cut_from("node3", "node4", "node5")],
+        "commits cut.bridge",
+    ),
+    "scattered cuts": (
+        [*cut_from("node1", "node2", "node3"), *cut_from("node4", "node5")],
+        "leads.cut cut.links",
+    ),
+    "three sides": (
+        [{"partition": [["node1", "node2"], ["node3", "node4"], ["node5"]]}],
+        "no_quorum cut.sides stale",
+    ),
+    "two leaders and no quorum": (
+        [SPLIT, *REELECT, {"partition": [["node1", "node2"], ["node3", "node4"], ["node5"]]}],
+        "no_quorum cut.sides stale.several",
+    ),
+    "loss on an unused link": (
+        [{"link": {"from": "node1", "to": "node3", "loss": 0.3}}, {"crash": "node3"}],
+        "commits peer.down.one loss",
+    ),
+    "slow unused link": (
+        [{"link": {"from": "node2", "to": "node3", "latency": [200, 200]}}],
+        "idle slow",
+    ),
     "slow": ([SLOW], "leads.slow"),
     # The shortest election timeout is 150 ms.
     "round trip within the timeout": ([{"network": {"latency": [10, 70]}}], "idle"),
@@ -81,11 +121,137 @@ def test_protocols_agree_on_what_matters_most(commands, expected):
     assert {each: names(led(each, *commands)) for each in LED} == dict.fromkeys(LED, expected)
 
 
+ONLY_HUB = [{"cut": list(pair)} for pair in combinations(["node1", "node2", "node4", "node5"], 2)]
+DEAF_LEADER = cut_to("node1", "node2", *MAJORITY)
+STEP_DOWN = {"advance": 1000}
+
+BLOCKED = {
+    "deaf Raft leader": ("raft", DEAF_LEADER, {}, "leader.alone held cut.deaf"),
+    "deaf Paxos leader": ("multipaxos", DEAF_LEADER, {}, "leader.alone held cut.deaf"),
+    "loyal followers": (
+        "raft",
+        [*cut_to("node1", "node3", "node4"), *cut_from("node1", "node2")],
+        {"pre_vote": True},
+        "leader.alone held",
+    ),
+    "hub with an old log": (
+        "raft",
+        [
+            {"isolate": "node3"},
+            WRITE,
+            {"advance": 50},
+            {"heal": True},
+            *ONLY_HUB,
+            {"crash": "node1"},
+        ],
+        {},
+        "no_winner behind cut.bridge",
+    ),
+    "unreachable favorite": (
+        "zab",
+        [*cut_from("node1", "node2", "node4", "node5"), {"crash": "node5"}, STEP_DOWN],
+        {},
+        "no_winner favorite cut.bridge",
+    ),
+    "large election quorum": (
+        "raft",
+        [{"crash": ["node1", "node2"]}],
+        {"election_quorum": 4, "commit_quorum": 2},
+        "no_election_quorum peer.down.many",
+    ),
+}
+
+
+def playing(protocol, *commands, **options):
+    """Return five nodes with automatic timers that follow node1, and then run the commands."""
+    return led(protocol, {"advance": 100}, *commands, timers="auto", options=options)
+
+
+def summaries(sim, *commands):
+    """Return the successive summaries while the commands run, one for each change."""
+    first = len(sim.events) + 1
+    for command in commands:
+        sim.do(command)
+    seqs = (event.seq for event in sim.events[first:] if not event.kind.startswith(ROUTINE))
+    return [summary for summary, _ in groupby(map(sim.summary, seqs))]
+
+
 def test_every_sentence_about_the_cluster_is_used():
-    used = names(led("raft", {"timeout": "node2"}, {"drop": "all"})).split()
-    used += [name for _, expected in CASES.values() for name in expected.split()]
+    used = ["leads.rejected", "leads.clock", "clock"]  # The tests below have these.
+    used += ["electors"]  # Pages that were exported earlier hold this one.
+    used += [name for *_, names in (*CASES.values(), *BLOCKED.values()) for name in names.split()]
     own = {key for key in catalog() if key.startswith("waits.cluster.")}
     assert own - {f"waits.cluster.{name}" for name in used} == set()
+
+
+@pytest.mark.parametrize(
+    ("protocol", "faults", "options", "expected"), BLOCKED.values(), ids=BLOCKED
+)
+def test_obstacle_to_an_election_is_named_and_lasts(protocol, faults, options, expected):
+    sim = playing(protocol, *faults, **options)
+    summary = sim.summary()
+    assert names(sim).startswith(expected)
+    assert (summary.outlook, summary.leader, summary.side) == ("blocked", None, ())
+    assert summaries(sim, {"advance": 400}) in ([], [summary])
+
+
+@pytest.mark.parametrize(("protocol", "options"), [("raft", {"check_quorum": True}), ("zab", {})])
+def test_deaf_leader_that_checks_its_quorum_is_replaced(protocol, options):
+    sim = playing(protocol, *DEAF_LEADER, **options)
+    assert names(sim) == "leaderless cut.deaf leader.alone"
+    assert (sim.summary().outlook, sim.summary().stale) == ("electing", ("node1",))
+
+
+def test_candidate_that_can_disturb_a_deaf_leaders_followers_leaves_the_outlook_open():
+    sim = playing("raft", {"isolate": "node2"}, WRITE, {"advance": 50}, {"heal": True})
+    for command in (*DEAF_LEADER, *cut_to("node2", "node1")):
+        sim.do(command)
+    assert (names(sim).split()[0], sim.summary().outlook) == ("leader.alone", "unsure")
+
+
+def test_zab_election_that_needs_luck_is_neither_promised_nor_ruled_out():
+    sim = playing("zab", *cut_from("node1", "node2", "node4", "node5"), {"advance": 700})
+    assert names(sim).startswith("vacant favorite")
+    assert sim.summary().outlook == "unsure"
+
+
+def test_identical_timeouts_promise_no_election():
+    sim = Simulation(3, timers="auto", timing={"election_timeout": [150, 150]})
+    sim.do({"crash": "node1"})
+    assert (names(sim).split()[0], sim.summary().outlook) == ("vacant", "unsure")
+
+
+@pytest.mark.parametrize("protocol", LED)
+def test_fast_clock_is_named(protocol):
+    assert names(playing(protocol, FAST_CLOCK)) == "leads.clock"
+    fast = {"clock": {"node": "node2", "rate": 10}}
+    assert names(playing(protocol, fast, {"crash": "node1"})) == "vacant peer.down.one clock"
+
+
+@pytest.mark.parametrize("protocol", LED)
+@pytest.mark.parametrize("fault", [{"crash": "node1"}, {"pause": "node1"}, SPLIT])
+def test_election_has_one_wording(protocol, fault):
+    sim = playing(protocol, fault)
+    found = [sim.summary(), *summaries(sim, {"advance": 900})]
+    changes = [key for key, _ in groupby((each.outlook, each.said) for each in found)]
+    assert [outlook for outlook, _ in changes] == ["electing", "commits"]
+
+
+@pytest.mark.parametrize("protocol", LED)
+@pytest.mark.parametrize("fault", [SETTLE, {"isolate": "node2"}, {"crash": MAJORITY}])
+def test_neither_writes_nor_failed_elections_change_what_is_said(protocol, fault):
+    sim = playing(protocol, fault)
+    said = sim.summary().said
+    assert all(each.said == said for each in summaries(sim, WRITE, {"advance": 700}))
+
+
+@pytest.mark.parametrize("protocol", LED)
+def test_heal_alone_is_advised_after_an_even_split(protocol):
+    halves = {"partition": [["node1", "node2"], ["node3", "node4"]]}
+    sim = led(protocol, halves, {"advance": 1000}, nodes=4, timers="auto")
+    assert names(sim).startswith("no_quorum cut.sides")
+    assert sim.waiting()[0].advice == (False, ({"heal": True},))
+    assert list(check_resolutions(Facts(sim, sim.waiting()))) == []
 
 
 @pytest.mark.parametrize("protocol", LED)
@@ -135,7 +301,7 @@ def test_quorums_follow_the_configuration():
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos"])
 def test_leader_that_is_rejected_is_not_called_unreachable(protocol):
     sim = led(protocol, {"crash": ["node4", "node5"]}, {"timeout": "node3"})
-    assert names(sim).startswith("stale peer.down.many peer.")
+    assert names(sim).startswith("leads.rejected peer.down.many peer.")
 
 
 def test_only_lost_entries_are_described_with_never():
@@ -165,7 +331,7 @@ def test_advice_does_not_spell_out_a_repeated_step():
 
 def test_changed_rule_leaves_only_facts():
     rules = {"follower_commit": "min(leaderCommit, myLastIndex)"}
-    assert names(led("raft", SPLIT, options={"rules": rules})) == "leads cut.off.many voided.rules"
+    assert names(led("raft", SPLIT, options={"rules": rules})) == "leads cut.sides voided.rules"
 
 
 @pytest.mark.parametrize("protocol", LED)
@@ -180,12 +346,30 @@ def test_oracle_finds_false_answers(protocol):
     assert [fault.kind for fault in check_situation(Facts(sim, [answer]))] == [
         "lasting fault passes",
         "lasting fault is not named",
+        "headline differs from the summary",
         *(f"false prediction {each.key}" for each in lies),
     ]
 
 
+@pytest.mark.parametrize(
+    ("lie", "kind"),
+    [
+        ({"outlook": "blocked", "leader": None, "side": ()}, "false outlook blocked"),
+        ({"outlook": "electing", "leader": None, "side": ("node2",)}, "false outlook electing"),
+        ({"leader": "node1", "side": ("node1", "node2")}, "false outlook commits"),
+        ({"leader": "node2"}, "false leader"),
+        ({"stale": ("node3",)}, "false stale leader"),
+    ],
+)
+def test_oracle_finds_false_summaries(lie, kind, monkeypatch):
+    sim = led("raft", SPLIT, *REELECT)
+    answers, summary = sim.waiting(), replace(sim.summary(), **lie)
+    monkeypatch.setattr(Simulation, "summary", lambda _: summary)
+    assert [fault.kind for fault in check_situation(Facts(sim, answers))] == [kind]
+
+
 @pytest.mark.parametrize("protocol", LED)
-def test_caption_without_a_leader_simulates_no_election(protocol, monkeypatch):
+def test_summary_without_a_leader_simulates_no_election(protocol, monkeypatch):
     sim = led(protocol, {"crash": "node1"})
     (answer,) = (each for each in sim.waiting() if each.about == ("cluster",))
     for module in ("raft.waiting.elections", "paxos.waiting.leaders"):

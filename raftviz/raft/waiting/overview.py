@@ -9,7 +9,7 @@ from raftviz.protocols.base import NodeId
 from raftviz.protocols.waits import Reason, Wait, WaitPhrase, phrase
 from raftviz.raft.core import TRANSFER
 from raftviz.raft.membership import may_campaign
-from raftviz.raft.waiting.cluster_view import ClusterView, commit_tallies, current_term
+from raftviz.raft.waiting.cluster_view import ClusterView, commit_tallies, current_term, log_end
 from raftviz.raft.waiting.elections import leaderless_wait
 
 
@@ -27,6 +27,19 @@ class _RaftOverview(Overview):
 
     def is_election_quorum(self, node: NodeId, side: Collection[NodeId]) -> bool:
         return may_campaign(self._nodes[node]) and self._nodes[node].is_election_quorum(side)
+
+    def would_vote(self, voter: NodeId, candidate: NodeId) -> bool:
+        return log_end(self._nodes[candidate]) >= log_end(self._nodes[voter])
+
+    def checks_quorum(self, leader: NodeId) -> bool:
+        return self._nodes[leader].options.check_quorum
+
+    def is_loyal(self, node: NodeId) -> bool:
+        return self._nodes[node].options.tracks_leader_contact
+
+    def explain_deadlock(self, contender: NodeId) -> WaitPhrase:
+        ahead = [each for each in self._side(contender) if not self.would_vote(each, contender)]
+        return phrase("waits.cluster.behind", node=contender, peers=ahead)
 
     def describe_leader(self, leader: NodeId, key: str) -> WaitPhrase:
         return phrase(f"waits.{key}", node=leader, term=str(current_term(self._nodes[leader])))

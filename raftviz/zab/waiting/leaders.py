@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import replace
+from functools import cached_property
 
 from raftviz.diagnosis.connections import (
     count_with_status,
@@ -17,6 +18,7 @@ from raftviz.protocols.waits import (
     WaitPhrase,
     phrase,
 )
+from raftviz.zab.electing import weigh_vote
 from raftviz.zab.node import ZabNode
 from raftviz.zab.state import Phase
 from raftviz.zab.waiting.cluster_view import (
@@ -30,6 +32,8 @@ from raftviz.zab.waiting.cluster_view import (
 
 def explain_no_leader(cluster: ClusterView) -> Reason:
     """Explain, for a cluster without a leader, which node could become one and what that requires."""
+    if cluster.situation.headline_only:
+        return Reason(tuple(explain_superseded(cluster, node) for node in cluster.superseded))
     running = [node_id for node_id in cluster.voters if node_id not in cluster.situation.stalled]
     best = min(running or cluster.voters, key=lambda each: len(cluster.majority_commands(each)))
     reconnect = cluster.majority_commands(best)
@@ -104,6 +108,51 @@ class _ZabOverview(Overview):
         return node in self.voters(node) and self._nodes[node].is_majority(side)
 
     is_election_quorum = is_commit_quorum
+
+    def would_vote(self, voter: NodeId, candidate: NodeId) -> bool:
+        # A node that has already won the vote is followed whatever its history.
+        is_elected = self._nodes[candidate].state.leadership is not None
+        return is_elected or self._favorites.get(voter) == candidate
+
+    def checks_quorum(self, leader: NodeId) -> bool:
+        return True
+
+    def explain_deadlock(self, contender: NodeId) -> WaitPhrase | None:
+        favorite = self._favorites[contender]
+        if favorite in self._contenders:
+            return None
+        return phrase("waits.cluster.favorite", node=favorite)
+
+    def is_deadlock_certain(self) -> bool:
+        # A quorum can finish its election before a better vote gets through to it, unless one of
+        # its members is linked to the favorite, and that is looking for a leader too.
+        for node in self._contenders:
+            favorite = self._favorites[node]
+            unswayed = {*self._side(node)} - {*self._side(favorite)}
+            is_looking = self._nodes[favorite].phase is Phase.ELECTION
+            if not is_looking or self.is_election_quorum(node, unswayed):
+                return False
+        return True
+
+    @cached_property
+    def _favorites(self) -> dict[NodeId, NodeId]:
+        """The best candidate whose vote gets to each working voter, directly or through others."""
+        nodes, can_reach = self._nodes, self._links.can_reach
+        voters = [each for each in self._working if not nodes[each].is_observer]
+        voters.sort(key=lambda each: weigh_vote(nodes[each], nodes[each].own_vote), reverse=True)
+        found: dict[NodeId, NodeId] = {}
+        for candidate in voters:
+            if candidate in found:
+                continue
+            found[candidate] = candidate
+            # A node that hears nobody falls behind in rounds, and its votes are ignored.
+            is_deaf = not any(can_reach(each, candidate) for each in voters if each != candidate)
+            swayed = [] if is_deaf else [candidate]
+            for node in swayed:
+                new = [each for each in voters if each not in found and can_reach(node, each)]
+                found |= dict.fromkeys(new, candidate)
+                swayed += new
+        return found
 
     def describe_leader(self, leader: NodeId, key: str) -> WaitPhrase:
         return phrase(f"zab.waits.{key}", node=leader, epoch=epoch_of(self._nodes[leader]))

@@ -1,0 +1,138 @@
+"""Which nodes could commit or win an election, in the protocols whose leader needs a quorum.
+
+The answers follow from the links, the logs and the acting leaders. They ignore the votes of any
+one election, so they stay the same while elections keep failing.
+"""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Collection, Sequence
+from functools import cached_property
+
+from raftviz.diagnosis.connections import Connections
+from raftviz.protocols.base import NodeId
+
+
+class Electorate(ABC):
+    """The quorums of a cluster. `leaders` are the nodes that are up and act as the leader."""
+
+    def __init__(self, links: Connections, leaders: Sequence[NodeId]) -> None:
+        self._links = links
+        self._now = links.situation
+        self._leaders = leaders
+        self._working = [node for node in self._now.states if node not in self._now.stalled]
+        self._obeys_quorums = not {"bugs", "rules"}.intersection(self._now.voided)
+        self._sides: dict[NodeId, list[NodeId]] = {}
+
+    @abstractmethod
+    def voters(self, node: NodeId) -> Collection[NodeId]:
+        """Return the nodes that count toward a node's quorums."""
+
+    @abstractmethod
+    def is_commit_quorum(self, node: NodeId, side: Collection[NodeId]) -> bool:
+        """Return whether `side` is enough for `node` to commit as its leader."""
+
+    @abstractmethod
+    def is_election_quorum(self, node: NodeId, side: Collection[NodeId]) -> bool:
+        """Return whether `node` may become the leader, and `side` is enough to elect it."""
+
+    def would_vote(self, voter: NodeId, candidate: NodeId) -> bool:
+        """Return whether a voter that has no leader would support a candidate."""
+        return True
+
+    def checks_quorum(self, leader: NodeId) -> bool:
+        """Return whether a leader steps down by itself once a quorum stops replying."""
+        return False
+
+    def is_loyal(self, node: NodeId) -> bool:
+        """Return whether a node ignores candidates while it is a leader or hears from one."""
+        return False
+
+    def _side(self, node: NodeId) -> list[NodeId]:
+        """Return a node and the working voters that it can exchange messages with."""
+        if node not in self._sides:
+            voters = self.voters(node)
+            self._sides[node] = [
+                peer
+                for peer in self._links.linked_to(node)
+                if peer == node or (peer in voters and peer not in self._now.stalled)
+            ]
+        return self._sides[node]
+
+    def _rejects(self, peer: NodeId, leader: NodeId) -> bool:
+        return peer != leader and self._links.rejection_reason(leader, peer) != "silent"
+
+    def _rejecting(self, leader: NodeId) -> list[NodeId]:
+        """Return the nodes on a leader's side that have moved past it."""
+        return [node for node in self._side(leader) if self._rejects(node, leader)]
+
+    def _has_support(self, leader: NodeId) -> bool:
+        """Return whether a commit quorum is linked to a leader and accepts it."""
+        return self.is_commit_quorum(leader, {*self._side(leader)} - {*self._rejecting(leader)})
+
+    @cached_property
+    def _stranded(self) -> list[NodeId]:
+        """The nodes that act as the leader without a quorum."""
+        leaders = (node for node in self._now.states if node in self._leaders)
+        return [node for node in leaders if self._obeys_quorums and not self._has_support(node)]
+
+    @cached_property
+    def _lacks_quorum(self) -> bool:
+        """Whether no node could commit, even as the leader."""
+        # A leader may be able to commit without its own disk.
+        nodes = (*self._working, *filter(self._links.can_act, self._leaders))
+        return self._obeys_quorums and not any(
+            self.is_commit_quorum(node, self._side(node)) for node in nodes
+        )
+
+    @cached_property
+    def _contenders(self) -> list[NodeId]:
+        """The nodes that have the links to be elected and then to commit, best connected first."""
+        found = (
+            node
+            for node in self._working
+            if self.is_election_quorum(node, self._side(node))
+            and self.is_commit_quorum(node, self._side(node))
+        )
+        return sorted(found, key=lambda node: -len(self._side(node)))
+
+    def _can_win(self, node: NodeId, absent: Collection[NodeId] = ()) -> bool:
+        """Return whether a node could collect the votes without those of the `absent` nodes."""
+        side = (each for each in self._side(node) if each not in absent)
+        return self.is_election_quorum(node, [each for each in side if self.would_vote(each, node)])
+
+    def _held_by(self, leader: NodeId) -> list[NodeId]:
+        """Return a lasting leader and the nodes whose election timers its heartbeats reset."""
+        if not self._links.can_act(leader) or self.checks_quorum(leader) or self._rejecting(leader):
+            return []
+        return [
+            node
+            for node in self._now.states
+            if node == leader
+            or (self._links.can_reach(leader, node) and not self._rejects(node, leader))
+        ]
+
+    @cached_property
+    def _held(self) -> set[NodeId]:
+        """The nodes that start no election, because they are a leader or hear from one."""
+        return {node for leader in self._leaders for node in self._held_by(leader)}
+
+    @cached_property
+    def _electors(self) -> list[NodeId]:
+        """The largest side with a node that will time out and could then collect the votes."""
+        if not self._obeys_quorums:
+            return []
+        loyal = set(filter(self.is_loyal, self._held))
+        free = (node for node in self._contenders if node not in self._held)
+        return next((self._side(node) for node in free if self._can_win(node, loyal)), [])
+
+    def _is_hold_firm(self) -> bool:
+        """Return whether no candidate can take a node away from the leader that holds it."""
+        free = [node for node in self._working if node not in self._held]
+        return not any(
+            self._links.can_reach(candidate, node)
+            for node in self._held
+            for candidate in free
+            if not self.is_loyal(node)
+        )
