@@ -37,6 +37,10 @@ class Electorate(ABC):
     def is_election_quorum(self, node: NodeId, side: Collection[NodeId]) -> bool:
         """Return whether `node` may become the leader, and `side` is enough to elect it."""
 
+    def followers(self, leader: NodeId) -> Collection[NodeId]:
+        """Return the nodes to which a leader sends heartbeats."""
+        return self._now.states
+
     def would_vote(self, voter: NodeId, candidate: NodeId) -> bool:
         """Return whether a voter that has no leader would support a candidate."""
         return True
@@ -102,21 +106,23 @@ class Electorate(ABC):
         side = (each for each in self._side(node) if each not in absent)
         return self.is_election_quorum(node, [each for each in side if self.would_vote(each, node)])
 
+    def _lasts(self, leader: NodeId) -> bool:
+        """Return whether a leader runs, and neither its own timer nor a reply makes it step down."""
+        steps_down = self.checks_quorum(leader) or self._rejecting(leader)
+        return self._links.can_act(leader) and not steps_down
+
     def _held_by(self, leader: NodeId) -> list[NodeId]:
-        """Return a lasting leader and the nodes whose election timers its heartbeats reset."""
-        if not self._links.can_act(leader) or self.checks_quorum(leader) or self._rejecting(leader):
+        """Return the nodes whose election timers a leader's heartbeats will keep resetting."""
+        if not self._lasts(leader):
             return []
-        return [
-            node
-            for node in self._now.states
-            if node == leader
-            or (self._links.can_reach(leader, node) and not self._rejects(node, leader))
-        ]
+        reached = (node for node in self.followers(leader) if self._links.can_reach(leader, node))
+        return [node for node in reached if node != leader and not self._rejects(node, leader)]
 
     @cached_property
     def _held(self) -> set[NodeId]:
         """The nodes that start no election, because they are a leader or hear from one."""
-        return {node for leader in self._leaders for node in self._held_by(leader)}
+        lasting = filter(self._lasts, self._leaders)
+        return {node for leader in lasting for node in (leader, *self._held_by(leader))}
 
     @cached_property
     def _electors(self) -> list[NodeId]:

@@ -189,12 +189,12 @@ class Overview(Electorate):
         return bool(self._in_use((*now.lossy, *now.slow)) or self._drifting() or now.is_mistimed)
 
     def _in_use(self, links: Iterable[Link]) -> list[Link]:
-        return [link for link in links if self._now.stalled.keys().isdisjoint(link)]
+        return [link for link in links if all(map(self._links.can_act, link))]
 
     def _drifting(self, leader: NodeId | None = None) -> list[NodeId]:
-        """Return the working nodes whose clocks can cause timeouts. A slow one must be a leader's."""
+        """Return the running nodes whose clocks can cause timeouts. A slow one must be a leader's."""
         rates, leaders = self._now.clock_rates, [leader] if leader else self._leaders
-        skewed = (node for node in self._working if node in rates)
+        skewed = (node for node in self._now.states if node in rates and self._links.can_act(node))
         return [node for node in skewed if rates[node] > 1 or node in leaders]
 
     def _elaborate(

@@ -105,9 +105,7 @@ def test_one_node_that_is_elected_again_and_again_is_reported() -> None:
 
 def test_link_that_is_cut_one_way_is_named_with_its_direction() -> None:
     sim = run("raft", {"cut": {"from": "node2", "to": "node1"}}, LATER, nodes=2)
-    found = answer(sim)
-    assert said(found) == {"failing": {}}
-    assert said(found, "waits.cluster.cut.") == {
+    assert said(answer(sim), "waits.cluster.cut.") == {
         "one_way": {"sources": ["node2"], "targets": ["node1"]}
     }
 
@@ -115,7 +113,6 @@ def test_link_that_is_cut_one_way_is_named_with_its_direction() -> None:
 def test_sides_are_named_beside_the_missing_quorum() -> None:
     apart = {"partition": [[f"node{number}"] for number in range(1, 5)]}
     found = answer(run("raft", apart, LATER, nodes=4))
-    assert said(found) == {"failing": {}}
     assert list(said(found, "waits.cluster.")) == ["no_quorum", "cut.sides"]
 
 

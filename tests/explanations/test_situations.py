@@ -195,9 +195,8 @@ def test_obstacle_to_an_election_is_named_and_lasts(protocol, faults, options, e
     assert summaries(sim, {"advance": 400}) in ([], [summary])
 
 
-@pytest.mark.parametrize(("protocol", "options"), [("raft", {"check_quorum": True}), ("zab", {})])
-def test_deaf_leader_that_checks_its_quorum_is_replaced(protocol, options):
-    sim = playing(protocol, *DEAF_LEADER, **options)
+def test_deaf_leader_that_checks_its_quorum_is_replaced():
+    sim = playing("raft", *DEAF_LEADER, check_quorum=True)
     assert names(sim) == "leaderless cut.deaf leader.alone"
     assert (sim.summary().outlook, sim.summary().stale) == ("electing", ("node1",))
 
@@ -209,8 +208,9 @@ def test_candidate_that_can_disturb_a_deaf_leaders_followers_leaves_the_outlook_
     assert (names(sim).split()[0], sim.summary().outlook) == ("leader.alone", "unsure")
 
 
-def test_zab_election_that_needs_luck_is_neither_promised_nor_ruled_out():
-    sim = playing("zab", *cut_from("node1", "node2", "node4", "node5"), {"advance": 700})
+@pytest.mark.parametrize("cuts", [cut_from("node1", "node2", "node4", "node5"), DEAF_LEADER])
+def test_zab_election_that_needs_luck_is_neither_promised_nor_ruled_out(cuts):
+    sim = playing("zab", *cuts, {"advance": 700})
     assert names(sim).startswith("vacant favorite")
     assert sim.summary().outlook == "unsure"
 

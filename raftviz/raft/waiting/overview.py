@@ -9,7 +9,13 @@ from raftviz.protocols.base import NodeId
 from raftviz.protocols.waits import Reason, Wait, WaitPhrase, phrase
 from raftviz.raft.core import TRANSFER
 from raftviz.raft.membership import may_campaign
-from raftviz.raft.waiting.cluster_view import ClusterView, commit_tallies, current_term, log_end
+from raftviz.raft.waiting.cluster_view import (
+    ClusterView,
+    commit_tallies,
+    current_term,
+    followers,
+    log_end,
+)
 from raftviz.raft.waiting.elections import leaderless_wait
 
 
@@ -27,6 +33,9 @@ class _RaftOverview(Overview):
 
     def is_election_quorum(self, node: NodeId, side: Collection[NodeId]) -> bool:
         return may_campaign(self._nodes[node]) and self._nodes[node].is_election_quorum(side)
+
+    def followers(self, leader: NodeId) -> Collection[NodeId]:
+        return followers(self._nodes[leader])
 
     def would_vote(self, voter: NodeId, candidate: NodeId) -> bool:
         return log_end(self._nodes[candidate]) >= log_end(self._nodes[voter])

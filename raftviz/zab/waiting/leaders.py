@@ -119,7 +119,7 @@ class _ZabOverview(Overview):
 
     def explain_deadlock(self, contender: NodeId) -> WaitPhrase | None:
         favorite = self._favorites[contender]
-        if favorite in self._contenders:
+        if self.is_election_quorum(favorite, self._side(favorite)):
             return None
         return phrase("waits.cluster.favorite", node=favorite)
 
@@ -136,22 +136,18 @@ class _ZabOverview(Overview):
 
     @cached_property
     def _favorites(self) -> dict[NodeId, NodeId]:
-        """The best candidate whose vote gets to each working voter, directly or through others."""
-        nodes, can_reach = self._nodes, self._links.can_reach
-        voters = [each for each in self._working if not nodes[each].is_observer]
+        """The best candidate whose vote gets to each running voter, directly or through others."""
+        nodes, links = self._nodes, self._links
+        # Voting needs no disk.
+        voters = [each for each in nodes if links.can_act(each) and not nodes[each].is_observer]
         voters.sort(key=lambda each: weigh_vote(nodes[each], nodes[each].own_vote), reverse=True)
         found: dict[NodeId, NodeId] = {}
         for candidate in voters:
-            if candidate in found:
-                continue
-            found[candidate] = candidate
-            # A node that hears nobody falls behind in rounds, and its votes are ignored.
-            is_deaf = not any(can_reach(each, candidate) for each in voters if each != candidate)
-            swayed = [] if is_deaf else [candidate]
+            swayed = [] if candidate in found else [candidate]
             for node in swayed:
-                new = [each for each in voters if each not in found and can_reach(node, each)]
-                found |= dict.fromkeys(new, candidate)
-                swayed += new
+                found[node] = candidate
+                others = (each for each in voters if each not in found and each not in swayed)
+                swayed += [each for each in others if (node, each) not in self._now.cuts]
         return found
 
     def describe_leader(self, leader: NodeId, key: str) -> WaitPhrase:
