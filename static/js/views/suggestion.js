@@ -33,8 +33,14 @@ const waitingLines = ({ view }) =>
     .filter(({ outcome }) => outcome === 'waiting')
     .map((client) => t('announce.waiting', { request: requestText(client) }));
 
+/** Sets a text that may be cut off, with a tooltip that has all of it. @param {Element} element @param {string} words */
+function showText(element, words) {
+  text(element, words);
+  attr(element, 'title', words);
+}
+
 /**
- * Creates the suggestion below the stage. The announcer reads its `data-announce` after the events that led to it.
+ * Creates the strip's suggestion. The announcer reads its `data-announce` after the events that led to it.
  * @param {HTMLElement} root
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}
@@ -104,15 +110,13 @@ export function createSuggestion(root, dispatch) {
     const lines = [...(move.name === 'heal' ? waitingLines(model) : []), outcome, texts.question];
     attr(root, 'data-announce', lines.filter(Boolean).join('\n'));
     attr(root, 'data-move', move.name);
-    attr(root, 'data-ballots', Boolean(oneDecision && owned));
-    text(answer, outcome);
-    attr(answer, 'title', outcome);
-    text(question, texts.question);
+    showText(answer, outcome);
+    showText(question, texts.question);
     text(button, texts.label);
     // Unlike `disabled`, this keeps the keyboard focus for the next move.
     attr(button, 'aria-disabled', isWatching(move) && model.playing ? 'true' : null);
     hide(ballots, !(oneDecision && owned) || outcome !== '');
-    text(ballots, t('suggest.ballots'));
+    showText(ballots, t('suggest.ballots'));
   }
 
   function dismiss() {
