@@ -32,7 +32,7 @@ def test_five_nodes_play_and_elect(open_room: Open) -> None:
     room.press("Jump to the end")  # Includes the events that the server ran ahead.
     last = room.model("last")
     assert room.model("seq") == last
-    room.press("Step forward")  # At the head, this runs the next event.
+    room.press("Step forward")  # At the head, this runs the next step.
     assert room.model("last") > last
     room.wait_until_idle()
     assert room.model("seq") == room.model("last")

@@ -370,6 +370,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
   }
 
   function pause() {
+    stepper.cancel();
     const following = player.following();
     if (following && store.role() === 'presenter') {
       player.pause(now());

@@ -226,16 +226,18 @@ test('a question without a class survives a visitor and going back, and ends wit
   assert.deepEqual([model().classroom.question, model().classroom.dismissed], [null, 0]);
 });
 
-test('in a sandbox, the arrows and the page keys move by one event', () => {
+test('in a sandbox, the arrows and the page keys move by one step', async () => {
   useHappyDom();
   const { controls, dispatch, rest } = page(recorded('sandbox'));
   dispatch({ type: 'seekSeq', seq: 20 });
-  dispatch({ type: 'step' });
+  dispatch({ type: 'wholeStep', direction: 1 });
   const from = rest().seq;
   for (const [forward, back] of [controls.arrows, controls.pageKeys]) {
     forward();
+    await flush();
     assert.ok(rest().seq > from);
     back();
+    await flush();
     assert.equal(rest().seq, from);
   }
 });

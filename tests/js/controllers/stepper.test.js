@@ -135,12 +135,15 @@ test('rapid presses of the button and the keys all count, but the repeats of a h
   assert.equal((await page.rest()).seq, expected[3]);
 });
 
-test('a seek cancels the presses that still wait', async () => {
+test('a seek or Pause cancels the presses that still wait', async () => {
   const page = await idleSandbox();
-  for (let i = 0; i < 5; i += 1) page.button.click();
-  page.dispatch({ type: 'seekSeq', seq: 20 });
-  assert.equal((await page.rest()).seq, 20);
-  assert.ok(page.sent.length <= 1);
+  for (const action of [{ type: 'pause' }, { type: 'seekSeq', seq: 20 }]) {
+    for (let i = 0; i < 5; i += 1) page.button.click();
+    page.dispatch(action);
+    await page.rest();
+    assert.deepEqual(page.sent, []);
+  }
+  assert.equal(page.model().seq, 20);
 });
 
 test('Shift and an arrow move by one event and tell it, and the next press finishes the step', async () => {

@@ -14,7 +14,7 @@ import { eventsOfPress, findStep, findStop, idleLeader, isRejection, isStop } fr
 /** @typedef {{text: string, seq: number}} StepText The words, and the event to ask Why? about. */
 
 /** The width up to which a step gets a second sentence: about two lines on a phone, in Latin letters. */
-const MAX_WIDTH = 120;
+const MAX_WIDTH = 110;
 
 /** The kinds of event that only accompany another one, or that a command repeats for every link. */
 const DETAILS = ['term_changed', 'persisted', 'applied', 'link_changed'];
