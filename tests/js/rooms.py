@@ -23,6 +23,7 @@ from raftviz.server.wire.requests import (
     Teach,
 )
 from raftviz.server.wire.serialize import Json
+from tests.js.playback.server import Server
 from tests.server.room_helpers import RoomHarness, lesson, sandbox
 
 
@@ -64,6 +65,12 @@ def main() -> None:
         match json.loads(line):
             case "lessons":
                 response = [each.id for each in lessons.library()]
+            case "server":
+                server, response = Server(library), None
+            case {"now": now, "messages": messages}:
+                response = server.exchange(now, messages)
+            case {"summarize": moments}:
+                response = [server.summarize(branch, seq) for branch, seq in moments]
             case {"lesson": name, "outcome": step}:
                 response = library.outcome(name, step)
             case {"lesson": name}:

@@ -1,0 +1,30 @@
+"""The strip, the side labels and *Why?* stay true while 500 sequences of a sandbox's buttons play."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).parents[2]
+SEQUENCES = 500
+BATCH = 100
+
+
+@pytest.mark.parametrize("first", range(0, SEQUENCES, BATCH))
+def test_words_stay_true_during_playback(first):
+    script = ["--import", "./tests/js/english.js", "tests/js/playback/campaign.js"]
+    path = os.pathsep.join([str(Path(sys.executable).parent), os.environ["PATH"]])
+    done = subprocess.run(
+        ["node", "--min-semi-space-size=64", *script, str(first), str(first + BATCH)],
+        cwd=ROOT,
+        env=os.environ | {"PATH": path},
+        capture_output=True,
+        encoding="utf-8",
+        check=False,
+    )
+    print(done.stdout)
+    assert done.returncode == 0, done.stdout + done.stderr

@@ -1,0 +1,150 @@
+// Judges the frames and requests of a sequence.
+
+import { createPhrases } from '../../../static/js/ui/phrases.js';
+import { PHRASES, WORDS } from '../english.js';
+import { request } from '../room_page.js';
+import { claimsIn, deadlockKey, falseLabels, falseSentences } from './claims.js';
+import { FRAME } from './network.js';
+import { playSequence } from './sequence.js';
+
+/** How long a statement may be out of date, or Now absent, ms. */
+const MAX_STALENESS = 250;
+
+/** How long Why? may lack its details, ms. They need trials, so the page asks for them sparingly. */
+const MAX_DETAILS_DELAY = 2000;
+
+const NO_DETAILS = 'Why? has no details';
+
+const explain = createPhrases(PHRASES.en);
+const textOf = (say) => explain({ kind: '', say }).text;
+const keyOf = ({ branch, seq }) => `${branch} ${seq}`;
+
+/** Returns the engine's summaries at some moments, by `keyOf`. */
+async function fetchSummaries(moments) {
+  const distinct = new Map(moments.map(({ branch, seq }) => [keyOf({ branch, seq }), [branch, seq]]));
+  const summaries = await request({ summarize: [...distinct.values()] });
+  const withTexts = summaries.map((each) => ({ ...each, now: textOf(each.say), headline: textOf(each.headline) }));
+  return new Map([...distinct.keys()].map((key, index) => [key, withTexts[index]]));
+}
+
+/** Lists a frame's statements that are wrong, or missing. */
+function wrongStatements(frame, summaries) {
+  const { view, now, headline, sides, diagnosed } = frame;
+  const summary = summaries.get(keyOf(frame));
+  const isLabeledQuorum = sides.split('\n').some((label) => label.startsWith(WORDS.en['side.quorum']));
+  return [
+    now !== summary.now && `Now reads "${now}"`,
+    headline !== null && headline !== summary.headline && `the headline of Why? reads "${headline}"`,
+    diagnosed && summaries.get(keyOf(diagnosed)).now !== summary.now && 'Why? has details of another situation',
+    headline !== null && !diagnosed && NO_DETAILS,
+    sides && summary.side.length > 0 && !isLabeledQuorum && sides.includes('\n') && 'no side is labeled Quorum',
+    ...falseLabels(sides, view).map((label) => `no side fits the label "${label}"`),
+    ...['now', 'suggestion', 'headline', 'details'].flatMap((part) =>
+      falseSentences(frame[part] ?? '', view).map((sentence) => `the state contradicts "${sentence}" (${part})`),
+    ),
+  ].filter(Boolean);
+}
+
+/** Lists each wrong statement, with the frame in which it became wrong and the time for which it stayed so. */
+function staleStatements(frames, summaries) {
+  const found = [];
+  let open = new Map();
+  for (const frame of frames) {
+    const summary = summaries.get(keyOf(frame));
+    const wrong = [...new Set(wrongStatements(frame, summaries))].map(
+      (what) => open.get(what) ?? { what, frame, expected: summary.now, duration: 0 },
+    );
+    for (const each of wrong) {
+      if (each.duration === 0) found.push(each);
+      each.duration += FRAME;
+    }
+    open = new Map(wrong.map((each) => [each.what, each]));
+  }
+  return found;
+}
+
+/**
+ * Lists the frames in which Now goes back to an earlier text, although only elections have failed since. A cursor that
+ * has just stopped may have to wait for its Now.
+ */
+function flickers(allFrames) {
+  const frames = allFrames.filter(({ now, playing }) => now || playing);
+  let seen = new Set();
+  return frames.flatMap((frame, index) => {
+    const before = frames[index - 1];
+    const key = deadlockKey(frame.view);
+    const isSame =
+      key && before?.branch === frame.branch && before.seq <= frame.seq && deadlockKey(before.view) === key;
+    if (!isSame) seen = new Set();
+    const isBack = seen.has(frame.now) && before.now !== frame.now;
+    if (frame.now) seen.add(frame.now);
+    return isBack ? [{ frame, what: `Now flickers from "${before.now}" back to "${frame.now}"` }] : [];
+  });
+}
+
+/** Lists the requests for the strip that a page should not have sent. */
+async function needlessRequests({ name, requests }) {
+  const found = [];
+  const asked = [];
+  for (const { time, type, body, isLive } of requests) {
+    if (type !== 'why' || !body.brief) continue;
+    const frame = { time, ...body };
+    if (isLive && name.startsWith('viewer')) found.push({ frame, what: 'a live viewer asks for Now' });
+    for (const { branch, seq } of asked.filter((each) => each.branch === body.branch)) {
+      if (await isOneSituation(branch, seq, body.seq))
+        found.push({ frame, what: `the page asks again for the situation of event ${seq}` });
+    }
+    asked.push(body);
+  }
+  return found;
+}
+
+/** Returns whether the summary stays the same from one event to another. */
+async function isOneSituation(branch, ...ends) {
+  const [first, last] = [Math.min(...ends), Math.max(...ends)];
+  const isSame = async (seqs) => {
+    const summaries = await fetchSummaries(seqs.map((seq) => ({ branch, seq })));
+    return new Set([...summaries.values()].map((each) => JSON.stringify(each))).size === 1;
+  };
+  return (await isSame(ends)) && isSame(Array.from({ length: last - first + 1 }, (_, index) => first + index));
+}
+
+/**
+ * Plays a sequence, and checks it.
+ * @returns {Promise<{frames: number, staleness: number, report: string}>} `staleness` is the longest time for which a
+ *   statement was wrong, ms. `report` is empty if there is no fault.
+ */
+export async function checkSequence(seed) {
+  const { sandbox, presses, pages } = await playSequence(seed);
+  const frames = pages.flatMap((page) => page.frames);
+  const summaries = await fetchSummaries(frames.flatMap((frame) => [frame, frame.diagnosed ?? frame]));
+  const lines = [];
+  let staleness = 0;
+  for (const page of pages) {
+    const stale = staleStatements(page.frames, summaries);
+    staleness = Math.max(staleness, ...stale.map(({ what, duration }) => (what === NO_DETAILS ? 0 : duration)));
+    const faults = [
+      ...stale
+        .filter(({ what, duration }) => duration > (what === NO_DETAILS ? MAX_DETAILS_DELAY : MAX_STALENESS))
+        .map(({ frame, what, duration, expected }) => ({
+          frame,
+          what: `for ${duration} ms, ${what}; the engine says "${expected}"`,
+        })),
+      ...flickers(page.frames),
+      ...(await needlessRequests(page)),
+    ];
+    lines.push(...faults.map(({ frame, what }) => `  ${frame.time} ms, ${page.name}, event ${keyOf(frame)}: ${what}`));
+  }
+  // A new sentence needs a claim, or only the engine's own diagnosis would check it.
+  const sentences = new Set([...summaries.values()].flatMap(({ now }) => now.split(/(?<=\.) /)));
+  lines.push(...[...sentences].filter((each) => claimsIn(each).length === 0).map((each) => `  no claim for "${each}"`));
+  const heading = [
+    `Seed ${seed}, ${sandbox.protocol} with ${sandbox.nodes} nodes`,
+    `  presses: ${presses.map(({ time, name }) => `${name} (${time} ms)`).join(', ')}`,
+  ];
+  return {
+    frames: frames.length,
+    staleness,
+    report: lines.length > 0 ? [...heading, ...lines].join('\n') : '',
+  };
+}

@@ -1,0 +1,147 @@
+// A sandbox's page, wired like static/js/pages/main.js, with the views that make claims and those that have buttons.
+
+import { readFileSync } from 'node:fs';
+
+import { createHandlers } from '../../../static/js/controllers/actions.js';
+import { withClassActions } from '../../../static/js/controllers/class/actions.js';
+import { DEFAULT_RATE, followRoom } from '../../../static/js/controllers/follow_room.js';
+import { withLessonActions } from '../../../static/js/controllers/lesson_actions.js';
+import { createSituationFetcher } from '../../../static/js/controllers/situation_fetcher.js';
+import { createDispatch } from '../../../static/js/lib/dispatch.js';
+import { createRoom } from '../../../static/js/net/room.js';
+import { createCursors } from '../../../static/js/store/cursors.js';
+import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
+import { advanceModel, createModel, createUiState } from '../../../static/js/store/model.js';
+import { createPlayer } from '../../../static/js/store/player.js';
+import { createStore } from '../../../static/js/store/store.js';
+import { createPhrases } from '../../../static/js/ui/phrases.js';
+import { createViews } from '../../../static/js/views/index.js';
+import { createLayoutCache } from '../../../static/js/views/stage/layout.js';
+import { createSides, sideLayers } from '../../../static/js/views/stage/sides.js';
+import '../../../static/js/views/why.js'; // Loaded now, so that a page's lazy import ends within a frame.
+import { PHRASES } from '../english.js';
+
+const SKELETON = readFileSync(new URL('../../../templates/room_skeleton.html', import.meta.url), 'utf8').replace(
+  /\{%.*?%\}|\{\{.*?\}\}|\{#.*?#\}/gs,
+  '',
+);
+
+/** The views that are left out, because they take time and say nothing about the situation. */
+const OMITTED = '#header, #status, #lesson, #legend, #scrub, #state, #history, #inspect-head';
+
+const STAGE_SIZE = { width: 1000, height: 700, scale: 1, minFontSize: 9 };
+
+const noop = () => {};
+
+/** Creates the views, and takes them out of the document to make room for the next page. */
+function mountViews(dispatch) {
+  const root = document.createElement('div');
+  root.innerHTML = SKELETON;
+  for (const each of root.querySelectorAll(OMITTED)) each.remove();
+  for (const each of root.querySelectorAll('#desk, #tabs')) each.removeAttribute('id');
+  for (const each of [root.querySelector('.tabs'), root.querySelector('#panel-why')]) each.hidden = false;
+  document.body.append(root);
+  // Of the stage, which comes first, only the side labels are drawn.
+  const [, ...views] = createViews(dispatch);
+  root.remove();
+  const [layers, layouts] = [sideLayers(), createLayoutCache()];
+  const drawSides = createSides(layers);
+  root.querySelector('#stage').replaceChildren(layers.names);
+  return { root, views: [...views, { update: (model) => drawSides(model, layouts(model, STAGE_SIZE)) }] };
+}
+
+/**
+ * Opens a page.
+ * @param {Awaited<ReturnType<typeof import('./network.js').createNetwork>>} network
+ * @param {string} name
+ * @param {{sandbox?: object, room?: string, token?: string, position?: object}} address A new sandbox or an open room,
+ *   with the position that the page saved before a reload.
+ */
+export function openPage(network, name, { sandbox, position = null, ...address }) {
+  const store = createStore();
+  const uiState = createUiState();
+  const player = createPlayer(store.journal(), DEFAULT_RATE.sandbox);
+  const lessonPlayer = createLessonPlayer(player, store.lesson, () => false);
+  const explain = createPhrases(PHRASES.en);
+  const requests = [];
+  let model = null;
+  let dirty = false;
+  let branch = '';
+
+  const changed = () => void (dirty = true);
+  const context = { store, player, lessonPlayer, uiState, now: network.now, changed };
+  const listeners = followRoom(context, {
+    asked: { kind: sandbox ? 'sandbox' : 'room' },
+    event: null,
+    room: () => room,
+    cursors: createCursors(player, lessonPlayer, store),
+    autosave: { scheduleSave: noop },
+    entered: () => position,
+    welcome: () => address.room || dispatch({ type: 'begin' }),
+    reason: () => '',
+    onRunChanged: () => actions.onRunChanged(),
+    maxDuration: () => actions.maxDuration(),
+  });
+  const link = network.createLink(name, (type, body) =>
+    requests.push({ time: network.now(), type, body, isLive: player.following() && store.playing().on }),
+  );
+  let { token } = address;
+  const room = createRoom(
+    link,
+    store,
+    { ...address, fresh: sandbox && { sandbox } },
+    {
+      ...listeners,
+      opened(answer, again) {
+        token ??= answer.token;
+        listeners.opened(answer, again);
+        classroom.opened(answer, again, false, null);
+      },
+      classChanged: (state) => classroom.onClassChanged(state),
+      teacherMoved: (place) => classroom.onTeacherMoved(place),
+    },
+  );
+  const actions = withLessonActions(
+    { ...context, room, dispatch: (action) => dispatch(action) },
+    createHandlers({ ...context, room }, {}),
+  );
+  const classroom = withClassActions(
+    { ...context, room, saveToken: noop, compareWith: noop, showDialog: noop },
+    actions.handlers,
+  );
+  const dispatch = createDispatch(classroom.handlers, changed);
+  const { root, views } = mountViews(dispatch);
+  const parts = [...views, actions.part, createSituationFetcher({ ...context, room }), classroom.part];
+  room.start();
+
+  return {
+    name,
+    root,
+    requests,
+    dispatch,
+    model: () => model,
+    /** Returns the branch that is drawn. The model names a new one before its events have arrived. */
+    branch: () => branch,
+    /** Advances playback, and updates the views if anything changed. */
+    draw() {
+      if (!store.session()) return;
+      const moved = player.tick(network.now());
+      classroom.prepare();
+      if (!dirty && !moved) return;
+      const previous = model;
+      model =
+        (!dirty && advanceModel(model, store, player, lessonPlayer, uiState)) ||
+        createModel(store, player, lessonPlayer, uiState, explain);
+      dirty = false;
+      if (player.journal() === store.journal()) branch = store.active();
+      for (const part of parts) part.update(model, previous);
+    },
+    /** Closes the page, and returns the address with which it reloads. */
+    close() {
+      link.stop();
+      const seq = player.inPast() ? player.seq() : store.journal().last();
+      const saved = { room: uiState.room, branch: store.active(), seq, step: -1, answers: {} };
+      return { sandbox, room: uiState.room, token, position: saved };
+    },
+  };
+}

@@ -1,0 +1,159 @@
+// Presses a sandbox's buttons in a seeded order while it plays, and records what each page shows in each frame.
+
+import { t } from '../../../static/js/lib/i18n.js';
+import { useHappyDom } from '../happy_dom.js';
+import { seededRandom } from '../recorded.js';
+import { FRAME, createNetwork } from './network.js';
+import { openPage } from './page.js';
+
+const PROTOCOLS = ['raft', 'multipaxos', 'zab'];
+const SIZES = [5, 3, 5, 3, 5, 3, 9];
+
+/** One sequence in this many is a class with a viewer. */
+const CLASS_INTERVAL = 5;
+
+const PRESSES = 9;
+
+/** The times between two presses, ms. At the default speed, an election takes about five seconds. */
+const WAITS = [120, 400, 400, 1000, 1000, 2500, 6000];
+
+/** The maximum number of steps in a row, and the time between two, ms, which lets the cursor rest at each. */
+const MAX_STEPS = 8;
+const STEP_WAIT = 800;
+
+/** Returns whether neither an element nor any of its ancestors is hidden. */
+const isShown = (element) => !element || (!element.hasAttribute('hidden') && isShown(element.parentElement));
+
+/** Returns the text of an element without its hidden parts, with a line break after each paragraph. */
+function textOf(node) {
+  if (!node.tagName) return node.textContent;
+  if (node.hasAttribute('hidden')) return '';
+  return [...node.childNodes].map(textOf).join('') + (node.tagName === 'P' ? '\n' : '');
+}
+
+const shownText = (element) => (element && isShown(element) ? textOf(element).trim() : '');
+
+/** Returns a function that reads the page's claims. It finds the elements once, because searches are slow. */
+function createReader({ root }) {
+  const selectors = ['.caption-text .caption-now', '#suggestion', '.layer-side-names', '#panel-why'];
+  const [now, suggestion, sides, why] = selectors.map((selector) => root.querySelector(selector));
+  return ({ inspect, question, waits }) => {
+    const isAboutCluster = inspect && question?.kind === 'all';
+    const details = isAboutCluster ? [...why.querySelectorAll('.why-not')].map(shownText).join('\n') : '';
+    return {
+      now: shownText(now).replace(`${t('caption.now')} `, ''),
+      suggestion: suggestion.hasAttribute('data-empty') ? '' : shownText(suggestion),
+      sides: [...sides.children].map(textOf).join('\n'),
+      headline: isAboutCluster ? shownText(why.querySelector('.why-answer')) : null,
+      details,
+      diagnosed: details ? { branch: waits.branch, seq: waits.at } : null,
+    };
+  };
+}
+
+/** Describes a press of the first visible button that matches. It is available unless the button is disabled. */
+function button(name, weight, selector) {
+  const find = ({ root }) => [...root.querySelectorAll(selector)].find(isShown);
+  const isAvailable = (page) => find(page)?.getAttribute('aria-disabled') === null;
+  return { name, weight, isAvailable, press: (page) => find(page).click() };
+}
+
+const PLAY = button('Play or Pause', 1, '.transport-buttons button:first-child');
+const STEP = button('Step forward', 1, '.transport-buttons button:last-child');
+const RELOAD = { name: 'Reload', weight: 1 };
+
+/** Moves the cursor to a random earlier moment, like a click on the timeline. */
+function rewind(page, random) {
+  const { p, span } = page.model();
+  page.dispatch({ type: 'seek', p: span[0] + random(Math.ceil(p - span[0]) + 1) });
+}
+
+/** What the presenter can press. A press is chosen in proportion to its weight. */
+const CHOICES = [
+  button('Write', 2, '[data-tool=write]'),
+  button('Partition', 2, '[data-tool=partition]'),
+  button('Crash leader', 4, '[data-tool=crash-leader]'),
+  button('Heal', 2, '[data-tool=heal]'),
+  button('Undo', 1, '[data-tool=undo]'),
+  button('Suggestion', 2, '#suggestion:not([data-empty]) button:not(.icon)'),
+  button('Why?', 2, '.caption-event'),
+  PLAY,
+  STEP,
+  RELOAD,
+  { name: 'Rewind', weight: 1, press: rewind },
+];
+
+/** Lists the presses that a page offers, each as often as its weight. */
+const choicesOn = (page) =>
+  CHOICES.filter(({ isAvailable }) => isAvailable?.(page) ?? true).flatMap((each) => Array(each.weight).fill(each));
+
+/** Plays the sequence with this seed. Returns its sandbox, its presses, and each page's frames and requests. */
+export async function playSequence(seed) {
+  const random = seededRandom(seed);
+  const pick = (list) => list[random(list.length)];
+  const sandbox = { protocol: PROTOCOLS[seed % PROTOCOLS.length], nodes: SIZES[seed % SIZES.length], seed };
+  const [presses, pages] = [[], []];
+  const openPages = new Set();
+  let presenter;
+  let viewer = null;
+  useHappyDom();
+  const network = await createNetwork();
+
+  function open(role, address) {
+    const page = openPage(network, `${role}${pages.length}`, address);
+    Object.assign(page, { frames: [], read: createReader(page) });
+    pages.push(page);
+    openPages.add(page);
+    return page;
+  }
+
+  function reload(page, role) {
+    openPages.delete(page);
+    return open(role, page.close());
+  }
+
+  function press(choice) {
+    const isViewer = choice === RELOAD && viewer && random(2) === 0;
+    presses.push({ time: network.now(), name: isViewer ? 'Reload the viewer' : choice.name });
+    if (isViewer) viewer = reload(viewer, 'viewer');
+    else if (choice === RELOAD) presenter = reload(presenter, 'presenter');
+    else choice.press(presenter, random);
+  }
+
+  async function wait(duration) {
+    for (let left = duration; left > 0; left -= FRAME) {
+      await network.advance();
+      for (const page of openPages) {
+        page.draw();
+        const model = page.model();
+        if (!model) continue;
+        const { seq, view, playing } = model;
+        page.frames.push({ time: network.now(), branch: page.branch(), seq, view, playing, ...page.read(model) });
+      }
+    }
+  }
+
+  try {
+    presenter = open('presenter', { sandbox });
+    await wait(400);
+    if (seed % CLASS_INTERVAL === 0) presenter.dispatch({ type: 'teach', on: true });
+    await wait(pick([400, 3000, 3000]));
+    if (seed % CLASS_INTERVAL === 0) viewer = open('viewer', { room: presenter.model().room });
+    await wait(200);
+    for (let count = 0; count < PRESSES; count += 1) {
+      // A paused run is usually resumed, so that most presses meet a moving cluster.
+      const isResumed = !presenter.model().playing && random(2) === 0;
+      const choice = isResumed ? PLAY : pick(choicesOn(presenter));
+      press(choice);
+      for (let more = choice === STEP ? random(MAX_STEPS) : 0; more > 0; more -= 1) {
+        await wait(STEP_WAIT);
+        press(choice);
+      }
+      await wait(pick(WAITS));
+    }
+    await wait(400);
+  } finally {
+    network.close();
+  }
+  return { sandbox, presses, pages };
+}

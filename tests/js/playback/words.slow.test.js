@@ -1,0 +1,16 @@
+// A sample of the sequences that tests/explanations/prove_playback.py plays.
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import { checkSequence } from './checks.js';
+
+/** Enough for every protocol with every size of cluster. */
+const SEQUENCES = 21;
+
+for (let seed = 0; seed < SEQUENCES; seed += 1) {
+  test(`the page's words stay true while sequence ${seed} plays`, async () => {
+    const { report } = await checkSequence(seed);
+    assert.ok(!report, report);
+  });
+}
