@@ -21,7 +21,8 @@ import { isRoutine } from '../lib/routine.js';
 export const TIME_COMMANDS = ['advance', 'step', 'run_until', 'settle'];
 
 /** @param {WireEvent} event */
-const advancesTime = ({ kind, data }) => kind === 'command' && TIME_COMMANDS.some((name) => name in data.command);
+export const advancesTime = ({ kind, data }) =>
+  kind === 'command' && TIME_COMMANDS.some((name) => name in data.command);
 
 /** @param {WireEvent} event */
 const isNarrated = (event) =>

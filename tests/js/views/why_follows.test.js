@@ -76,6 +76,15 @@ test('heartbeats cause no requests, and leave the fix in place', async (context)
   assert.equal(gestures.length, 1);
 });
 
+test('commands that only let time pass leave the details in place', async (context) => {
+  const { root, draw, last } = await openWhy(context, ...CRASHED, { step: 1 }, { step: 1 });
+  draw(last);
+  const details = texts('.why-not', root);
+  draw(last - 10);
+  assert.ok(details.length > 0);
+  assert.deepEqual(texts('.why-not', root), details);
+});
+
 test('a burst of changes causes one request', async (context) => {
   const { draw, start, last, responses } = await openWhy(context, ...CRASHED);
   for (let seq = start; seq <= last; seq += 1) {

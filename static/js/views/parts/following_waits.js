@@ -1,6 +1,7 @@
 /** Keeps the details of the answer about the cluster in step with the cursor. Each request runs trials on the server. */
 
 import { isRoutine } from '../../lib/routine.js';
+import { advancesTime } from '../../store/steps.js';
 
 /** @import { Dispatch, Model, WireEvent } from '../../types.js' */
 
@@ -17,8 +18,8 @@ const STEADY_TIME = 100_000;
  */
 
 /**
- * Creates a function that finds the latest change between two events, and whether a command is among them. While the
- * second moves forward, it reads only the new events.
+ * Creates a function that finds the latest change between two events, and whether a command is among them, other
+ * than one that only lets time pass. While the second moves forward, it reads only the new events.
  */
 function createScanner() {
   /** @type {{from: number, to: number, end?: WireEvent, change: number|null, hasCommand: boolean}|undefined} */
@@ -29,7 +30,7 @@ function createScanner() {
     }
     for (let seq = scan.to + 1; seq <= to; seq += 1) {
       const event = model.event(seq);
-      const isCommand = !event || event.kind === 'command';
+      const isCommand = !event || (event.kind === 'command' && !advancesTime(event));
       if (isCommand || !isRoutine(event)) scan.change = seq;
       scan.hasCommand ||= isCommand;
     }
