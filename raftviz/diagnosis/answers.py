@@ -50,8 +50,8 @@ class WaitAnswer:
     `verdict` is the fate of every entry in the topic's range, or None for other topics.
 
     `fault_lasts` means that `reason` names a fault that only a command can end. An election may
-    pass even so. `shortcut` then lists the commands that end it without waiting. `repairs` is the
-    part of `helps` that is enough if automatic timers are left to do the rest.
+    pass even so. `shortcut` then lists the commands that end it without waiting. `repairs` is a
+    plainer fix than `helps`, which is enough if automatic timers are left to do the rest.
     """
 
     about: Topic
@@ -125,12 +125,15 @@ def _diagnose(
     yield from _diagnose_faults(now, f"{cluster.protocol.phrase_prefix}waits")
 
 
+def _with_heal(fix: CommandSequence) -> CommandSequence:
+    """Return a fix with *Heal*, which is one button, in place of its repairs of single links."""
+    rest = tuple(command for command in fix if "heal" not in command)
+    return fix if rest == fix or HEAL in fix else (HEAL, *rest)
+
+
 def _prefer_heal(wait: Wait) -> Wait:
-    """Return a wait whose fixes first try *Heal*, which is one button, in place of single links."""
-    fixes: list[CommandSequence] = []
-    for fix in wait.reason.fixes:
-        rest = tuple(command for command in fix if "heal" not in command)
-        fixes += [fix] if rest == fix or HEAL in fix else [(HEAL, *rest), fix]
+    """Return a wait that first tries each of its fixes with *Heal*."""
+    fixes = (each for fix in wait.reason.fixes for each in (_with_heal(fix), fix))
     return replace(wait, reason=replace(wait.reason, fixes=tuple(fixes)))
 
 
@@ -143,7 +146,7 @@ def _repairs(wait: Wait, helps: CommandSequence, trials: Trials) -> CommandSeque
     """Return the repairs in `helps`, if a cluster that cannot commit needs only them and time."""
     if not isinstance(wait, ClusterWait) or wait.summary.leader:
         return ()
-    repairs = tuple(command for command in helps if REPAIR_COMMANDS.issuperset(command))
+    repairs = _with_heal(tuple(filter(REPAIR_COMMANDS.issuperset, helps)))
     return repairs if repairs and trials.restores_quorum(repairs) else ()
 
 

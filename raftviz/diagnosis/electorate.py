@@ -12,6 +12,10 @@ from functools import cached_property
 
 from raftviz.diagnosis.connections import Connections
 from raftviz.protocols.base import NodeId
+from raftviz.protocols.node import HEARTBEAT
+
+DELIVERY_US = 25_000
+"""How long a heartbeat is assumed to take to reach a follower."""
 
 
 class Electorate(ABC):
@@ -133,8 +137,14 @@ class Electorate(ABC):
         free = (node for node in self._contenders if node not in self._held)
         return next((self._side(node) for node in free if self._can_win(node, loyal)), [])
 
-    def _is_hold_firm(self) -> bool:
-        """Return whether no candidate can take a node away from the leader that holds it."""
+    def _is_hold_firm(self, leader: NodeId) -> bool:
+        """Return whether a leader's followers will neither time out nor be taken by a candidate."""
+        heartbeat_us = self._now.due_us.get((leader, HEARTBEAT))
+        deadlines = self._links.election_deadlines()
+        due = (deadlines[node] for node in self._held_by(leader) if node in deadlines)
+        # A follower that was cut off until just now may time out before the next heartbeat.
+        if heartbeat_us is not None and any(each < heartbeat_us + DELIVERY_US for each in due):
+            return False
         free = [node for node in self._working if node not in self._held]
         return not any(
             self._links.can_reach(candidate, node)

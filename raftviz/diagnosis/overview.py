@@ -175,7 +175,7 @@ class Overview(Electorate):
         for leader in self._leaders:
             if {*self._held_by(leader)} & {*self._side(self._contenders[0])}:
                 alone = self.describe_leader(leader, "leader.alone")
-                if leader in self._now.stalled or not self._is_hold_firm():
+                if leader in self._now.stalled or not self._is_hold_firm(leader):
                     return self._summarize("unsure", alone)
                 return self._summarize("blocked", alone, phrase("waits.cluster.held", node=leader))
         why = None if self._held else self.explain_deadlock(self._contenders[0])

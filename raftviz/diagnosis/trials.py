@@ -11,6 +11,7 @@ from raftviz.engine.core.commands import validate
 from raftviz.engine.core.network import PERFECT
 from raftviz.errors import CommandError, LimitError
 from raftviz.protocols.command_types import Command
+from raftviz.protocols.quorums import Quorums
 from raftviz.protocols.waits import (
     CommandSequence,
     Situation,
@@ -77,10 +78,14 @@ class Trials:
         return None
 
     def restores_quorum(self, repairs: CommandSequence) -> bool:
-        """Return whether some nodes can commit or elect a leader after `repairs`."""
+        """Return whether, after `repairs`, a side can commit and is large enough to hold elections."""
         after = self._after(repairs)
-        summary = summarize(after[0].rules, after[1]) if after else None
-        return summary is not None and bool(summary.side)
+        if after is None:
+            return False
+        cluster, later = after
+        quorums = Quorums.of(cluster.protocol.name, cluster.node_ids, cluster.rules.options())
+        summary = summarize(cluster.rules, later)
+        return summary is not None and len({*quorums.voters} & {*summary.side}) >= quorums.election
 
     def _minimize(self, wait: Wait, fix: CommandSequence) -> CommandSequence:
         """Return the command sequence `fix` without the commands that the cluster rejects.

@@ -47,7 +47,7 @@ def automatic_future(facts: Facts) -> Future:
     cluster = future.cluster
     cluster.limit_at = cluster.last_seq + MAX_ELECTION_EVENTS
     if cluster.manual:
-        cluster.manual = False
+        cluster.manual, cluster.clocks = False, {}  # No clock affects a manual timer.
         for (node, name), timer in list(cluster.timers.items()):
             if timer.due_us is None:
                 arm(cluster, node, SetTimer(name, timer.low_us, timer.high_us), cluster.last_seq)

@@ -6,7 +6,14 @@ from collections.abc import Iterator
 
 from raftviz.diagnosis.answers import WaitAnswer
 from raftviz.diagnosis.summary import Summary
-from tests.explanations.cluster_claims import cannot_commit, commits, elects, sides, stays_blocked
+from tests.explanations.cluster_claims import (
+    cannot_commit,
+    commits,
+    elects,
+    is_lossy,
+    sides,
+    stays_blocked,
+)
 from tests.explanations.facts import Facts
 
 LED = ("raft", "multipaxos", "zab")
@@ -40,10 +47,17 @@ def omissions(facts: Facts, answer: WaitAnswer) -> Iterator[str]:
         yield "links are counted"
     if len(sides(facts)) > 2 and any(".cut.off." in key for key in said):
         yield "sides are merged"
-    if facts.sim.protocol in LED:
+    if facts.sim.protocol in LED and _has_usual_timing(facts):
         single_links = [each for each in answer.advice[1] if each.get("heal", True) is not True]
         if single_links and not any(key.startswith("waits.unstable.cut") for key in said):
             yield "advice is not the plainest button"
+
+
+def _has_usual_timing(facts: Facts) -> bool:
+    """Return whether timers can be left to elect a leader. If not, a single link can be the best fix."""
+    cluster = facts.sim._cluster
+    is_slow = cluster.network.max_latency_us() >= 75_000
+    return not (cluster.manual or cluster.clocks or is_slow or is_lossy(facts) or facts.voided)
 
 
 def _is_outlook_true(facts: Facts, summary: Summary) -> bool:
@@ -63,8 +77,11 @@ def _leads(facts: Facts, node: str) -> bool:
 
 def _outnumbered(facts: Facts) -> Iterator[str]:
     """Yield the running leaders that are linked to no other running node, but need one."""
+    if facts.sim.quorums.commit == 1:
+        return
     for node in facts.nodes:
         peers = (each for each in facts.nodes if each != node and facts.can_act(each))
         is_alone = all(facts.is_cut(node, each) or facts.is_cut(each, node) for each in peers)
-        if _leads(facts, node) and is_alone and cannot_commit(facts, node):
+        is_leader = _leads(facts, node) and not facts.nodes[node]["stalled"]
+        if is_leader and is_alone and cannot_commit(facts, node):
             yield node

@@ -208,11 +208,22 @@ def test_candidate_that_can_disturb_a_deaf_leaders_followers_leaves_the_outlook_
     assert (names(sim).split()[0], sim.summary().outlook) == ("leader.alone", "unsure")
 
 
-@pytest.mark.parametrize("cuts", [cut_from("node1", "node2", "node4", "node5"), DEAF_LEADER])
-def test_zab_election_that_needs_luck_is_neither_promised_nor_ruled_out(cuts):
+@pytest.mark.parametrize(
+    ("cuts", "why"),
+    [(cut_from("node1", "node2", "node4", "node5"), "favorite"), (DEAF_LEADER, "cut.deaf")],
+)
+def test_zab_election_that_needs_luck_is_neither_promised_nor_ruled_out(cuts, why):
     sim = playing("zab", *cuts, {"advance": 700})
-    assert names(sim).startswith("vacant favorite")
+    assert names(sim).startswith(f"vacant {why}")
     assert sim.summary().outlook == "unsure"
+
+
+def test_follower_that_is_about_to_time_out_leaves_the_outlook_open():
+    sim = playing("raft", {"isolate": "node1"}, {"advance": 20})
+    first_us = min(sim.state(node)["timers"]["election"]["due"] for node in sim.node_ids[1:])
+    for command in ({"advance": (first_us - sim.now_us) // 1000 - 1}, {"heal": True}, *DEAF_LEADER):
+        sim.do(command)
+    assert (names(sim).split()[0], sim.summary().outlook) == ("leader.alone", "unsure")
 
 
 def test_identical_timeouts_promise_no_election():

@@ -119,7 +119,9 @@ class _ZabOverview(Overview):
 
     def explain_deadlock(self, contender: NodeId) -> WaitPhrase | None:
         favorite = self._favorites[contender]
-        if self.is_election_quorum(favorite, self._side(favorite)):
+        # A node that hears nobody can fall behind in rounds, and then its votes are ignored.
+        hears = (node for node in self._favorites if (node, favorite) not in self._now.cuts)
+        if {*hears} == {favorite} or self.is_election_quorum(favorite, self._side(favorite)):
             return None
         return phrase("waits.cluster.favorite", node=favorite)
 
