@@ -134,7 +134,7 @@ def test_election_and_waiting_write_are_answered_in_one_sentence(open_room: Open
     expect(answer).not_to_contain_text("y = 2")
 
 
-def test_w_asks_about_the_captions_event_and_then_about_the_cluster(open_room: Open) -> None:
+def test_w_asks_about_the_cluster_and_the_menu_of_last_about_its_event(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1&play=no")
     caption = room.page.locator(".caption-event")
     for command in ("advance: 1000", "crash: 'leader'", "advance: 1000"):
@@ -148,9 +148,10 @@ def test_w_asks_about_the_captions_event_and_then_about_the_cluster(open_room: O
     assert room.model("question.kind") == "all"
 
     elected = room.model("events.findLast((each) => each.data.to === 'leader').seq")
-    room.page.evaluate("(seq) => raftviz.seekSeq(seq)", elected + 10)
+    room.page.evaluate("(seq) => raftviz.seekSeq(seq)", elected)
     expect(caption).not_to_have_text(situation)
-    room.page.keyboard.press("w")
+    room.page.locator(".caption-last").click(button="right")
+    room.page.get_by_role("menuitem", name="Why?").click()
     assert room.model("question") == {"kind": "event", "seq": elected}
 
 

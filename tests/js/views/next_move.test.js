@@ -106,7 +106,7 @@ test('two-phase commit blocks every participant at the second click', async () =
 test('an outcome that does not come is not watched forever', async () => {
   const room = await openRoom({ sandbox: { nodes: 3, seed: 1, timing: { election_timeout: [150, 150] } } });
   await room.run({ write: { key: 'x', value: 1, to: 'node1' } });
-  assert.equal(shownMove(), 'watch.election');
+  assert.equal(shownMove(), 'watch.cluster');
   await room.run({ advance: 2000 });
   assert.equal(shownMove(), 'write');
 });
@@ -167,7 +167,7 @@ test('a move that the user may not make is not suggested', async () => {
 
 test('a chosen value leads to Start over, and to a duel between the proposers at the start', async () => {
   const room = await openRoom({ sandbox: { protocol: 'paxos', nodes: 3, seed: 1 } });
-  const main = () => all('.tools .primary').map((each) => each.dataset.tool);
+  const main = () => all('.tools .primary:not(.tool-arrow)').map((each) => each.dataset.tool);
   const from = room.model().seq;
   assert.deepEqual([suggested(room).name, ...main()], ['propose', 'write']);
   await room.run(...suggested(room).commands, { settle: true }, { crash: 'node1' });
