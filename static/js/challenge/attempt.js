@@ -7,6 +7,7 @@
 
 import { errorReporter } from '../lib/error_text.js';
 import { language, t } from '../lib/i18n.js';
+import { advancesTime } from '../store/steps.js';
 import { owningPosition } from '../store/undo_groups.js';
 import { canStep, endOfNextArrival, localized } from './progress.js';
 
@@ -16,9 +17,6 @@ import { canStep, endOfNextArrival, localized } from './progress.js';
 
 /** How long a cluster with automatic timers runs after a move, ms of virtual time. It never settles. */
 const WAIT_TIME = 1000;
-
-/** The commands that only let time pass. */
-const TIME_COMMANDS = ['settle', 'step', 'advance', 'run_until'];
 
 /** The maximum time for playing the consequences of one move, ms. */
 const MAX_PLAY_TIME = 8000;
@@ -112,8 +110,8 @@ export function createAttempt({ store, player, uiState, room, now, changed }, ch
   async function send(command) {
     player.halt();
     // A fork at the event that starts the clock would include the first arrival, which is not on screen yet.
-    const { kind, data } = player.journal().event(player.seq()) ?? {};
-    const startsClock = kind === 'command' && TIME_COMMANDS.some((name) => name in data?.command);
+    const shown = player.journal().event(player.seq());
+    const startsClock = shown && advancesTime(shown);
     const seq = Math.max(challenge.start, player.seq() - (startsClock && player.seq() < last() ? 1 : 0));
     const at = seq < last() ? owningPosition(store.branches(), { branch: store.active(), seq }) : null;
     const change = await room.ask('do', at ? { command, at } : { command });

@@ -1,16 +1,15 @@
 /** Finds the part of a sandbox's run that belongs to one action, without the idle time after it. */
 
 import { isRoutine } from '../lib/routine.js';
+import { advancesTime } from '../store/steps.js';
 
 /** @import { WireEvent } from '../types.js' */
-
-const TIME_COMMANDS = ['advance', 'step', 'run_until', 'settle'];
 
 /** The time kept after the last change, so that its messages arrive, µs. */
 const TAIL = 50_000;
 
 /** @param {WireEvent} event */
-const isAction = ({ kind, data }) => kind === 'command' && !TIME_COMMANDS.some((name) => name in data.command);
+const isAction = (event) => event.kind === 'command' && !advancesTime(event);
 
 /**
  * Returns the time window of the last action at or before an event. The start of the run counts as an action.

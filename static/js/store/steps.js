@@ -18,9 +18,9 @@ import { isRoutine } from '../lib/routine.js';
  */
 
 /** The commands that only advance time. What happens meanwhile has its own steps. */
-export const TIME_COMMANDS = ['advance', 'step', 'run_until', 'settle'];
+const TIME_COMMANDS = ['advance', 'step', 'run_until', 'settle'];
 
-/** @param {WireEvent} event */
+/** @param {WireEvent} event @returns {boolean} Whether it is a command that only advances time. */
 export const advancesTime = ({ kind, data }) =>
   kind === 'command' && TIME_COMMANDS.some((name) => name in data.command);
 

@@ -7,6 +7,7 @@ import { isHeartbeat } from '../../lib/messages.js';
 import { isLeading } from '../../lib/protocol.js';
 import { isRoutine } from '../../lib/routine.js';
 import { eventsOfPress, findStep, findStop, idleLeader, isRejection, isStop } from '../../store/steps.js';
+import { nodeList } from './run_facts.js';
 
 /** @import { Message, Model, WireEvent } from '../../types.js' */
 /** @import { Run, Step } from '../../store/steps.js' */
@@ -64,7 +65,7 @@ function rankEvents(run, events) {
   if (input.kind === 'command') return [input];
   const sent = events.filter(ofKind('message_sent'));
   const outcome =
-    events.find(ofKind(...DETAILS)) ??
+    events.find(ofKind('term_changed')) ??
     sent.find(({ data }) => !isHeartbeat(/** @type {Message} */ (data), run.protocol)) ??
     sent[0];
   return [outcome ?? input, input];
@@ -87,14 +88,13 @@ const sentences = (run, events) =>
  * @returns {StepText}
  */
 function describeRound(events, leader) {
-  const comma = t('comma.list');
   const timers = events.filter(ofKind('timer_fired'));
   const senders = [...new Set(timers.map(({ node }) => node))];
   const { seq, time } = timers[0] ?? events[events.length - 1];
-  const params = { nodes: senders.join(comma) || leader, count: senders.length, time: milliseconds(time) };
+  const params = { nodes: nodeList(senders) || leader, count: senders.length, time: milliseconds(time) };
   const resends = events.some(({ kind, data }) => kind === 'message_sent' && data.entries?.length > 0);
   const first = t(timers.length === 0 ? 'step.round.rest' : resends ? 'step.round.resend' : 'step.round', params);
-  const lost = [...new Set(events.filter(ofKind('message_dropped')).map(({ data }) => data.to))].sort().join(comma);
+  const lost = nodeList([...new Set(events.filter(ofKind('message_dropped')).map(({ data }) => data.to))].sort());
   return { text: lost ? t('step.two', { first, second: t('step.round.lost', { nodes: lost }) }) : first, seq };
 }
 
