@@ -7,8 +7,10 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
+from copy import copy
 from dataclasses import replace
-from itertools import takewhile
+from itertools import islice, takewhile
+from typing import Any, Self
 
 from raftviz.protocols.base import Effect, Message, Node, NodeId, Persist, Send
 from raftviz.protocols.command_types import Command, ReadArgs, RequestArgs, WriteArgs
@@ -27,12 +29,22 @@ from raftviz.protocols.waits import (
 Envelope = tuple[NodeId, NodeId, Message]
 """A message with its endpoints, as (source, target, message)."""
 
+Goal = Callable[[Any, Any], bool]
+"""A test of whether a leader and one peer, given as nodes, have done their part to end a wait."""
+
+MAX_EXCHANGE_STEPS = 2_000
+"""An exchange between two nodes that lasts this many steps is treated as endless."""
+
 
 class Connections:
     """Node availability and link connectivity in a `Situation`."""
 
+    resume: Callable[[NodeId, Any], Node]
+    """Creates a node from its state. A subclass must set it to use `toward`."""
+
     def __init__(self, situation: Situation) -> None:
         self.situation = situation
+        self._exchange_cache: dict[tuple[NodeId, NodeId], tuple[Node, Node]] = {}
         self._cuts = set(situation.cuts)
         self._reconnect_cache: dict[tuple[NodeId, NodeId], CommandSequence] = {}
         self._in_flight = {
@@ -92,6 +104,49 @@ class Connections:
         if (peer, sender_id) in self._cuts:
             return "back"
         return self.rejection_reason(sender_id, peer)
+
+    def toward(self, leader: NodeId, goal: Goal) -> Self:
+        """Return a view with only those of a leader's messages and replies that lead to `goal`.
+
+        A heartbeat that happens to be in flight is otherwise taken for what a wait depends on.
+        """
+        peers = {
+            target if source == leader else source
+            for source, target in self._in_flight
+            if leader in (source, target)
+        }
+        view = self.without_messages()
+        for peer in peers & self.situation.final_states.keys():
+            if peer != leader and goal(*self._finish_exchange(leader, peer)):
+                links = {(leader, peer), (peer, leader)}
+                view._in_flight |= self._in_flight & links
+                view._queued |= self._queued & links
+        return view
+
+    def without_messages(self) -> Self:
+        """Return a view whose `obstacle` ignores all in-flight and queued messages."""
+        view = copy(self)
+        view._in_flight, view._queued = set(), set()
+        return view
+
+    def _finish_exchange(self, leader: NodeId, peer: NodeId) -> tuple[Node, Node]:
+        """Return copies of two nodes after the messages between them, and the replies, have arrived."""
+        if (leader, peer) not in self._exchange_cache:
+            states = self.situation.final_states
+            pair = {each: self.resume(each, states[each]) for each in (leader, peer)}
+            first = (
+                (each.source, each.target, each.message)
+                for each in self.situation.in_flight
+                if each.lost is None and each.source in pair
+            )
+            exchange = simulate_exchange(
+                pair.__getitem__,
+                first,
+                lambda source, target: target in pair and (source, target) not in self._cuts,
+            )
+            deque(islice(exchange, MAX_EXCHANGE_STEPS), maxlen=0)
+            self._exchange_cache[leader, peer] = pair[leader], pair[peer]
+        return self._exchange_cache[leader, peer]
 
     def rejection_reason(self, sender_id: NodeId, peer: NodeId) -> str:
         """Return a code for why a reachable peer rejects `sender_id`, or "silent" if it does not.
@@ -374,6 +429,11 @@ def all_delivered(later: Situation) -> bool:
 def _can_act(situation: Situation, node_id: NodeId) -> bool:
     reasons = situation.stalled.get(node_id, ())
     return node_id not in situation.blocked and "down" not in reasons and "paused" not in reasons
+
+
+def commit_goal(index: int) -> Goal:
+    """Return the goal that the peer knows that everything through `index` is committed."""
+    return lambda _, peer: peer.state.volatile.commit_index >= index
 
 
 def answered_predicate(client: str) -> Callable[[Situation], bool]:

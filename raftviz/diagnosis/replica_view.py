@@ -28,6 +28,8 @@ class ReplicaView(Connections, Generic[N]):
     PHRASES: ClassVar[str]
     """The prefix of the protocol's catalog keys."""
 
+    resume: Callable[[NodeId, Any], N]
+
     def __init__(self, resume: Callable[[NodeId, Any], N], situation: Situation) -> None:
         super().__init__(situation)
         self.resume = resume

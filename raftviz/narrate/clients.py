@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, first_known_key, sentence
-from raftviz.narrate import context
+from raftviz.narrate import cas, context
 from raftviz.narrate.context import Lookup
 from raftviz.narrate.formatting import clip, format_stored_value, format_value, format_write
 from raftviz.protocols import event_data as ev
@@ -15,6 +15,7 @@ def request(event: Event, data: ev.ClientRequest, lookup: Lookup) -> Sentence:
     asked = data["request"]
     again = data.get("attempt", 1) > 1
     key = "client_request.again" if again else first_known_key("client_request", asked["op"])
+    key += "" if again else cas.request_suffix(asked["op"], asked.get("expected"))
     return sentence(
         f"{key}.{data['waits']}" if "waits" in data else key,
         client=clip(data["client"]),

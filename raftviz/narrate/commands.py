@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from raftviz.i18n.narration import Sentence, Value, catalog, chained, sentence
+from raftviz.narrate import cas
 from raftviz.narrate.context import Start, start_nodes, start_quorums
 from raftviz.narrate.formatting import (
     clip,
@@ -160,7 +161,7 @@ def _propose(argument: ct.ProposeArgs) -> Sentence:
 
 def _cas(argument: ct.CasArgs) -> Sentence:
     return sentence(
-        "command.cas",
+        "command.cas" + cas.request_suffix("cas", argument.get("expected")),
         key=clip(argument["key"]),
         expected=format_stored_value(argument.get("expected")),
         value=format_value(argument["value"]),

@@ -463,12 +463,26 @@ EXTRA_SCENARIOS = [
 ]  # fmt: skip
 
 
+#: Settings, and the commands that create an entry which the next leader commits only indirectly.
+FAILOVERS = [
+    ({}, [{"write": {"key": "old", "value": 1}}]),
+    ({"options": {"commit_quorum": 3}}, [{"write": {"key": "old", "value": 1}}]),
+    ({"options": JOINT}, [{"reconfigure": ["node2"]}]),
+    ({"options": JOINT}, [{"reconfigure": ["node2", "node3"]}]),
+]
+
+
 @pytest.mark.integration
 def test_every_diagnosis_phrase_is_used():
     moments = last_moments(*SITUATIONS.values(), *EXTRA_SCENARIOS)
     for made in ({}, {"options": {"commit_quorum": 3}}):
         write = run(made, [*elected(), *written()])
         moments += [(write, event.seq) for event in write.events if event.kind == "index_changed"]
+    for made, change in FAILOVERS:
+        failover = run(made, [*elected(), *change, {"deliver": {"reply": False}}, {"drop": "all"}])
+        later = [event for each in (*elected("node2"), *written()) for event in failover.do(each)]
+        moments += [(failover, event.seq) for event in later if event.kind == "index_changed"]
+        moments += [(failover, event.seq) for event in later if event.kind == "log_appended"]
     missing = unused_phrases(moments, "waits.", "peer.", "timer.", "help.")
     others = (
         "peer.paxos.",

@@ -84,6 +84,16 @@ def verdict(*allowed: str) -> Claim:
     return holds
 
 
+def subject(s: Said) -> tuple[dict[str, Any], range]:
+    """Return the node and the indexes of the entries that a sentence is about."""
+    kind, *parts = s.answer.about
+    if kind == "entry":
+        return s.facts.nodes[parts[0]], range(parts[1], parts[2] + 1)
+    params = next(each.params for each in s.answer.reason.said if "index" in each.params)
+    index = int(params["index"])
+    return s.facts.nodes[params["node"]], range(index, index + 1)
+
+
 def _expires_first(among_all: bool) -> Claim:
     """Return the claim that no election timer, or none of a running node, is due before the node's."""
 

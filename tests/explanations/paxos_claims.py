@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter
+from itertools import product
 
 from raftviz.narrate import catalog
 from raftviz.protocols.roles import Roles
-from tests.explanations.claims import Claim, Said, all_of, each_peer, verdict
+from tests.explanations.claims import Claim, Said, all_of, each_peer, subject, verdict
 from tests.explanations.continuations import Future
+from tests.explanations.facts import entry_at
+from tests.explanations.routine_claims import ROUTINE, outlasts_heartbeats
 from tests.explanations.scenarios import SETTLE
 
 # The state of the cluster.
@@ -149,15 +152,29 @@ def has_promises(s: Said) -> bool:
 
 
 def has_acceptances(s: Said) -> bool:
-    blocked = [
-        each for each in s.answer.reason.said if each.key.startswith("paxos.waits.slot.blocked")
-    ]
-    first = s.answer.reason.said[0].params
-    indexes = [blocked[0].params["first"]] if blocked else slots(s)
-    if s.answer.about[0] == "client" and not blocked:
-        indexes = [first.get("index", 1)]
+    """Return whether the count is that of the slot `first`, or else of the slots in question."""
+    indexes = [1] if s.sim.protocol == "paxos" else subject(s)[1]
+    if "first" in s.params:
+        indexes = [s["first"]]
     haves = {counted(s, s["node"], index) for index in indexes}
     return (haves, commit_quorum(s), s.node["term"]) == ({s["have"]}, s["needed"], s["term"])
+
+
+def has_own_tally(s: Said) -> bool:
+    """Return whether the tally shows who accepted the value in question, in the ballot `term`."""
+    if s.sim.protocol == "paxos" or s.facts.voided:
+        return True
+    node, indexes = subject(s)
+    for tally, index in product(s.answer.reason.counts, indexes):
+        own, proposed = entry_at(node, index), s.facts.entry(s["node"], index)
+        if own and proposed and not s.facts.same(own, proposed):
+            return False
+        for member, status in tally.members.items():
+            held = s.facts.entry(member, index)
+            is_counted = member in s.node["acceptances"].get(str(index), ())
+            if (status != "none") != (is_counted or bool(held and held["term"] == s["term"])):
+                return False
+    return True
 
 
 def can_lead(s: Said) -> bool:
@@ -291,7 +308,8 @@ WAITS: dict[str, Claim] = {
     # Proposers.
     "promises.lead": has_promises,
     "promises.propose": has_promises,
-    "acceptances": has_acceptances,
+    "acceptances": all_of(has_acceptances, has_own_tally),
+    "acceptances.earlier": all_of(has_acceptances, has_own_tally),
     "superseded": all_of(has_moved_on, lambda s: s.node["state"] in ("preparing", "proposing")),
     "yielding": only_inside_step,
     "opened": only_inside_step,
@@ -378,6 +396,7 @@ WAITS: dict[str, Claim] = {
         verdict("open"),
         lambda s: not any(s.facts.entry(s["leader"], index) for index in slots(s)),
     ),
+    "slot.stays": outlasts_heartbeats,
     # Clients.
     "write": all_of(is_pending(False), verdict("open", "committed")),
     "read": all_of(is_pending(True), verdict("open", "committed")),
@@ -412,6 +431,7 @@ def with_variants(key: str, claim: Claim) -> dict[str, Claim]:
 
 
 CLAIMS: dict[str, Claim] = {
+    **ROUTINE,
     **{
         variant: each
         for key, claim in WAITS.items()

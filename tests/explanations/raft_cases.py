@@ -174,6 +174,19 @@ CASES = {
             given=logs([1, 1, 1], [1, 2], [1, 1, 3]), options={"max_entries_per_append": 1}),
         ("entry", "node1", 2, 3), "open", "waits.entry.nobody",
     ),
+    "entry from an earlier term that every node stores": Case(
+        run(*elect("node1"), write("node1"), SETTLE, {"crash": "node1"}, *elect("node2"), write("node2"), nodes=5),
+        ("entry", "node2", 1, 1), "committed", "waits.entry.later.copies",
+    ),
+    "entry past the end of the leader's log, during a heartbeat": Case(
+        run(*DEPOSED, {"heal": True}, {"heartbeat": "node2"}, SETTLE, {"heartbeat": "node2"}),
+        ("entry", "node1", 1, 1), "open", "waits.entry.stays",
+    ),
+    "heartbeat that was sent before the commit": Case(
+        run(*elect("node1"), write("node1"), deliver("node1", "node2"), {"heartbeat": "node1"},
+            deliver("node2", "node1")),
+        ("entry", "node2", 1, 1), "committed", "timer.heartbeat.hand",
+    ),
     "entry on both halves of a joint configuration": Case(
         run(*elect("node1"), {"reconfigure": ["node1", "node2"]}, deliver("node1", "node2"), DROP,
             options={"membership": "joint"}),

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 from typing import Any
 
 from raftviz.raft.waiting.quorum_wording import COMMIT_KEYS, ELECTION_KEYS
-from tests.explanations.claims import Claim, Said, all_of, each_peer, rule, verdict
+from tests.explanations.claims import Claim, Said, all_of, each_peer, rule, subject, verdict
 from tests.explanations.continuations import Future
+from tests.explanations.routine_claims import ROUTINE, outlasts_heartbeats
 from tests.explanations.scenarios import SETTLE
 
 Node = dict[str, Any]
@@ -128,16 +130,6 @@ def vote_was_lost(s: Said, peer: str) -> bool:
 # Entries.
 
 
-def subject(s: Said) -> tuple[Node, range]:
-    """Return the node and the indexes of the entries that a sentence is about."""
-    kind, *parts = s.answer.about
-    if kind == "entry":
-        return s.facts.nodes[parts[0]], range(parts[1], parts[2] + 1)
-    params = next(each.params for each in s.answer.reason.said if "index" in each.params)
-    index = int(params["index"])
-    return s.facts.nodes[params["node"]], range(index, index + 1)
-
-
 def each_entry(holds: Callable[[Said, int, int | None], object]) -> Claim:
     """Return the claim that `holds(said, index, term)` for each entry in question."""
 
@@ -157,17 +149,33 @@ def counting_leader(s: Said) -> Node:
 
 
 def holders(s: Said, index: int) -> set[str]:
-    """Return the nodes with the entry that the leader must replicate to commit `index`."""
-    node = counting_leader(s)
-    own = [each["index"] for each in node["log"] if each["term"] == node["term"]]
-    target = max(index, own[0]) if own else index
+    """Return the nodes with the leader's entry at `index`, or at `later` if the sentence names that."""
+    node, index = counting_leader(s), s.params.get("later", index)
+    own = next(name for name, each in s.facts.nodes.items() if each is node)
     return {
         name
         for name, other in s.facts.nodes.items()
-        if term_at(other, target) == term_at(node, target)
-        or node["matchIndex"].get(name, 0) >= target
-        or (term_at(other, target) is None and is_committed(s, target, term_at(node, target)))
+        if term_at(other, index) == term_at(node, index)
+        or node["matchIndex"].get(name, 0) >= index
+        or (term_at(other, index) is None and not s.facts.conflicts(own, index))
     }
+
+
+def has_own_tallies(s: Said, index: int, term: int | None) -> bool:
+    """Return whether the tallies beside a sentence show the nodes that store the entry in question."""
+    stored = holders(replace(s, params={}), index)
+    return term == term_at(counting_leader(s), index) and all(
+        (status != "none") == (member in stored)
+        for tally in s.answer.reason.counts
+        for member, status in tally.members.items()
+    )
+
+
+def commits_with_later(s: Said, index: int, _: int | None) -> bool:
+    """Return whether `later` is the leader's first entry from its own term, and follows `index`."""
+    node = counting_leader(s)
+    first = next(each["index"] for each in node["log"] if each["term"] == node["term"])
+    return index < s["later"] == first
 
 
 def is_committed(s: Said, index: int, term: int | None) -> bool:
@@ -210,6 +218,17 @@ leader_knows = all_of(leads("leader"), each_entry(lambda s, i, _: leader(s)["com
 leader_unaware = each_entry(lambda s, index, _: leader(s)["commitIndex"] < index)
 was_committed = all_of(verdict("committed"), each_entry(is_committed))
 node_unaware = each_entry(lambda s, index, _: subject(s)[0]["commitIndex"] < index)
+own_tallies = each_entry(lambda s, i, term: s.facts.voided or has_own_tallies(s, i, term))
+
+COUNTS: dict[str, Claim] = {
+    "copies": copies("members"),
+    "copies.new": copies("members"),
+    "copies.old": copies("oldMembers"),
+    "copies.both": all_of(copies("members"), copies("oldMembers", "old", "others")),
+    "answer": all_of(on_quorum, leader_unaware),
+    "now": all_of(on_quorum, leader_unaware),
+}
+"""The claims of the sentences that count replicas, by key suffix."""
 
 
 # Clients, members and followers.
@@ -279,6 +298,7 @@ def is_transferring(s: Said) -> bool:
 
 
 CLAIMS: dict[str, Claim] = {
+    **ROUTINE,
     "waits.leader": lambda s: all(n["state"] != "leader" for n in s.facts.nodes.values()),
     "waits.leader.superseded": all_of(acts_as_leader, lambda s: is_superseded(s, s["node"])),
     "waits.leader.timer": lambda s: wins(s, s["node"]),
@@ -328,6 +348,9 @@ CLAIMS: dict[str, Claim] = {
     "waits.entry.unreachable": all_of(
         verdict("open"), leads("leader", "term"), each_entry(leader_lacks), lambda s: not accepts_leader(s)
     ),
+    "waits.entry.stays": all_of(
+        outlasts_heartbeats, each_entry(lambda s, i, _: log_end(leader(s))[1] == s["last"] < i)
+    ),
     "waits.entry.revivable": all_of(verdict("open"), lambda s: not s.facts.voided),
     "waits.entry.nobody": all_of(verdict("open"), no_leader, node_unaware),
     "waits.entry.stopped": lambda s: (
@@ -336,13 +359,12 @@ CLAIMS: dict[str, Claim] = {
     "waits.entry.together": all_of(
         each_entry(from_older_term), lambda s: term_at(leader(s), s["later"]) == s["now"]
     ),
-    "waits.entry.copies": copies("members"),
-    "waits.entry.copies.new": copies("members"),
-    "waits.entry.copies.old": copies("oldMembers"),
-    "waits.entry.copies.both": all_of(copies("members"), copies("oldMembers", "old", "others")),
-    "waits.entry.answer": all_of(on_quorum, leader_unaware),
-    "waits.entry.now": all_of(on_quorum, leader_unaware),
-    "waits.entry.term": all_of(on_quorum, each_entry(from_older_term)),
+    **{f"waits.entry.{key}": all_of(claim, own_tallies) for key, claim in COUNTS.items()},
+    **{
+        f"waits.entry.later.{key}": all_of(claim, own_tallies, each_entry(commits_with_later))
+        for key, claim in COUNTS.items()
+    },
+    "waits.entry.term": all_of(on_quorum, own_tallies, each_entry(from_older_term)),
     "waits.entry.term.too": each_entry(from_older_term),
     "waits.read.term": all_of(is_reading, leads("node", "term"), lacks_commit_in_term),
     "waits.read.write": write_ends_read,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from tests.explanations.claims import Claim, Said, all_of, each_peer, is_time, rule, verdict
+from tests.explanations.routine_claims import ROUTINE
 
 Node = dict[str, Any]
 
@@ -116,6 +117,16 @@ def _copies(s: Said) -> bool:
     return counts == {s["have"]} and s["needed"] == _majority(s)
 
 
+def _has_own_tally(s: Said) -> bool:
+    """Return whether the tally shows the voters that store each transaction in question."""
+    (tally,) = s.answer.reason.counts
+    return bool(s.facts.voided) or all(
+        (status != "none") == (s.facts.entry(voter, i) == s.facts.entry(s["node"], i))
+        for voter, status in tally.members.items()
+        for i in _indexes(s)
+    )
+
+
 def _is_pending(s: Said) -> bool:
     pending = s.facts.state(s["node"]).waiting
     return any((each.client, each.index) == (s["client"], s["index"]) for each in pending)
@@ -211,7 +222,7 @@ _CLAIMS: dict[str, Claim] = {
         lambda s: _leader(s)["state"] == "leader" and _leader(s)["commitIndex"] < s["index"],
     ),
     "sync.behind": all_of(_is_syncing, _is_pending, lambda s: s.node["lastApplied"] < s["index"]),
-    "copies": all_of(_node_leads, _copies),
+    "copies": all_of(_node_leads, _copies, _has_own_tally),
     "entry.news": all_of(verdict("committed"), _leader_has_committed, _node_is_unaware),
     "entry.reported": all_of(_leader_has_committed, _node_is_unaware),
     "entry.other": _leader_lacks,
@@ -233,6 +244,7 @@ _CLAIMS: dict[str, Claim] = {
 }
 
 CLAIMS: dict[str, Claim] = {
+    **ROUTINE,
     **{f"zab.waits.{key}": claim for key, claim in _CLAIMS.items()},
     "peer.zab.epoch": each_peer(
         lambda s, peer: s.facts.nodes[peer]["acceptedEpoch"] > s.node["acceptedEpoch"]

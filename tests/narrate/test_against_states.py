@@ -98,6 +98,12 @@ def copies_commit(moment: Moment) -> bool:
     )
 
 
+def acknowledges_old_entry(moment: Moment) -> bool:
+    index, node = moment.data["to"], moment.node
+    terms = {entry["index"]: entry["term"] for entry in node["log"]}
+    return index > node["commitIndex"] and terms[index] < node["term"]
+
+
 #: Condition that must hold whenever a phrase is used, by catalog key or key prefix.
 CONDITIONS: dict[str, Callable[[Moment], bool]] = {
     "message_delivered.RequestVoteReply.leads": lambda m: m.is_answer_to("leader"),
@@ -132,6 +138,13 @@ CONDITIONS: dict[str, Callable[[Moment], bool]] = {
     "timer_fired.leader_contact.restarted": lambda m: m.heard is None,
     "timer_fired.leader_contact": lambda m: m.heard is not None,
     "index_changed.commitIndex.majority": copies_commit,
+    "index_changed.commitIndex.leader_commit.capped": lambda m: m.data["to"] < m.request["leaderCommit"],
+    "index_changed.commitIndex.leader_commit": lambda m: m.data["to"] == m.request["leaderCommit"],
+    "index_changed.matchIndex.old_term": acknowledges_old_entry,
+    "index_changed.matchIndex.success": lambda m: not acknowledges_old_entry(m),
+    "message_sent.AppendEntriesReply.kept": lambda m: (
+        m.data["matchIndex"] < m.sentence.params["last"] == last(m.node)[1]
+    ),
     "client_reply.failed.not_leader": lambda m: m.node["leader"] == m.sentence.params.get("hint"),
     "client_reply.ok.alone": lambda m: halves(m.node) == [{m.event.node}],
     "client_reply.ok.confirmed": lambda m: halves(m.node) != [{m.event.node}],

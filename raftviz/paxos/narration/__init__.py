@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, sentence
-from raftviz.narrate import clients, given
+from raftviz.narrate import cas, clients, given
 from raftviz.narrate.bugs import crash_loss_suffix, key_name
 from raftviz.narrate.common import narrate_with
 from raftviz.narrate.context import (
     Lookup,
     Narrators,
+    causing_message,
     disk_state,
     narrator_for,
     preceding_events,
@@ -179,6 +180,8 @@ def chosen(event: Event, data: ev.Chosen, lookup: Lookup) -> Sentence:
     key = bugs.chosen_key(data) or ("chosen.alone" if acceptors == [event.node] else "chosen")
     if key == "chosen" and (len(acceptors) == 1 or not _have_accepted(event, data, lookup)):
         key = "chosen.answered"
+    elif key == "chosen" and not event.mistaken and (first := _awaited_slot(event, data, lookup)):
+        return sentence("chosen.waiting", node=clip(event.node), index=data["index"], first=first)
     return sentence(
         key,
         node=clip(event.node),
@@ -186,6 +189,23 @@ def chosen(event: Event, data: ev.Chosen, lookup: Lookup) -> Sentence:
         term=data["term"],
         acceptors=format_names(acceptors),
     )
+
+
+def _awaited_slot(event: Event, data: ev.Chosen, lookup: Lookup) -> int | None:
+    """Return an earlier slot that keeps a leader from applying the one just chosen, if any."""
+    counted = {data["index"]}
+    for earlier in surviving_events(event, lookup):
+        if then := earlier.data_if(ev.CHOSEN):
+            counted.add(then["index"])  # One reply can complete several slots.
+        change, sent = earlier.data_if(ev.INDEX_CHANGED), earlier.data_if(ev.MESSAGE_SENT)
+        if sent and (sent["type"], sent["reply"]) == ("Accept", False):
+            committed = sent.get("chosen") or 0
+        elif change:
+            committed = change["to"]
+        else:
+            continue
+        return None if committed >= data["index"] or committed + 1 in counted else committed + 1
+    return None
 
 
 def _have_accepted(event: Event, data: ev.Chosen, lookup: Lookup) -> bool:
@@ -214,12 +234,20 @@ def _ballot_replaced(event: Event, data: ev.BallotReplaced, lookup: Lookup) -> S
 
 
 def _index_changed(event: Event, data: ev.IndexChanged, lookup: Lookup) -> Sentence:
-    return sentence(f"paxos.index_changed.{data['why']}", node=clip(event.node), to=data["to"])
+    key = f"paxos.index_changed.{data['why']}"
+    params: Params = {"node": clip(event.node), "to": data["to"]}
+    if data["why"] == "leader_chosen" and not event.mistaken:
+        request = causing_message(event, lookup)
+        if request and (reported := request.get("chosen") or 0) > data["to"]:
+            return sentence(f"{key}.capped", **params, chosen=reported, next=data["to"] + 1)
+    return sentence(key, **params)
 
 
 def _applied(event: Event, data: ev.Applied, lookup: Lookup) -> Sentence:
     again = bugs.is_reapplied(event, data, lookup)
     if not data.get("duplicate") and not again:
+        if reason := cas.failure_reason(event, data):
+            return sentence("paxos.applied.failed", **_slot_params(event, data), reason=reason)
         return sentence("paxos.applied", **_slot_params(event, data))
     whose: Params = {"client": clip(data["entry"]["client"]), "serial": data["entry"]["serial"]}
     key = "paxos.applied.again" if again else "paxos.applied.duplicate"
@@ -275,7 +303,7 @@ def _snapshot(
 def _client_request(event: Event, data: ev.ClientRequest, lookup: Lookup) -> Sentence:
     asked = data["request"]
     return sentence(
-        f"paxos.client_request.{asked['op']}",
+        f"paxos.client_request.{asked['op']}{cas.request_suffix(asked['op'], asked.get('expected'))}",
         client=clip(data["client"]),
         node=clip(data["to"]),
         key=clip(asked["key"]),

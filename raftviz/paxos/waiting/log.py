@@ -7,7 +7,12 @@ from dataclasses import replace
 from functools import partial
 from itertools import groupby
 
-from raftviz.diagnosis.connections import heartbeat_command, missing_members, timeout_command
+from raftviz.diagnosis.connections import (
+    commit_goal,
+    heartbeat_command,
+    missing_members,
+    timeout_command,
+)
 from raftviz.paxos import learning
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.slots import Index
@@ -123,11 +128,15 @@ def explain_slot(
             *cluster.reconnect_commands(leader.id, node.id),
         )
         fixes = ((*reconnect, *writes, heartbeat_command(leader.id)),)
-        return Reason((phrase("paxos.waits.slot.absent", **params),), fixes)
+        stays = phrase("paxos.waits.slot.stays", leader=leader.id)
+        return Reason((phrase("paxos.waits.slot.absent", **params), stays), fixes)
     why = _explain_at_leader(cluster, leader, index)
     explanation: tuple[WaitPhrase, ...] = ()
     if held is not None and held.ballot != ballot_of(leader):
         explanation = (phrase("paxos.waits.slot.older", old=held.ballot, **params),)
+    proposed = leader.entry(index)
+    if held is not None and proposed is not None and held.value != proposed.value:
+        why = replace(why, counts=())  # The leader counts acceptances of another value.
     (first, *rest) = why.fixes
     catch_up = (*first, *cluster.catch_up_commands(leader.id, node.id))
     return replace(why, said=(*explanation, *why.said), fixes=(catch_up, *rest))
@@ -153,14 +162,19 @@ def _explain_unlearned(
         key = "paxos.waits.slot.unsure" if held else "paxos.waits.slot.gap"
         explanation.append(phrase(key, index=uncertain, old=held.ballot if held else 0, **params))
     fixes = (cluster.catch_up_commands(leader.id, node.id),)
-    return Reason((*explanation, *cluster.explain_awaited(leader.id, [node.id])), fixes)
+    view = cluster.toward(leader.id, commit_goal(index))
+    return Reason((*explanation, *view.explain_awaited(leader.id, [node.id])), fixes)
 
 
 def _explain_at_leader(cluster: ClusterView, leader: PaxosNode, index: Index) -> Reason:
     """Explain what a leader needs to commit a slot: more acceptances, or an earlier slot."""
     if not can_commit(cluster, leader, index):
-        why = explain_stale_leader(cluster, leader)
-        return replace(why, fixes=tuple(_then_catch_up(cluster, fix, leader) for fix in why.fixes))
+        # A message or a heartbeat can make this leader step down, but that decides no slot.
+        why = explain_stale_leader(cluster.without_messages(), leader)
+        return Reason(
+            tuple(each for each in why.said if each.cause != "timer"),
+            tuple(_then_catch_up(cluster, fix, leader) for fix in why.fixes),
+        )
     ballot = ballot_of(leader)
     explanation: list[WaitPhrase] = []
     first = index
@@ -173,9 +187,13 @@ def _explain_at_leader(cluster: ClusterView, leader: PaxosNode, index: Index) ->
             )
     tally = acceptance_tally(cluster, leader, first)
     params = tally_params(tally, "counted")
-    explanation.append(phrase("paxos.waits.acceptances", node=leader.id, term=ballot, **params))
+    key = "paxos.waits.acceptances"
+    if first < index:
+        key, params = "paxos.waits.acceptances.earlier", {**params, "first": first}
+    explanation.append(phrase(key, node=leader.id, term=ballot, **params))
     explanation += explain_lost_acceptances(cluster, leader, tally, first)
-    explanation += cluster.explain_awaited(leader.id, missing_members((tally,), "counted"))
+    view = cluster.toward(leader.id, partial(_is_acknowledged, first))
+    explanation += view.explain_awaited(leader.id, missing_members((tally,), "counted"))
     reconnect = cluster.quorum_commands(leader.id, (tally,), "counted", preferred="there")
     fixes: tuple[CommandSequence, ...] = ((*reconnect, heartbeat_command(leader.id)),)
     if cluster.is_superseded(leader):
@@ -185,6 +203,13 @@ def _explain_at_leader(cluster: ClusterView, leader: PaxosNode, index: Index) ->
     return Reason(
         tuple(explanation), fixes, (acceptance_tally(cluster, leader, index),), (ballot, ballot)
     )
+
+
+def _is_acknowledged(index: Index, leader: PaxosNode, peer: PaxosNode) -> bool:
+    """Return whether a leader has counted `peer`'s acceptance for a slot, or no longer needs it."""
+    proposer = leader.state.proposer
+    counted = proposer.acceptances.get(index, ()) if proposer else ()
+    return peer.id in counted or knows_chosen(leader, index)
 
 
 def can_commit(cluster: ClusterView, node: PaxosNode, index: Index) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
-from raftviz.diagnosis.connections import heartbeat_command, timeout_command
+from raftviz.diagnosis.connections import commit_goal, heartbeat_command, timeout_command
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.state import Role
 from raftviz.paxos.waiting.cluster_view import (
@@ -138,6 +138,7 @@ def _wait_under_leader(cluster: ClusterView, node: PaxosNode, leader: PaxosNode)
         key = "paxos.waits.follower.behind" if held else "paxos.waits.follower.new"
         explanation += (phrase(key, have=held, last=last, **names),)
         over = knows_chosen_predicate(node_id, last)
+        cluster = cluster.toward(leader.id, commit_goal(last))
     elif not follows:
         explanation += (phrase("paxos.waits.follower.unaware", term=ballot_of(leader), **names),)
         over = _has_leader_predicate(node)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, catalog, first_known_key, sentence
-from raftviz.narrate import context
+from raftviz.narrate import cas, context
 from raftviz.narrate.context import Lookup
 from raftviz.narrate.formatting import (
     clip,
@@ -14,7 +14,7 @@ from raftviz.narrate.formatting import (
     format_value,
 )
 from raftviz.protocols import event_data as ev
-from raftviz.raft.narration import lookback
+from raftviz.raft.narration import lookback, restraints
 
 Params = dict[str, Value]
 
@@ -36,7 +36,10 @@ def index_changed(event: Event, data: ev.IndexChanged, lookup: Lookup) -> Senten
     if key == "index_changed.commitIndex.majority":
         key += lookback.commit_suffix(event, lookup)
     elif key == "index_changed.commitIndex.leader_commit":
-        key += _past_new_entries(event, data["to"], lookup)
+        return _commit_followed(event, data["to"], lookup)
+    elif key == "index_changed.matchIndex.success":
+        if not event.mistaken and restraints.is_uncommitted_old_entry(event, data["to"], lookup):
+            key = "index_changed.matchIndex.old_term"
     elif key not in catalog():
         key = "index_changed.other.peer" if data["peer"] else "index_changed.other"
     params: Params = {
@@ -66,15 +69,17 @@ def _hint_suffix(reply: ev.Message, next_index: int) -> str:
     return ".short" if reply.get("conflictTerm") is None else ".term"
 
 
-def _past_new_entries(event: Event, index: int, lookup: Lookup) -> str:
-    """Return the narration key suffix ".past" if a follower commits too far, or else "".
-
-    Too far means beyond the last entry of the AppendEntries request that it is handling.
-    """
+def _commit_followed(event: Event, index: int, lookup: Lookup) -> Sentence:
+    """Narrate a follower raising its commitIndex to `index`, which may differ from leaderCommit."""
+    key = "index_changed.commitIndex.leader_commit"
+    params: Params = {"node": clip(event.node), "to": index}
     request = context.causing_message(event, lookup)
-    if request is None or "prevLogIndex" not in request:
-        return ""
-    return ".past" if index > request["prevLogIndex"] + len(request["entries"]) else ""
+    if request is not None and "prevLogIndex" in request:
+        if index > request["prevLogIndex"] + len(request["entries"]):
+            return sentence(f"{key}.past", **params)
+        if index < request["leaderCommit"] and not event.mistaken:
+            return sentence(f"{key}.capped", **params, leaderCommit=request["leaderCommit"])
+    return sentence(key, **params)
 
 
 def applied(event: Event, data: ev.Applied, lookup: Lookup) -> Sentence:
@@ -95,14 +100,16 @@ def applied(event: Event, data: ev.Applied, lookup: Lookup) -> Sentence:
         return sentence("applied.set", **params, key=clip(key), value=format_value(value))
     if "delete" in done:
         return sentence("applied.delete", **params, key=clip(done["delete"]))
+    if reason := cas.failure_reason(event, data):
+        return sentence("applied.cas.failed", **params, reason=reason)
     if "cas" in done:
-        cas = done["cas"]
+        swap = done["cas"]
         return sentence(
             "applied.cas",
             **params,
-            key=clip(cas["key"]),
-            expected=format_stored_value(cas["expected"]),
-            value=format_value(cas["value"]),
+            key=clip(swap["key"]),
+            expected=format_stored_value(swap["expected"]),
+            value=format_value(swap["value"]),
             result=format_stored_value(data["result"]),
         )
     return sentence(

@@ -11,7 +11,7 @@ from raftviz.narrate.context import Lookup
 from raftviz.narrate.formatting import clip, format_entry
 from raftviz.narrate.messages import message_params
 from raftviz.protocols import event_data as ev
-from raftviz.raft.narration import lookback
+from raftviz.raft.narration import lookback, restraints
 
 Params = dict[str, Value]
 
@@ -49,7 +49,16 @@ def _entries(data: ev.Message) -> str:
 
 def sent(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
     """Narrate a message being sent, with the reason."""
-    return sentence(_sent_key(data), **_message_params(event, data))
+    key, params = _sent_key(data), _message_params(event, data)
+    if key != "message_sent.AppendEntriesReply.success" or event.mistaken:
+        return sentence(key, **params)
+    if last := restraints.kept_log_end(event, data["matchIndex"], lookup):
+        return sentence("message_sent.AppendEntriesReply.kept", **params, last=last)
+    request = context.causing_message(event, lookup)
+    if request and not request["entries"] and request["leaderCommit"] > data["matchIndex"]:
+        key = "message_sent.AppendEntriesReply.behind"
+        params["leaderCommit"] = request["leaderCommit"]
+    return sentence(key, **params)
 
 
 def _sent_key(data: ev.Message) -> str:

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import partial
 
-from raftviz.diagnosis.connections import heartbeat_command
+from raftviz.diagnosis.connections import commit_goal, heartbeat_command
 from raftviz.narrate.formatting import format_write
 from raftviz.protocols.waits import CommandSequence, LastRequest, Reason, Wait, phrase
 from raftviz.raft import commitment, reading
@@ -126,8 +127,9 @@ def _explain_catch_up(
         outside = phrase("waits.outside.left", node=node.id, leader=leader.id)
         return Reason((summary, outside), ((*reconnect, {"add_node": node.id}),))
     heartbeats = (heartbeat_command(leader.id), heartbeat_command(leader.id))
+    view = cluster.toward(leader.id, commit_goal(read_index))
     return Reason(
-        (summary, *cluster.explain_awaited(leader.id, [node.id])), ((*reconnect, *heartbeats),)
+        (summary, *view.explain_awaited(leader.id, [node.id])), ((*reconnect, *heartbeats),)
     )
 
 
@@ -173,7 +175,14 @@ def _explain_read(
     others = [peer for peer in node.peers if peer not in confirming]
     summary = phrase("waits.read.round", client=read.client, node=node.id)
     reconnect = cluster.quorum_commands(node.id, tallies, "counted")
+    view = cluster.toward(node.id, partial(_settles_read, read))
     return Reason(
-        (summary, *cluster.explain_awaited(node.id, others)),
+        (summary, *view.explain_awaited(node.id, others)),
         ((*reconnect, heartbeat_command(node.id)),),
     )
+
+
+def _settles_read(read: PendingRead, node: Core, peer: Core) -> bool:
+    """Return whether `peer` has confirmed the leadership for a read, or has ended it."""
+    leader = node.state.leader
+    return leader is None or peer.id in reading.confirming_nodes(node, leader, read)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Mapping
 
 from raftviz.diagnosis.connections import (
+    MAX_EXCHANGE_STEPS,
     Connections,
     heartbeat_command,
     peers_phrase,
@@ -24,12 +25,11 @@ from raftviz.raft.state import NodeState
 from raftviz.raft.types import Index, Role, Term
 from raftviz.raft.waiting.verdicts import Verdicts, disk_of
 
-MAX_EXCHANGE_STEPS = 2_000
-"""An exchange between two nodes that lasts this many steps is treated as endless."""
-
 
 class ClusterView(Connections):
     """A `Situation` with a Raft node for each state, and the queries that all diagnoses share."""
+
+    resume: Callable[[NodeId, NodeState], RaftNode]
 
     def __init__(
         self, resume: Callable[[NodeId, NodeState], RaftNode], situation: Situation

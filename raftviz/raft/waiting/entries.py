@@ -2,14 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial
 
-from raftviz.diagnosis.connections import count_with_status, heartbeat_command, missing_members
+from raftviz.diagnosis.connections import (
+    commit_goal,
+    count_with_status,
+    heartbeat_command,
+    missing_members,
+)
+from raftviz.narrate.formatting import format_write
 from raftviz.protocols.base import Message, NodeId
 from raftviz.protocols.command_types import Command
 from raftviz.protocols.waits import (
     CommandSequence,
+    PhraseParam,
     Reason,
     Situation,
     Tally,
@@ -144,13 +151,13 @@ def explain_entry(
             _with_commit_commands(cluster, node, no_leader.fixes),
         )
     if lost:
-        return _explain_overwrite(cluster, node, leader, _lost_phrase(cluster, node, index))
+        return _explain_overwrite(cluster, node, leader, index, _lost_phrase(cluster, node, index))
     if not _has_entry(cluster, leader, index, log.term_at(index)):
         return _explain_overwrite(
-            cluster, node, leader, *_missing_on_leader_phrases(cluster, node, leader, index)
+            cluster, node, leader, index, *_missing_on_leader_phrases(cluster, node, leader, index)
         )
     if index <= leader.state.volatile.commit_index:
-        return _explain_unannounced(cluster, node, leader)
+        return _explain_unannounced(cluster, node, leader, index)
     return explain_at_leader(cluster, leader, index, node.id)
 
 
@@ -177,12 +184,12 @@ def _missing_on_leader_phrases(
 
 
 def _explain_overwrite(
-    cluster: ClusterView, node: Core, leader: Core, *summary: WaitPhrase
+    cluster: ClusterView, node: Core, leader: Core, index: Index, *summary: WaitPhrase
 ) -> Reason:
     """Explain what keeps a leader from replacing a node's entry, after the phrases in `summary`."""
     reconnect = cluster.reconnect_commands(leader.id, node.id)
     if node.id in followers(leader):
-        obstacles = cluster.explain_awaited(leader.id, [node.id])
+        obstacles = _explain_undeleted(cluster, node, leader, index)
     else:
         obstacles = (phrase("waits.outside.left", node=node.id, leader=leader.id),)
         reconnect = (*reconnect, {"add_node": node.id})
@@ -193,7 +200,24 @@ def _explain_overwrite(
     return Reason((*summary, *obstacles), fixes)
 
 
-def _explain_unannounced(cluster: ClusterView, node: Core, leader: Core) -> Reason:
+def _explain_undeleted(
+    cluster: ClusterView, node: Core, leader: Core, index: Index
+) -> tuple[WaitPhrase, ...]:
+    """Explain why a follower still has the entry at `index`, which its leader lacks.
+
+    Only a conflict deletes an entry (Fig. 2, AppendEntries receiver 3). There is none if the
+    follower has the leader's whole log.
+    """
+    log, leader_log = node.state.persistent.log, leader.state.persistent.log
+    last, term = leader_log.last_index, log.term_at(index)
+    if last_index_matching_leader(cluster.situation, log, leader_log) == last < index:
+        stays = phrase("waits.entry.stays", leader=leader.id, last=last, next=last + 1)
+        return (stays, *cluster.without_messages().explain_obstacles(leader.id, [node.id]))
+    view = cluster.toward(leader.id, lambda _, peer: not _has_entry(cluster, peer, index, term))
+    return view.explain_awaited(leader.id, [node.id])
+
+
+def _explain_unannounced(cluster: ClusterView, node: Core, leader: Core, index: Index) -> Reason:
     """Explain why a node has not heard that its leader committed an entry."""
     suffix = ".voided" if cluster.situation.voided else ""
     heartbeats = (heartbeat_command(leader.id), heartbeat_command(leader.id))
@@ -202,7 +226,10 @@ def _explain_unannounced(cluster: ClusterView, node: Core, leader: Core) -> Reas
         return Reason((outside,), (({"add_node": node.id}, *heartbeats),))
     summary = phrase(f"waits.entry.news{suffix}", node=node.id, leader=leader.id)
     return Reason(
-        (summary, *cluster.explain_awaited(leader.id, [node.id])),
+        (
+            summary,
+            *cluster.toward(leader.id, commit_goal(index)).explain_awaited(leader.id, [node.id]),
+        ),
         ((*cluster.reconnect_commands(leader.id, node.id), *heartbeats),),
     )
 
@@ -271,32 +298,40 @@ def explain_at_leader(cluster: ClusterView, leader: Core, index: Index, subject:
         explanation.append(phrase("waits.entry.snapshot", node=holder, leader=leader.id))
     elif safe:
         explanation.append(phrase("waits.entry.safe"))
-    if record is None and holder is None and target is not None and target > index:
+    stem = "waits.entry"
+    later: dict[str, PhraseParam] = {}
+    if upto > index:
+        # From here on, the replicas are those of the later entry, so each count must name it.
+        stem = "waits.entry.later"
+        entry = format_write(leader.state.persistent.log.entry(upto).wire)
+        later = {"later": upto, "entry": entry}
         explanation.append(
-            phrase(
-                "waits.entry.together", term=term, leader=leader.id, now=leader_term, later=target
-            )
+            phrase("waits.entry.together", term=term, leader=leader.id, now=leader_term, later=upto)
         )
     elif not safe:
         explanation.append(phrase("waits.entry"))
     if (stalled := cluster.stall_reason(leader.id)) is not None:
         explanation.append(phrase(f"waits.leader.{stalled}", node=leader.id, term=leader_term))
     if not held:
-        explanation += _explain_missing_replicas(replicas)
+        explanation += _explain_missing_replicas(replicas, stem, later)
     elif target is not None:
         counted = leader.state.leader and commitment.quorum_index(leader, leader.state.leader)
-        key = "waits.entry.now" if counted and counted >= target else "waits.entry.answer"
-        explanation.append(phrase(key, leader=leader.id))
+        suffix = "now" if counted and counted >= target else "answer"
+        explanation.append(phrase(f"{stem}.{suffix}", leader=leader.id, **later))
     explanation += cluster.explain_lost_replicas(
         leader.id,
         replicas,
         lambda peer: cluster.nodes[peer].state.persistent.log.last_index >= upto,
     )
+    missing = missing_members(replicas, "counted")
     if target is None:
         key = "waits.entry.term" if held else "waits.entry.term.too"
         explanation.append(phrase(key, term=term, leader=leader.id, now=leader_term))
-    if target is not None or not held:
-        explanation += cluster.explain_awaited(leader.id, missing_members(replicas, "counted"))
+        if not held:  # Faults still matter, but no message can commit the entry before a write.
+            explanation += cluster.without_messages().explain_obstacles(leader.id, missing)
+    else:
+        view = cluster.toward(leader.id, partial(_is_acknowledged, target))
+        explanation += view.explain_awaited(leader.id, missing)
     shown = _replica_tallies(cluster, leader, index)
     return Reason(
         tuple(explanation),
@@ -304,6 +339,12 @@ def explain_at_leader(cluster: ClusterView, leader: Core, index: Index, subject:
         shown,
         (term, leader_term),
     )
+
+
+def _is_acknowledged(index: Index, leader: Core, peer: Core) -> bool:
+    """Return whether a leader knows that `peer` has its entry at `index`."""
+    state = leader.state.leader
+    return state is not None and state.match_index.get(peer.id, 0) >= index
 
 
 def explain_blocked_scan(leader: Core) -> Reason | None:
@@ -426,23 +467,26 @@ def _is_on_quorum(leader: Core, replicas: tuple[Tally, ...]) -> bool:
     )
 
 
-def _explain_missing_replicas(replicas: tuple[Tally, ...]) -> Iterator[WaitPhrase]:
+def _explain_missing_replicas(
+    replicas: tuple[Tally, ...], stem: str, params: Mapping[str, PhraseParam]
+) -> Iterator[WaitPhrase]:
     """Yield a phrase saying how many replicas a log entry has and how many it needs.
 
-    Only member sets that lack a quorum are reported.
+    Only member sets that lack a quorum are reported. `stem` and `params` name the entry.
     """
     present = [len(count.members) - count_with_status(count, "none") for count in replicas]
     lacks = [held < count.needed for held, count in zip(present, replicas, strict=True)]
     if lacks == [True, True]:
         yield phrase(
-            "waits.entry.copies.both",
+            f"{stem}.copies.both",
             have=present[0],
             needed=replicas[0].needed,
             old=present[1],
             others=replicas[1].needed,
+            **params,
         )
         return
     suffixes = ("copies",) if len(replicas) == 1 else ("copies.new", "copies.old")
     for suffix, held, count, too_few in zip(suffixes, present, replicas, lacks, strict=True):
         if too_few:
-            yield phrase(f"waits.entry.{suffix}", have=held, needed=count.needed)
+            yield phrase(f"{stem}.{suffix}", have=held, needed=count.needed, **params)

@@ -15,6 +15,7 @@ from raftviz.raft.waiting.cluster_view import (
     entry_term,
     followers,
     is_leader,
+    log_end,
 )
 from raftviz.raft.waiting.elections import MAX_TIMEOUTS
 from raftviz.raft.waiting.entries import last_index_matching_leader
@@ -98,7 +99,8 @@ def _follower_wait(cluster: ClusterView, node: Core, leader: Core) -> Iterator[W
     )
     rejoin: CommandSequence = ({"remove_node": node.id}, {"add_node": node.id})
     fixes = ((*reconnect, *heartbeats), (*reconnect, *rejoin, *heartbeats))
-    why = Reason((explanation, *cluster.explain_awaited(leader.id, [node.id])), fixes)
+    view = cluster.toward(leader.id, lambda _, peer: log_end(peer) == log_end(leader))
+    why = Reason((explanation, *view.explain_awaited(leader.id, [node.id])), fixes)
     yield Wait(("node", node.id), why, _has_entry_predicate(node.id, log.last_index, log.last_term))
 
 

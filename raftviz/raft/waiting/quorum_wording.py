@@ -14,6 +14,7 @@ COMMIT_KEYS = frozenset(
         "waits.leader.alone",
         "waits.entry.unelectable",
         "waits.entry.copies",
+        "waits.entry.later.copies",
         "waits.entry.answer",
         "waits.entry.now",
         "waits.entry.term",

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, sentence
-from raftviz.narrate import clients, given, logs
+from raftviz.narrate import cas, clients, given, logs
 from raftviz.narrate.bugs import crash_loss_suffix, has_bug, key_name, short_quorum_suffix
 from raftviz.narrate.common import narrate_with
 from raftviz.narrate.context import (
@@ -197,6 +197,10 @@ def _index_changed(event: Event, data: ev.IndexChanged, lookup: Lookup) -> Sente
     key = f"zab.index_changed.{data['what']}.{data['why']}"
     if data["why"] in ("majority", "new_leader"):
         key += short_quorum_suffix(data)
+    elif data["why"] == "leader_commit" and not event.mistaken:
+        message = triggering_input(event, lookup).data_if(ev.MESSAGE_DELIVERED)
+        if message and (commit := message.get("commitIndex", 0)) > data["to"]:
+            return sentence(f"{key}.capped", node=clip(event.node), to=data["to"], commit=commit)
     return sentence(
         key,
         node=clip(event.node),
@@ -208,6 +212,8 @@ def _index_changed(event: Event, data: ev.IndexChanged, lookup: Lookup) -> Sente
 def _applied(event: Event, data: ev.Applied, lookup: Lookup) -> Sentence:
     params = _transaction_params(event, data["entry"])
     if not data.get("duplicate"):
+        if reason := cas.failure_reason(event, data):
+            return sentence("zab.applied.failed", **params, reason=reason)
         return sentence("zab.applied", **params)
     held = data["entry"]
     params |= {"client": clip(held["client"]), "serial": held["serial"]}
@@ -357,6 +363,11 @@ _REPLY_SUFFIXES: _Suffixes = {
 
 
 def _delivered(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
+    if data["type"] == "Proposal" and not data["reply"] and not event.mistaken:
+        entry, held = data["entries"][0], disk_state(event, lookup)
+        if held and held["term"] == data["term"] and entry["index"] > held["lastIndex"] + 1:
+            params = _transaction_params(event, entry)
+            return sentence("zab.delivered.gap", **params, next=held["lastIndex"] + 1)
     key, vote = "zab.delivered", data["vote"]["node"] if "vote" in data else ""
     if data["reply"]:
         key += ".answer"

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from functools import partial
 from itertools import groupby
 
 from raftviz.diagnosis.connections import count_with_status, heartbeat_command
-from raftviz.protocols.waits import PhraseParam, Reason, Situation, Wait, phrase
+from raftviz.protocols.waits import PhraseParam, Reason, Situation, Tally, Wait, phrase
 from raftviz.zab.history import Index, Transaction
 from raftviz.zab.node import ZabNode
-from raftviz.zab.waiting.cluster_view import ClusterView, is_leader, knows_committed, quorum_tally
+from raftviz.zab.waiting.cluster_view import ClusterView, is_leader, knows_committed
 
 
 def transaction_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
@@ -23,7 +24,7 @@ def transaction_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterato
             (index, cluster.verdicts.of(each), explain_transaction(cluster, node, each, no_leader))
             for index, each in enumerate(node.history.since(first), first)
         )
-        for _, group in groupby(explained, lambda each: (each[1], each[2].said)):
+        for _, group in groupby(explained, lambda each: (each[1], each[2].said, each[2].counts)):
             rows = list(group)
             last, verdict, reason = rows[-1]
             topic = ("entry", node_id, rows[0][0], last)
@@ -72,16 +73,18 @@ def explain_transaction(
         return reason.with_summary(phrase(f"zab.waits.entry.{key}", node=node.id))
     summary = phrase(f"zab.waits.entry.{key}", node=node.id, leader=leader.id)
     fixes = (cluster.catch_up_commands(leader.id, node.id),)
-    return Reason((summary, *cluster.explain_awaited(leader.id, [node.id])), fixes)
+    view = cluster.toward(
+        leader.id, lambda _, peer: knows_committed(peer, index) or peer.entry(index) != transaction
+    )
+    return Reason((summary, *view.explain_awaited(leader.id, [node.id])), fixes)
 
 
 def _explain_at_leader(
     cluster: ClusterView, leader: ZabNode, node: ZabNode, index: Index
 ) -> Reason:
     """Explain a transaction for which the leader has not yet counted a majority of replicas."""
-    assert is_leader(leader.state) and leader.state.leadership is not None
-    stored = leader.state.leadership.match_index.items()
-    tally = quorum_tally(leader, (leader.id, *(peer for peer, upto in stored if upto >= index)))
+    assert is_leader(leader.state)
+    tally = _replica_tally(cluster, leader, index)
     params: dict[str, PhraseParam] = {
         "have": count_with_status(tally, "counted"),
         "needed": tally.needed,
@@ -102,4 +105,22 @@ def _explain_at_leader(
             *cluster.catch_up_commands(leader.id, node.id),
         ),
     )
-    return Reason((*explanation, *cluster.explain_awaited(leader.id, others)), fixes, (tally,))
+    view = cluster.toward(leader.id, partial(_is_acknowledged, index))
+    return Reason((*explanation, *view.explain_awaited(leader.id, others)), fixes, (tally,))
+
+
+def _replica_tally(cluster: ClusterView, leader: ZabNode, index: Index) -> Tally:
+    """Return the tally of the voters that store the leader's transaction at `index`."""
+    statuses = dict.fromkeys(leader.members, "none")
+    for voter in map(cluster.nodes.__getitem__, leader.members):
+        if voter is leader or _is_acknowledged(index, leader, voter):
+            statuses[voter.id] = "counted"
+        elif (held := voter.entry(index)) is not None and held == leader.entry(index):
+            statuses[voter.id] = "there"
+    return Tally(leader.quorum_size, statuses)
+
+
+def _is_acknowledged(index: Index, leader: ZabNode, peer: ZabNode) -> bool:
+    """Return whether a leader knows that `peer` has its transaction at `index`."""
+    leadership = leader.state.leadership
+    return leadership is not None and leadership.match_index.get(peer.id, 0) >= index

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from raftviz.diagnosis.connections import count_with_status
+from raftviz.diagnosis.connections import commit_goal, count_with_status
 from raftviz.protocols.waits import (
     CommandSequence,
     PhraseParam,
@@ -153,8 +153,9 @@ def _broadcast_phase_wait(cluster: ClusterView, node: ZabNode, leader: ZabNode) 
     held = node.state.volatile.commit_index
     key = "zab.waits.follower.behind" if held else "zab.waits.follower.new"
     explanation = phrase(key, have=held, last=last, **params)
+    view = cluster.toward(leader.id, commit_goal(last))
     reason = Reason(
-        (explanation, *cluster.explain_awaited(leader.id, [node_id])),
+        (explanation, *view.explain_awaited(leader.id, [node_id])),
         (cluster.catch_up_commands(leader.id, node_id),),
     )
     return Wait(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from raftviz.diagnosis.connections import timeout_command
+from raftviz.diagnosis.connections import commit_goal, timeout_command
 from raftviz.protocols.waits import PhraseParam, Reason, phrase
 from raftviz.zab.node import ZabNode
 from raftviz.zab.state import PendingRequest
@@ -16,7 +16,8 @@ def explain_sync(cluster: ClusterView, node: ZabNode, pending: PendingRequest) -
     params: dict[str, PhraseParam] = {"client": pending.client, "node": node.id, "leader": leader}
     if pending.index:
         summary = phrase("zab.waits.sync.behind", index=pending.index, **params)
-        obstacles = cluster.explain_awaited(leader, [node.id])
+        view = cluster.toward(leader, commit_goal(pending.index))
+        obstacles = view.explain_awaited(leader, [node.id])
     elif index := _held_until(cluster.nodes[leader], node, pending):
         summary = phrase("zab.waits.sync.proposals", index=index, **params)
         obstacles = cluster.explain_unreachable(leader)

@@ -88,3 +88,20 @@ test("Raft's rule about the current term is not shown for Multi-Paxos", () => {
   assert.ok(showsPart('raft', wait, isTable));
   assert.ok(!showsPart('multipaxos', wait, isTable));
 });
+
+test('beside the count of a later entry, the tally names its own entry and no commit rule is shown', () => {
+  const node = { log: [{ index: 1, term: 1, set: { x: 1 } }], snapshot: null };
+  const model = { protocol: PROTOCOLS.raft, explain: () => null, viewAt: () => ({ nodes: { node1: node } }) };
+  const counts = [{ needed: 2, members: { node1: 'counted', node2: 'there' } }];
+  const render = (params) =>
+    visible(waitingSection(model, { about: ['entry', 'node1', 1, 1], say: ['x', params], counts, terms: [1, 2] }, 1));
+  const label = (parts) => parts.find((each) => each.getAttribute('class') === 'why-tallied')?.textContent;
+  assert.match(label(render({ later: 2 })), /x=1/);
+  assert.ok(!render({ later: 2 }).some((each) => each.getAttribute('scope') === 'row'));
+  assert.equal(label(render({})), undefined);
+});
+
+test('a Multi-Paxos tally names the ballot whose acceptances it shows', () => {
+  const wait = { about: ['client', 'ann'], terms: [21, 21] };
+  assert.ok(showsPart('multipaxos', wait, (each) => each.getAttribute('aria-label')?.includes('21')));
+});

@@ -17,6 +17,7 @@ import { t } from '../../lib/i18n.js';
  * @property {Array<{id: string, dot: Dot, seq: number|null}>} dots `seq` is the event that reported it, if there is
  *   one.
  * @property {number} needed
+ * @property {number} [ballot] In Paxos, the only ballot whose acceptances are tallied.
  * @property {number} have Number of members counted so far.
  * @property {'all'|'new'|'old'} half The configuration that is tallied. Joint consensus needs a majority of both the
  *   old and the new one.
@@ -83,7 +84,7 @@ export function comparisonTable({ title, headings, conditions, conclusion, sourc
  * @param {(seq: number) => void} onAsk Opens the explanation of the event with this sequence number.
  * @returns {HTMLElement}
  */
-export function quorumDots({ dots, needed, have, half }, kind, onAsk) {
+export function quorumDots({ dots, needed, have, half, ballot }, kind, onAsk) {
   const of = dots.length;
   const isMajority = needed === Math.floor(of / 2) + 1;
   const threshold = t(isMajority ? 'dot.majority' : 'dot.quorum');
@@ -98,9 +99,10 @@ export function quorumDots({ dots, needed, have, half }, kind, onAsk) {
           ]);
     return index === needed - 1 ? [shown, html('span', { class: 'why-majority', text: threshold })] : [shown];
   });
+  const held = dots.filter(({ dot }) => dot !== 'none').length;
   const summary =
     kind === 'copies'
-      ? t(`why.copies.${half}`, { held: dots.filter(({ dot }) => dot !== 'none').length, of, needed })
+      ? t(ballot ? 'why.copies.ballot' : `why.copies.${half}`, { held, of, needed, ballot })
       : kind === 'promises'
         ? t(isMajority ? 'why.promises' : 'why.promises.quorum', { have, needed })
         : t(`why.votes.${isMajority ? half : 'quorum'}`, { have, needed });

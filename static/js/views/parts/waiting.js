@@ -120,6 +120,21 @@ export function withoutRepeats(waits, clients) {
 }
 
 /**
+ * Names the entry that a diagnosis tallies, if its reasons give the count of another: a later entry or an earlier slot.
+ * @param {Model} model
+ * @param {Wait} wait
+ * @param {number} at
+ * @returns {string}
+ */
+function talliedEntry(model, { about, say }, at) {
+  const params = reasonsOf(say).map(([, each]) => each);
+  if (!params.some((each) => 'later' in each || 'first' in each)) return '';
+  if (about[0] === 'entry') return subjectText(model, about, at);
+  const { node, index } = params.find((each) => 'node' in each && 'index' in each) ?? {};
+  return node ? subjectText(model, ['entry', node, index, index], at) : '';
+}
+
+/**
  * Renders the section that explains why an operation is blocked and what would unblock it.
  * @param {Model} model
  * @param {Wait} wait
@@ -140,7 +155,11 @@ export function waitingSection(model, wait, at, dispatch, omitted = 0, applies =
   const { helps, ends, terms, verdict } = wait;
   // ZAB tallies a node's supporters like replicas, but there is no entry that they could be said to store.
   const lacksEntry = copies && !terms && wait.about[0] === 'node' && hasLog(model.protocol);
-  const hasTermRule = terms && model.protocol.agreement === 'votes';
+  // An entry from an earlier term commits with a later one, so the rule is not applied to its own replicas.
+  const isIndirect = reasonsOf(wait.say).some(([, params]) => 'later' in params);
+  const hasTermRule = terms && model.protocol.agreement === 'votes' && !isIndirect;
+  const ballot = model.protocol.owned ? terms?.[1] : undefined;
+  const subject = talliedEntry(model, wait, at);
   const canResolve = helps && applies && model.role === 'presenter' && !('recorded' in document.body.dataset);
   return html('section', { class: 'why-not' }, [
     verdict
@@ -165,8 +184,9 @@ export function waitingSection(model, wait, at, dispatch, omitted = 0, applies =
             : null,
         ])
       : null,
+    subject && counts.length ? html('p', { class: 'why-tallied', text: t('why.tallied', { subject }) }) : null,
     ...(lacksEntry ? [] : counts).map((each) =>
-      quorumDots(each, kind, (seq) => dispatch({ type: 'why', question: { kind: 'event', seq } })),
+      quorumDots({ ...each, ballot }, kind, (seq) => dispatch({ type: 'why', question: { kind: 'event', seq } })),
     ),
     hasTermRule && verdict !== 'lost' ? commitRuleTable(counts, terms, verdict === 'committed') : null,
   ]);
