@@ -188,9 +188,8 @@ def test_partition_wall_can_be_dragged_and_healed(open_room: Open) -> None:
 def test_undo_redo_and_branch_renaming(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     watching = open_room(f"/room/{room.model('room')}")
-    expect(
-        watching.page.get_by_text("You are watching live. Click any node for details.", exact=True)
-    ).to_be_visible()
+    hint = watching.page.get_by_text("You are watching live. Click any node for details.")
+    expect(hint.filter(visible=True)).to_have_count(1)
     expect(watching.page.get_by_role("toolbar", name="Tools")).to_be_hidden()
     for name in ("node1", "node2"):
         room.do_to_node(name, "Crash")

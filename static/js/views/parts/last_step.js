@@ -34,6 +34,7 @@ const isOwnVote = ({ kind, node, data }) =>
 const DECISIONS = [
   ofKind('invariant_violated'),
   ofKind('rule_used'),
+  ofKind('disk_restored', 'cluster_forced'), // These crash and restart the node along the way.
   ofKind('crashed', 'restarted', 'chosen', 'decided'),
   (event) => ofKind('voted', 'pre_voted', 'promised')(event) && !isOwnVote(event),
   (event, run) => event.kind === 'message_sent' && isRejection(run, event),
