@@ -469,6 +469,7 @@ FAILOVERS = [
     ({"options": {"commit_quorum": 3}}, [{"write": {"key": "old", "value": 1}}]),
     ({"options": JOINT}, [{"reconfigure": ["node2"]}]),
     ({"options": JOINT}, [{"reconfigure": ["node2", "node3"]}]),
+    ({"options": JOINT}, [{"reconfigure": ["node1", "node2"]}]),
 ]
 
 
