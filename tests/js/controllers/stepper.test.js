@@ -166,3 +166,22 @@ test('a viewer steps to the end of the run, and sends nothing', async () => {
   assert.deepEqual(cursors(await page.step(2)), [page.model().last, page.model().last]);
   assert.deepEqual([page.sent, Boolean(page.uiState.notice)], [[], true]);
 });
+
+/** Steps a sandbox of three nodes after some commands, and returns whether a press tells the sentence with this key. */
+async function tells(key, ...commands) {
+  const page = await openSandbox({ nodes: 3, seed: 7 });
+  await page.run({ advance: 1000 }, { settle: true }, ...commands);
+  const texts = (await page.step(16)).map(({ text }) => text);
+  const { events, explain } = page.model();
+  const told = events.filter(({ say }) => say?.[0] === key).map((each) => explain(each).text);
+  return told.some((sentence) => texts.some((text) => text.includes(sentence)));
+}
+
+test('a press tells that a compare-and-set fails', async () => {
+  assert.ok(await tells('applied.cas.failed', { cas: { key: 'x', value: 2, expected: 1 } }));
+});
+
+test('a press tells that a late heartbeat leaves an entry in place', async () => {
+  const late = [{ heartbeat: 'leader' }, { delay: { messages: 'all', by: 30 } }, WRITE];
+  assert.ok(await tells('message_sent.AppendEntriesReply.kept', ...late));
+});

@@ -30,6 +30,15 @@ const ofKind =
 const isOwnVote = ({ kind, node, data }) =>
   kind === 'promised' ? data.by === node : ['voted', 'pre_voted'].includes(kind) && data.for === node;
 
+/**
+ * @param {WireEvent} event
+ * @param {Source} run
+ * @returns {boolean} Whether a rule holds the node back although it applies an entry or accepts a message.
+ */
+const isRestraint = (event, run) =>
+  (event.kind === 'applied' || (event.kind === 'message_sent' && event.data.success === true)) &&
+  run.explain(event)?.tone === 'warn';
+
 /** What a node decides, the most telling first. @type {Array<(event: WireEvent, run: Source) => boolean>} */
 const DECISIONS = [
   ofKind('invariant_violated'),
@@ -40,6 +49,7 @@ const DECISIONS = [
   (event, run) => event.kind === 'message_sent' && isRejection(run, event),
   ({ kind, data }) => kind === 'role_changed' && isLeading(data.to),
   ofKind('log_truncated', 'snapshot_installed', 'log_appended', 'accepted', 'write_applied'),
+  isRestraint,
   ({ kind, data }) => kind === 'index_changed' && isDecided(data),
   ofKind('role_changed', 'vote_changed', 'epoch_accepted'),
   ofKind('phase_changed'),
@@ -102,7 +112,11 @@ function describeRound(events, leader) {
 /** @param {Source} run @param {Step} step @returns {StepText} */
 function describeStep(run, step) {
   const leader = idleLeader(run, step);
-  if (leader && isStop(run, step)) return describeRound(eventsOfPress(run, step), leader);
+  if (leader && isStop(run, step)) {
+    const events = eventsOfPress(run, step);
+    const held = events.find((each) => isRestraint(each, run));
+    return held ? { text: sentences(run, [held]), seq: held.seq } : describeRound(events, leader);
+  }
   const [main, ...others] = rankEvents(run, step.events);
   // A changed rule is told with its result, however long that is.
   const fits = (/** @type {WireEvent} */ each) =>
