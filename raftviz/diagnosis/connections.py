@@ -39,7 +39,7 @@ MAX_EXCHANGE_STEPS = 2_000
 class Connections:
     """Node availability and link connectivity in a `Situation`."""
 
-    resume: Callable[[NodeId, Any], Node]
+    resume: Callable[[NodeId, Any], Any]
     """Creates a node from its state. A subclass must set it to use `toward`."""
 
     def __init__(self, situation: Situation) -> None:
