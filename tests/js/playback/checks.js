@@ -115,7 +115,7 @@ async function isOneSituation(branch, ...ends) {
  *   statement was wrong, ms. `report` is empty if there is no fault.
  */
 export async function checkSequence(seed) {
-  const { sandbox, presses, pages } = await playSequence(seed);
+  const { description, pages } = await playSequence(seed);
   const frames = pages.flatMap((page) => page.frames);
   const summaries = await fetchSummaries(frames.flatMap((frame) => [frame, frame.diagnosed ?? frame]));
   const lines = [];
@@ -138,13 +138,9 @@ export async function checkSequence(seed) {
   // A new sentence needs a claim, or only the engine's own diagnosis would check it.
   const sentences = new Set([...summaries.values()].flatMap(({ now }) => now.split(/(?<=\.) /)));
   lines.push(...[...sentences].filter((each) => claimsIn(each).length === 0).map((each) => `  no claim for "${each}"`));
-  const heading = [
-    `Seed ${seed}, ${sandbox.protocol} with ${sandbox.nodes} nodes`,
-    `  presses: ${presses.map(({ time, name }) => `${name} (${time} ms)`).join(', ')}`,
-  ];
   return {
     frames: frames.length,
     staleness,
-    report: lines.length > 0 ? [...heading, ...lines].join('\n') : '',
+    report: lines.length > 0 ? [description, ...lines].join('\n') : '',
   };
 }

@@ -87,13 +87,15 @@ const CHOICES = [
 const choicesOn = (page) =>
   CHOICES.filter(({ isAvailable }) => isAvailable?.(page) ?? true).flatMap((each) => Array(each.weight).fill(each));
 
-/** Plays the sequence with this seed. Returns its sandbox, its presses, and each page's frames and requests. */
+/** Plays the sequence with this seed. Returns its description, and each page's frames and requests. */
 export async function playSequence(seed) {
   const random = seededRandom(seed);
   const pick = (list) => list[random(list.length)];
   const sandbox = { protocol: PROTOCOLS[seed % PROTOCOLS.length], nodes: SIZES[seed % SIZES.length], seed };
   const [presses, pages] = [[], []];
   const openPages = new Set();
+  const describe = () =>
+    `Seed ${seed}, ${sandbox.protocol} with ${sandbox.nodes} nodes\n  presses: ${presses.join(', ')}`;
   let presenter;
   let viewer = null;
   useHappyDom();
@@ -114,7 +116,7 @@ export async function playSequence(seed) {
 
   function press(choice) {
     const isViewer = choice === RELOAD && viewer && random(2) === 0;
-    presses.push({ time: network.now(), name: isViewer ? 'Reload the viewer' : choice.name });
+    presses.push(`${isViewer ? 'Reload the viewer' : choice.name} (${network.now()} ms)`);
     if (isViewer) viewer = reload(viewer, 'viewer');
     else if (choice === RELOAD) presenter = reload(presenter, 'presenter');
     else choice.press(presenter, random);
@@ -152,8 +154,10 @@ export async function playSequence(seed) {
       await wait(pick(WAITS));
     }
     await wait(400);
+  } catch (error) {
+    throw new Error(describe(), { cause: error });
   } finally {
     network.close();
   }
-  return { sandbox, presses, pages };
+  return { description: describe(), pages };
 }
