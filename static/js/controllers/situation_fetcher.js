@@ -4,8 +4,11 @@ import { situationAt, situationIn } from '../store/situations.js';
 
 /** @import { Model, SituationRange } from '../types.js' */
 
-/** The pause after a request, ms, so that scrubbing leaves most of the rate limit to commands. */
-const REQUEST_INTERVAL = 400;
+/**
+ * How many requests may be sent within `time` ms. Scrubbing must leave most of the rate limit to commands, but Undo
+ * can need two requests at once: one where it pauses, and one on the new branch.
+ */
+const BURST = Object.freeze({ requests: 3, time: 1200 });
 
 /** The pause after a request that failed, ms. */
 const RETRY_INTERVAL = 3000;
@@ -18,6 +21,7 @@ const RETRY_INTERVAL = 3000;
  */
 export function createSituationFetcher({ store, player, room, changed }) {
   let isBusy = false;
+  let recentRequests = 0;
   /** @type {Model} */
   let latest;
 
@@ -30,21 +34,27 @@ export function createSituationFetcher({ store, player, room, changed }) {
 
   async function fetchIfMissing() {
     const [journal, seq] = [player.journal(), player.seq()];
-    if (isBusy || latest.connection !== 'open' || seq < 1 || journal !== store.journal() || !isMissing()) return;
+    if (isBusy || recentRequests >= BURST.requests) return;
+    if (latest.connection !== 'open' || seq < 1 || journal !== store.journal() || !isMissing()) return;
     isBusy = true;
-    let pause = REQUEST_INTERVAL;
+    recentRequests += 1;
+    setTimeout(() => {
+      recentRequests -= 1;
+      void fetchIfMissing();
+    }, BURST.time);
     try {
       /** @type {{situations: SituationRange}} */
       const { situations } = await room.ask('why', { branch: store.active(), seq, brief: true });
       journal.situations.addRange(situations, journal.last());
+      isBusy = false;
       changed();
     } catch {
-      pause = RETRY_INTERVAL; // The user asked for nothing, so no error is shown.
+      // The user asked for nothing, so no error is shown.
+      setTimeout(() => {
+        isBusy = false;
+        void fetchIfMissing();
+      }, RETRY_INTERVAL);
     }
-    setTimeout(() => {
-      isBusy = false;
-      void fetchIfMissing();
-    }, pause);
   }
 
   return {

@@ -92,6 +92,20 @@ test('a page that joins asks nothing, and a rewind through every event asks once
   assert.equal(responses.length, 1);
 });
 
+test('a few requests can follow each other at once, and further ones wait', async (context) => {
+  const { store, player } = await joinAfterFailover(context);
+  const ask = context.mock.fn(async () => ({ situations: { last: 0, changes: [] } }));
+  const fetcher = createSituationFetcher({ store, player, room: { ask }, changed() {} });
+  for (let seq = 1; seq <= 10; seq += 1) {
+    player.seekSeq(seq);
+    fetcher.update({ situation: null, connection: 'open' });
+    await flush();
+  }
+  assert.equal(ask.mock.callCount(), 3);
+  context.mock.timers.tick(2000);
+  assert.equal(ask.mock.calls[3].arguments[1].seq, 10);
+});
+
 test('a live viewer and a page without a connection do not ask', async (context) => {
   const { visit, responses } = await joinAfterFailover(context);
   await visit(5, { live: true });
