@@ -95,10 +95,13 @@ test('a burst of changes causes one request', async (context) => {
   assert.equal(responses.length, 2);
 });
 
-test('a student who follows a live class leaves the asking to the teacher', async (context) => {
+test('a student who follows a live class asks only if the teacher does not', async (context) => {
   const { stay, last, responses } = await openWhy(context, ...CRASHED);
-  await stay(last, { live: true, role: 'viewer', classroom: { following: true } });
+  const student = { live: true, role: 'viewer', classroom: { following: true } };
+  await stay(last, student);
   assert.equal(responses.length, 1);
+  await stay(last, student);
+  assert.equal(responses.length, 2);
 });
 
 test('an answer about an event stays, and gives its time', async (context) => {

@@ -8,6 +8,9 @@ import { advancesTime } from '../../store/steps.js';
 /** The pause between two requests, ms. With the strip's requests, it keeps a page within the rate limit. */
 const REQUEST_INTERVAL = Object.freeze({ paused: 400, playing: 800 });
 
+/** How long a student's page waits for the teacher's moment, ms. A teacher's page that has reloaded shares none. */
+const TEACHER_DELAY = 1200;
+
 /** How long a playing cluster must be steady before details that are still shown are replaced, µs of wall time. */
 const STEADY_TIME = 100_000;
 
@@ -47,11 +50,29 @@ function createScanner() {
 export function createWaitsFollower(dispatch, redraw) {
   const scanBetween = createScanner();
   let isThrottled = false;
+  /** The details that the teacher is expected to replace. @type {{waits: Model['waits'], isOverdue: boolean}|undefined} */
+  let awaited;
+
+  /**
+   * Returns whether to wait for the teacher's moment, about which the server answers a whole class at once.
+   * @param {Model} model
+   */
+  function awaitsTeacher({ live, role, classroom, waits }) {
+    if (!(live && role === 'viewer' && classroom.following)) return false;
+    if (awaited?.waits !== waits) {
+      const started = { waits, isOverdue: false };
+      awaited = started;
+      setTimeout(() => {
+        started.isOverdue = true;
+        redraw();
+      }, TEACHER_DELAY);
+    }
+    return !awaited.isOverdue;
+  }
 
   /** @param {Model} model @param {number} at */
   function ask(model, at) {
-    // A class gets the teacher's moment, so that the server answers only once.
-    if (isThrottled || (model.live && model.role === 'viewer' && model.classroom.following)) return;
+    if (awaitsTeacher(model) || isThrottled) return;
     isThrottled = true;
     setTimeout(
       () => {
