@@ -31,6 +31,8 @@ class Phrase(TypedDict):
     text: str
     sources: list[str]
     tone: str
+    holds_back: NotRequired[bool]
+    """Whether the sentence names a rule that prevents a change. *Step forward* always tells it."""
     cause: NotRequired[Cause]
     """The cause that a sentence of *Why?* names."""
     always_holds: NotRequired[bool]

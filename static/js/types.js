@@ -431,7 +431,9 @@
  *   tone: 'info'|'good'|'warn'|'bad',
  *   sources: string[],
  *   placeholders?: Record<string, string>,
- * }} Sentence A rendered narration sentence. `placeholders` holds the text of each placeholder.
+ *   holdsBack?: boolean,
+ * }} Sentence A rendered narration sentence. `placeholders` holds the text of each placeholder. `holdsBack` says whether
+ *   it names a rule that prevents a change.
  */
 
 /**

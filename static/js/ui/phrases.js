@@ -4,7 +4,7 @@ import { inflect, interpolate } from '../lib/i18n.js';
 
 /** @import { SayParam, Sentence, WireEvent } from '../types.js' */
 
-/** @typedef {Record<string, {text: string, tone?: Sentence['tone'], sources?: string[]}>} Catalog */
+/** @typedef {Record<string, {text: string, tone?: Sentence['tone'], sources?: string[], holds_back?: boolean}>} Catalog */
 
 /**
  * Returns the narration catalog's text for a key, with its placeholders filled in; empty if the catalog lacks the key.
@@ -58,12 +58,13 @@ export function createPhrases(catalog, citedPrefix = () => '') {
     const known = cache.get(event);
     if (known) return known;
     const [key, params] = event.say;
-    const { tone, sources } = (Object.hasOwn(catalog, key) && catalog[key]) || {};
+    const { tone, sources, holds_back: holdsBack } = (Object.hasOwn(catalog, key) && catalog[key]) || {};
     const text = phrase(catalog, key, params) || event.kind.replaceAll('_', ' ');
     const sentence = {
       text,
       tone: tone ?? 'info',
       sources: sources && key.startsWith(citedPrefix() ?? '') ? sources : [],
+      ...(holdsBack && { holdsBack }),
       placeholders: formatParams(catalog, params),
     };
     cache.set(event, sentence);

@@ -185,3 +185,14 @@ test('a press tells that a late heartbeat leaves an entry in place', async () =>
   const late = [{ heartbeat: 'leader' }, { delay: { messages: 'all', by: 30 } }, WRITE];
   assert.ok(await tells('message_sent.AppendEntriesReply.kept', ...late));
 });
+
+test('a press tells that a follower stores an entry but stops its commitIndex short', async () => {
+  const page = await idleSandbox({ options: { max_entries_per_append: 1 } });
+  const [follower] = Object.entries(page.model().view.nodes).find(([, { state }]) => state === 'follower');
+  await page.run({ isolate: follower }, WRITE, { settle: true }, WRITE, { settle: true }, { heal: true });
+  const texts = (await page.step(10)).map(({ text }) => text);
+  const { events, explain } = page.model();
+  const stored = events.find(({ kind, node }) => kind === 'log_appended' && node === follower);
+  const held = events.find((each) => each.node === follower && explain(each)?.holdsBack);
+  assert.ok(texts.some((text) => [stored, held].every((each) => text.includes(explain(each).text))));
+});

@@ -30,15 +30,6 @@ const ofKind =
 const isOwnVote = ({ kind, node, data }) =>
   kind === 'promised' ? data.by === node : ['voted', 'pre_voted'].includes(kind) && data.for === node;
 
-/**
- * @param {WireEvent} event
- * @param {Source} run
- * @returns {boolean} Whether a rule holds the node back although it applies an entry or accepts a message.
- */
-const isRestraint = (event, run) =>
-  (event.kind === 'applied' || (event.kind === 'message_sent' && event.data.success === true)) &&
-  run.explain(event)?.tone === 'warn';
-
 /** What a node decides, the most telling first. @type {Array<(event: WireEvent, run: Source) => boolean>} */
 const DECISIONS = [
   ofKind('invariant_violated'),
@@ -49,7 +40,6 @@ const DECISIONS = [
   (event, run) => event.kind === 'message_sent' && isRejection(run, event),
   ({ kind, data }) => kind === 'role_changed' && isLeading(data.to),
   ofKind('log_truncated', 'snapshot_installed', 'log_appended', 'accepted', 'write_applied'),
-  isRestraint,
   ({ kind, data }) => kind === 'index_changed' && isDecided(data),
   ofKind('role_changed', 'vote_changed', 'epoch_accepted'),
   ofKind('phase_changed'),
@@ -109,20 +99,29 @@ function describeRound(events, leader) {
   return { text: lost ? t('step.two', { first, second: t('step.round.lost', { nodes: lost }) }) : first, seq };
 }
 
-/** @param {Source} run @param {Step} step @returns {StepText} */
-function describeStep(run, step) {
-  const leader = idleLeader(run, step);
-  if (leader && isStop(run, step)) {
-    const events = eventsOfPress(run, step);
-    const held = events.find((each) => isRestraint(each, run));
-    return held ? { text: sentences(run, [held]), seq: held.seq } : describeRound(events, leader);
-  }
+/**
+ * @param {Source} run
+ * @param {Step} step
+ * @param {WireEvent} [held] An event that must be told, because a rule holds a node back.
+ * @returns {StepText}
+ */
+function describeStep(run, step, held) {
   const [main, ...others] = rankEvents(run, step.events);
   // A changed rule is told with its result, however long that is.
   const fits = (/** @type {WireEvent} */ each) =>
     each.kind !== main.kind && (main.kind === 'rule_used' || widthOf(sentences(run, [main, each])) <= MAX_WIDTH);
-  const second = others.find(fits);
-  return { text: sentences(run, second ? [main, second] : [main]), seq: main.seq };
+  const second = held && held !== main ? held : others.find(fits);
+  return { text: sentences(run, second ? [main, second] : [main]), seq: (held ?? main).seq };
+}
+
+/** Describes the press that ends with a step. @param {Source} run @param {Step} step @returns {StepText} */
+function describePress(run, step) {
+  const events = isStop(run, step) ? eventsOfPress(run, step) : null;
+  const held = (events ?? step.events).findLast((each) => run.explain(each)?.holdsBack);
+  const leader = idleLeader(run, step);
+  if (!events || !leader) return describeStep(run, step, held);
+  const round = describeRound(events, leader);
+  return held ? { text: t('step.two', { first: sentences(run, [held]), second: round.text }), seq: held.seq } : round;
 }
 
 /**
@@ -136,8 +135,8 @@ export function stepText(model) {
   const shown = step.events.filter(({ seq }) => seq <= model.seq);
   if (shown.length < step.events.length)
     return { text: sentences(model, shown.slice(-1)), seq: shown[shown.length - 1].seq };
-  const { text, seq } = describeStep(model, step);
+  const { text, seq } = describePress(model, step);
   const previous = findStop(model, step.start - 1, -1);
-  const isRepeat = previous !== null && describeStep(model, previous).text === text;
+  const isRepeat = previous !== null && describePress(model, previous).text === text;
   return { text: isRepeat ? t('step.again', { text, seq }) : text, seq };
 }
