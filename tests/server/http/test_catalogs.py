@@ -24,9 +24,12 @@ def browser() -> FlaskClient:
 
 def test_translated_narration_includes_the_english_tone_and_sources(browser: FlaskClient) -> None:
     phrases = browser.get("/api/phrases/zh.json").get_json()
-    shown = ("text", "sources", "tone")
+    shown = ("text", "sources", "tone", "holds_back")
     catalog = narrate.catalog("zh")
-    assert phrases == {key: {name: catalog[key][name] for name in shown} for key in catalog}
+    assert phrases == {
+        key: {name: entry[name] for name in shown if name in entry}
+        for key, entry in catalog.items()
+    }
     english = {name: narrate.catalog()["voted.granted"][name] for name in shown}
     assert phrases["voted.granted"] == {**english, "text": mock.ANY}
     assert phrases["voted.granted"]["text"] != english["text"]

@@ -90,7 +90,7 @@ const sentences = (run, events) =>
  */
 function describeRound(events, leader) {
   const timers = events.filter(ofKind('timer_fired'));
-  const senders = [...new Set(timers.map(({ node }) => node))];
+  const senders = [...new Set(timers.map(({ node }) => String(node)))];
   const { seq, time } = timers[0] ?? events[events.length - 1];
   const params = { nodes: nodeList(senders) || leader, count: senders.length, time: milliseconds(time) };
   const resends = events.some(({ kind, data }) => kind === 'message_sent' && data.entries?.length > 0);
