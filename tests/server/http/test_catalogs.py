@@ -24,10 +24,10 @@ def browser() -> FlaskClient:
 
 def test_translated_narration_includes_the_english_tone_and_sources(browser: FlaskClient) -> None:
     phrases = browser.get("/api/phrases/zh.json").get_json()
-    shown = ("text", "sources", "tone", "holds_back")
+    shown = ("text", "sources", "tone")
     catalog = narrate.catalog("zh")
     assert phrases == {
-        key: {name: entry[name] for name in shown if name in entry}
+        key: {name: entry[name] for name in (*shown, "holds_back") if name in entry}
         for key, entry in catalog.items()
     }
     english = {name: narrate.catalog()["voted.granted"][name] for name in shown}
