@@ -3,6 +3,7 @@
 import { createChosenValue } from '../lib/chosen_value.js';
 import { attr, createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
+import { showsRules } from '../lib/rule_editing.js';
 import { readStored, tabStorage, writeStored } from '../lib/storage.js';
 import { iconButton } from './parts/icons.js';
 import { answerText, isWatching, moveTexts, nextMove } from './parts/next_move.js';
@@ -128,7 +129,7 @@ export function createSuggestion(root, dispatch) {
   return {
     update(model, previous) {
       const appears = root.hidden;
-      hide(root, isDismissed || !isExploring(model));
+      hide(root, isDismissed || !isExploring(model) || showsRules(model));
       if (root.hidden) return;
       const isRewound = model.seq < (previous?.seq ?? 0);
       if (model.error || isRewound) isSent = false;
