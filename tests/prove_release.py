@@ -44,6 +44,9 @@ INTENDED: dict[str, str] = {
     r"^\[canvas\] had 1 items, and has 3": "A folder with a short file id is graded.",
     r"^\[stage 6\]\[tags\] had 1 items, and has 2": "A named stage 6 without snapshots has two tags.",
     r"^\[stage 6\]\[tags\]\[0\] was 'unimplemented', and is 'inapplicable'": "The tag of 0.5.0 comes first.",
+    r"\[say\]\[0\] was .*\.(kept|behind|old_term|capped|waiting|gap)'$": "A rule holds a node back.",
+    r"\[say\]\[0\] was .*(applied.*\.failed|\.cas\.absent)'$": "A compare-and-set says more.",
+    r"\[say\]\[1\]\[(to|acceptors|term)\] is missing": "Those sentences have other placeholders.",
 }
 """Patterns of differences that break nothing, with the reason. Empty this after a release."""
 
