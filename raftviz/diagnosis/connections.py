@@ -110,13 +110,13 @@ class Connections:
 
         A heartbeat that happens to be in flight is otherwise taken for what a wait depends on.
         """
-        peers = {
+        partners = {
             target if source == leader else source
             for source, target in self._in_flight
             if leader in (source, target)
         }
         view = self.without_messages()
-        for peer in peers & self.situation.final_states.keys():
+        for peer in sorted(partners & self.situation.final_states.keys()):
             if peer != leader and goal(*self._finish_exchange(leader, peer)):
                 links = {(leader, peer), (peer, leader)}
                 view._in_flight |= self._in_flight & links

@@ -7,7 +7,7 @@
 
 import { errorReporter } from '../lib/error_text.js';
 import { language, t } from '../lib/i18n.js';
-import { advancesTime } from '../store/steps.js';
+import { advancesTime } from '../lib/steps.js';
 import { owningPosition } from '../store/undo_groups.js';
 import { canStep, endOfNextArrival, localized } from './progress.js';
 

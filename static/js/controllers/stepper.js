@@ -2,9 +2,9 @@
 
 import { protocolNamed } from '../lib/protocol.js';
 import { MAX_EVENT_TIME } from '../store/lesson_player.js';
-import { eventsOfPress, findStep, findStop, idleLeader, messagesBefore } from '../store/steps.js';
+import { eventsOfPress, findStep, findStop, idleLeader, messagesBefore } from '../lib/steps.js';
 
-/** @import { Run } from '../store/steps.js' */
+/** @import { Run } from '../lib/steps.js' */
 
 /** Keeps rapid presses well within the server's default rate limit: a burst of requests, and then one per interval, ms. */
 const PACE = Object.freeze({ burst: 25, interval: 80 });

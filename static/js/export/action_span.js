@@ -1,7 +1,7 @@
 /** Finds the part of a sandbox's run that belongs to one action, without the idle time after it. */
 
 import { isRoutine } from '../lib/routine.js';
-import { advancesTime } from '../store/steps.js';
+import { advancesTime } from '../lib/steps.js';
 
 /** @import { WireEvent } from '../types.js' */
 

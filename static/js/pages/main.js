@@ -66,6 +66,7 @@ import { createProgressBanner } from '../ui/progress.js';
 import { createTheme } from '../ui/theme.js';
 import { createViews } from '../views/index.js';
 import { notationLines, lineText } from '../views/notation.js';
+import { stepText } from '../views/parts/last_step.js';
 import { prefersReducedMotion } from '../views/parts/when_visible.js';
 
 /** @import { Model } from '../types.js' */
@@ -431,7 +432,7 @@ const parts = [
         }),
       ]
     : []),
-  ...(region ? [createAnnouncer(region, undefined, shownSuggestion, shownSituation)] : []),
+  ...(region ? [createAnnouncer(region, undefined, shownSuggestion, shownSituation, stepText)] : []),
 ];
 
 guardCharacterKeys();

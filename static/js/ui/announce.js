@@ -6,9 +6,9 @@ import { isDecided } from '../lib/log.js';
 import { t } from '../lib/i18n.js';
 import { shownStep } from '../lib/shown_step.js';
 import { isLeading } from '../lib/protocol.js';
-import { stepText } from '../views/parts/last_step.js';
 
 /** @import { Model, WireEvent } from '../types.js' */
+/** @typedef {(model: Model) => {text: string, seq: number}|null} StepNarrator Narrates the step at the cursor. */
 
 /** The minimum interval between announcements, ms. */
 export const MIN_INTERVAL = 1500;
@@ -133,9 +133,10 @@ function eventLines(model, previous) {
  * Narrates the step at which the cursor has come to rest. A lesson's steps and a challenge have their own words.
  * @param {Model} model
  * @param {Model} previous
+ * @param {StepNarrator} stepText
  * @returns {Line[]}
  */
-function stepLines(model, previous) {
+function stepLines(model, previous, stepText) {
   const hasStopped = !model.playing && (previous.playing || model.seq !== previous.seq);
   const step = hasStopped && !model.lesson && !model.session.challenge ? stepText(model) : null;
   const event = step && model.event(step.seq);
@@ -156,6 +157,7 @@ export const shownSuggestion = () =>
  * @param {(callback: () => void, ms: number) => void} [schedule]
  * @param {() => string} [readSuggestion] Returns the current suggestion, which is read after the pending lines.
  * @param {() => string} [readSituation] Returns the current situation, which is read before the suggestion.
+ * @param {StepNarrator} [stepText]
  * @returns {{update: (model: Model, previous: Model|null) => void}}
  */
 export function createAnnouncer(
@@ -163,6 +165,7 @@ export function createAnnouncer(
   schedule = (callback, ms) => void setTimeout(callback, ms),
   readSuggestion = () => '',
   readSituation = () => '',
+  stepText = () => null,
 ) {
   /** @type {Line[]} */
   let pending = [];
@@ -192,7 +195,7 @@ export function createAnnouncer(
       // The user has acted since the pending lines, so a message replaces them.
       if (message) pending = [{ text: message, priority: PAGE_PRIORITY }];
       else {
-        const lines = [...eventLines(model, previous), ...stepLines(model, previous)];
+        const lines = [...eventLines(model, previous), ...stepLines(model, previous, stepText)];
         if (lines.length > 0) pending = mostImportant([...pending, ...lines]);
       }
       if (!waiting) speak();

@@ -7,11 +7,11 @@ const [first, end = first + 1] = process.argv.slice(2).map(Number);
 const totals = { sequences: 0, failures: 0, frames: 0, worstStaleness: 0 };
 for (let seed = first; seed < end; seed += 1) {
   const { frames, staleness, report } = await checkSequence(seed);
-  if (report) console.log(report);
+  if (report) process.stdout.write(`${report}\n`);
   totals.sequences += 1;
   totals.failures += Number(Boolean(report));
   totals.frames += frames;
   totals.worstStaleness = Math.max(totals.worstStaleness, staleness);
 }
-console.log(totals);
+process.stdout.write(`${JSON.stringify(totals)}\n`);
 process.exitCode = Number(totals.failures > 0);

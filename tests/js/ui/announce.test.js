@@ -3,6 +3,7 @@ import test from 'node:test';
 
 import { t } from '../../../static/js/lib/i18n.js';
 import { createAnnouncer, MAX_SENTENCES, shownSituation, shownSuggestion } from '../../../static/js/ui/announce.js';
+import { stepText } from '../../../static/js/views/parts/last_step.js';
 import { createPhrases } from '../../../static/js/ui/phrases.js';
 import { createStatus } from '../../../static/js/views/status.js';
 import { createCaption } from '../../../static/js/views/caption.js';
@@ -19,7 +20,13 @@ async function listen(readSuggestion, readSituation) {
   const room = await openRoom({ sandbox: { nodes: 5, seed: 1 } });
   const region = { textContent: '' };
   const timers = [];
-  const announcer = createAnnouncer(region, (callback) => timers.push(callback), readSuggestion, readSituation);
+  const announcer = createAnnouncer(
+    region,
+    (callback) => timers.push(callback),
+    readSuggestion,
+    readSituation,
+    stepText,
+  );
   const caption = createCaption(document.body.appendChild(document.createElement('div')), () => {});
   let previous = null;
 

@@ -102,7 +102,7 @@ export function quorumDots({ dots, needed, have, half, ballot }, kind, onAsk) {
   const held = dots.filter(({ dot }) => dot !== 'none').length;
   const summary =
     kind === 'copies'
-      ? t(ballot ? 'why.copies.ballot' : `why.copies.${half}`, { held, of, needed, ballot })
+      ? t(ballot ? 'why.copies.ballot' : `why.copies.${half}`, { held, of, needed, ballot: ballot ?? 0 })
       : kind === 'promises'
         ? t(isMajority ? 'why.promises' : 'why.promises.quorum', { have, needed })
         : t(`why.votes.${isMajority ? half : 'quorum'}`, { have, needed });

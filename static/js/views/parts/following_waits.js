@@ -1,7 +1,7 @@
 /** Keeps the details of the answer about the cluster in step with the cursor. Each request runs trials on the server. */
 
 import { isRoutine } from '../../lib/routine.js';
-import { advancesTime } from '../../store/steps.js';
+import { advancesTime } from '../../lib/steps.js';
 
 /** @import { Dispatch, Model, WireEvent } from '../../types.js' */
 

@@ -6,11 +6,11 @@ import { isDecided } from '../../lib/log.js';
 import { isHeartbeat } from '../../lib/messages.js';
 import { isLeading } from '../../lib/protocol.js';
 import { isRoutine } from '../../lib/routine.js';
-import { eventsOfPress, findStep, findStop, idleLeader, isRejection, isStop } from '../../store/steps.js';
+import { eventsOfPress, findStep, findStop, idleLeader, isRejection, isStop } from '../../lib/steps.js';
 import { nodeList } from './run_facts.js';
 
 /** @import { Message, Model, WireEvent } from '../../types.js' */
-/** @import { Run, Step } from '../../store/steps.js' */
+/** @import { Run, Step } from '../../lib/steps.js' */
 /** @typedef {Run & Pick<Model, 'explain'>} Source */
 /** @typedef {{text: string, seq: number}} StepText The words, and the event to ask Why? about. */
 

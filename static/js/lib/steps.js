@@ -3,9 +3,9 @@
  * with its consequences. One press passes the steps in which heartbeats change nothing, up to the end of their round.
  */
 
-import { INPUTS, differsFromRaft } from '../lib/changed_rules.js';
-import { isHeartbeat, verdictOf } from '../lib/messages.js';
-import { isRoutine } from '../lib/routine.js';
+import { INPUTS, differsFromRaft } from './changed_rules.js';
+import { isHeartbeat, verdictOf } from './messages.js';
+import { isRoutine } from './routine.js';
 
 /** @import { Message, Model, NodeId, WireEvent } from '../types.js' */
 /** @typedef {Pick<Model, 'event'|'viewAt'|'arrow'|'protocol'>} Run */
