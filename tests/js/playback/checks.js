@@ -10,7 +10,7 @@ import { playSequence } from './sequence.js';
 /** How long a statement may be out of date, or Now absent, ms. */
 const MAX_STALENESS = 250;
 
-/** How long Why? may lack its details, ms. They need trials, so the page asks for them sparingly. */
+/** How long Why? may lack its details in one situation, ms. They need trials, so the page asks sparingly. */
 const MAX_DETAILS_DELAY = 2000;
 
 const NO_DETAILS = 'Why? has no details';
@@ -51,6 +51,7 @@ function staleStatements(frames, summaries) {
   let open = new Map();
   for (const frame of frames) {
     const summary = summaries.get(keyOf(frame));
+    if (open.get(NO_DETAILS)?.expected !== summary.now) open.delete(NO_DETAILS);
     const wrong = [...new Set(wrongStatements(frame, summaries))].map(
       (what) => open.get(what) ?? { what, frame, expected: summary.now, duration: 0 },
     );

@@ -74,7 +74,7 @@ const CLAIMS = {
   'suggest.crash': leads,
   'suggest.quorum': leadsQuorum,
   'suggest.restart': isDown,
-  'suggest.stranded': leadsMinority,
+  'suggest.stranded': leads,
   'suggest.watch.election': canElect,
   'suggest.watch.repair': leads,
 };
