@@ -112,7 +112,7 @@ class Connections:
         """
         partners = {
             target if source == leader else source
-            for source, target in self._in_flight
+            for source, target in sorted(self._in_flight)
             if leader in (source, target)
         }
         view = self.without_messages()

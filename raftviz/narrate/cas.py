@@ -25,7 +25,7 @@ def failure_reason(event: Event, data: ev.Applied) -> Sentence | None:
         return None
     reason = "exists" if cas["expected"] is None else "missing" if found is None else "differs"
     return sentence(
-        f"found.cas.{reason}",
+        f"verdict.cas.{reason}",
         key=clip(cas["key"]),
         value=format_value(found),
         expected=format_value(cas["expected"]),
