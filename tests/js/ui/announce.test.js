@@ -7,7 +7,6 @@ import { stepText } from '../../../static/js/views/parts/last_step.js';
 import { createPhrases } from '../../../static/js/ui/phrases.js';
 import { createStatus } from '../../../static/js/views/status.js';
 import { createCaption } from '../../../static/js/views/caption.js';
-import { stepText } from '../../../static/js/views/parts/last_step.js';
 import { PHRASES } from '../english.js';
 import { openRoom, texts } from '../room_page.js';
 
