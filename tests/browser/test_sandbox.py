@@ -240,6 +240,15 @@ def test_write_form_sends_the_chosen_write_and_covers_no_node(
     assert (sent["key"], sent["value"]) == ("size", 42)
 
 
+def test_right_arrow_steps_from_a_clicked_timeline_mark(open_room: Open) -> None:
+    room = elected(open_room)
+    room.do("crash: leader", "advance: 1000")
+    room.page.locator(".scrub-dot").first.click()
+    marked = room.model("seq")
+    room.page.keyboard.press("ArrowRight")
+    room.wait_for(f"model.seq > {marked}")
+
+
 def test_invalid_commands_and_those_of_viewers_are_rejected(open_room: Open) -> None:
     room = elected(open_room)
     before = room.model("last")

@@ -14,7 +14,7 @@ import { currentConfiguration } from './parts/roles.js';
 
 /** @import { Model, Say, WireEvent } from '../types.js' */
 
-/** @typedef {{text: string, seq: number, output?: string}} Last The words, their event, and what a program printed. */
+/** @typedef {import('./parts/last_step.js').StepText & {output?: string}} Last The words, and what a program printed. */
 
 /** The fields of a model on which the words depend. */
 const INPUTS = /** @type {const} */ (['seq', 'branch', 'lesson', 'role', 'session', 'explain', 'playing', 'situation']);
@@ -183,19 +183,24 @@ export function createCaption(root, dispatch) {
     hide(button, !hasSituation && !last?.text);
     hide(hint, !isFree || !button.hidden);
     text(hint, hintText);
-    fit(model, last !== null && last === stop?.words);
+    fit(model, last === stop?.words ? last : null, hasNow);
   }
 
   /**
-   * Hides the second sentence of "Now" while a step needs its room.
+   * Makes room for a step: first hides the second sentence of "Now", and then that of the step.
    * @param {Model} model
-   * @param {boolean} isStep
+   * @param {Last|null} step
+   * @param {boolean} isLabeled
    */
-  function fit({ playing }, isStep) {
+  function fit({ playing, nodes }, step, isLabeled) {
     // Measuring forces a layout, which playback cannot afford.
-    if (playing && isStep) return;
+    if (playing && step) return;
     toggle(nowLine.rest, 'visually-hidden', false);
-    if (isStep && nowLine.rest.textContent) toggle(nowLine.rest, 'visually-hidden', lastLine.isCutOff());
+    if (!step || !lastLine.isCutOff()) return;
+    toggle(nowLine.rest, 'visually-hidden', true);
+    if (!step.brief || !lastLine.isCutOff()) return;
+    step.text = step.brief; // It stays short while the cursor moves on.
+    lastLine.draw([step.text, ''], nodes, isLabeled);
   }
 
   return {

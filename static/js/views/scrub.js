@@ -134,13 +134,17 @@ export function createScrub(root, dispatch) {
 
   /** @param {Element|null} element */
   const seqOf = (element) => Number(element instanceof HTMLElement ? element.dataset.seq : NaN);
+  let clicked = false;
+  marks.addEventListener('focusout', () => (clicked = false));
   marks.addEventListener('click', (event) => {
+    clicked = event.detail > 0;
     const button = event.target instanceof Element ? event.target.closest('.scrub-dot') : null;
     if (button) dispatch({ type: 'seekSeq', seq: seqOf(button.parentElement) });
   });
   marks.addEventListener('keydown', (event) => {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-    if (!step || event.shiftKey || !(event.target instanceof Element)) return;
+    // After a click, the arrow keys step through the run from that mark.
+    if (!step || clicked || event.shiftKey || !(event.target instanceof Element)) return;
     event.preventDefault();
     event.stopPropagation();
     const here = event.target.closest('.scrub-mark');

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
+import { t } from '../../../static/js/lib/i18n.js';
 import { isRoutine } from '../../../static/js/lib/routine.js';
 import { openSandbox } from '../stepping_page.js';
 
@@ -22,6 +23,13 @@ async function idleSandbox(more = {}) {
   await page.run({ advance: 1000 }, { settle: true });
   return page;
 }
+
+test('with a leader on each side, a round does not name the nodes that it reaches as having lost messages', async () => {
+  const page = await idleSandbox();
+  await page.run({ split: [2, 3] }, { advance: 2000 });
+  const { text } = (await page.step(6)).at(-1);
+  assert.ok(text.includes(t('step.round.lost.cut')), text);
+});
 
 const FAULTS = [SPLIT, { heal: true }, { network: { loss: 0.3, duplicate: 0.3 } }, { pause: 'node2' }];
 

@@ -103,6 +103,12 @@ test('two-phase commit blocks every participant at the second click', async () =
   }
 });
 
+test('without a quorum, the first suggestion is a restart instead of a write', async () => {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  await room.run({ crash: 'node1' }, { crash: 'node2' });
+  assert.equal(shownMove(), 'restart');
+});
+
 test('an outcome that does not come is not watched forever', async () => {
   const room = await openRoom({ sandbox: { nodes: 3, seed: 1, timing: { election_timeout: [150, 150] } } });
   await room.run({ write: { key: 'x', value: 1, to: 'node1' } });

@@ -12,7 +12,12 @@ import { nodeList } from './run_facts.js';
 /** @import { Message, Model, WireEvent } from '../../types.js' */
 /** @import { Run, Step } from '../../lib/steps.js' */
 /** @typedef {Run & Pick<Model, 'explain'>} Source */
-/** @typedef {{text: string, seq: number}} StepText The words, and the event to ask Why? about. */
+/**
+ * @typedef {object} StepText
+ * @property {string} text
+ * @property {string} [brief] The most telling sentence alone, for a narrow strip.
+ * @property {number} seq The event to ask Why? about.
+ */
 
 /** The width up to which a step gets a second sentence: about two lines on a phone, in Latin letters. */
 const MAX_WIDTH = 110;
@@ -82,6 +87,13 @@ const sentences = (run, events) =>
     .map((each) => run.explain(each)?.text ?? '')
     .reduce((first, second) => t('step.two', { first, second }));
 
+/** Names the recipients of lost messages only if one node sent them all. @param {WireEvent[]} dropped */
+function describeLosses(dropped) {
+  const distinct = (/** @type {'from'|'to'} */ end) => [...new Set(dropped.map(({ data }) => data[end]))].sort();
+  if (distinct('from').length === 1) return t('step.round.lost', { nodes: nodeList(distinct('to')) });
+  return t(dropped.every(({ data }) => data.why === 'cut') ? 'step.round.lost.cut' : 'step.round.lost.some');
+}
+
 /**
  * Describes the heartbeats that one press passed.
  * @param {WireEvent[]} events
@@ -95,8 +107,9 @@ function describeRound(events, leader) {
   const params = { nodes: nodeList(senders) || leader, count: senders.length, time: milliseconds(time) };
   const resends = events.some(({ kind, data }) => kind === 'message_sent' && data.entries?.length > 0);
   const first = t(timers.length === 0 ? 'step.round.rest' : resends ? 'step.round.resend' : 'step.round', params);
-  const lost = nodeList([...new Set(events.filter(ofKind('message_dropped')).map(({ data }) => data.to))].sort());
-  return { text: lost ? t('step.two', { first, second: t('step.round.lost', { nodes: lost }) }) : first, seq };
+  const dropped = events.filter(ofKind('message_dropped'));
+  if (dropped.length === 0) return { text: first, seq };
+  return { text: t('step.two', { first, second: describeLosses(dropped) }), brief: first, seq };
 }
 
 /**
@@ -111,7 +124,11 @@ function describeStep(run, step, held) {
   const fits = (/** @type {WireEvent} */ each) =>
     each.kind !== main.kind && (main.kind === 'rule_used' || widthOf(sentences(run, [main, each])) <= MAX_WIDTH);
   const second = held && held !== main ? held : others.find(fits);
-  return { text: sentences(run, second ? [main, second] : [main]), seq: (held ?? main).seq };
+  return {
+    text: sentences(run, second ? [main, second] : [main]),
+    brief: sentences(run, [held ?? main]),
+    seq: (held ?? main).seq,
+  };
 }
 
 /** Describes the press that ends with a step. @param {Source} run @param {Step} step @returns {StepText} */
@@ -121,7 +138,9 @@ function describePress(run, step) {
   const leader = idleLeader(run, step);
   if (!events || !leader) return describeStep(run, step, held);
   const round = describeRound(events, leader);
-  return held ? { text: t('step.two', { first: sentences(run, [held]), second: round.text }), seq: held.seq } : round;
+  if (!held) return round;
+  const brief = sentences(run, [held]);
+  return { text: t('step.two', { first: brief, second: round.text }), brief, seq: held.seq };
 }
 
 /**
@@ -135,8 +154,8 @@ export function stepText(model) {
   const shown = step.events.filter(({ seq }) => seq <= model.seq);
   if (shown.length < step.events.length)
     return { text: sentences(model, shown.slice(-1)), seq: shown[shown.length - 1].seq };
-  const { text, seq } = describePress(model, step);
+  const { text, brief, seq } = describePress(model, step);
   const previous = findStop(model, step.start - 1, -1);
   const isRepeat = previous !== null && describePress(model, previous).text === text;
-  return { text: isRepeat ? t('step.again', { text, seq }) : text, seq };
+  return isRepeat ? { text: t('step.again', { text, seq }), seq } : { text, brief, seq };
 }

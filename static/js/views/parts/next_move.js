@@ -266,7 +266,7 @@ function candidateMoves(model) {
   return [
     dropInFlight(model),
     ...(heal.length > 0 ? partitionMoves(model) : []),
-    count === 0 && write,
+    count === 0 && model.situation?.outlook !== 'blocked' && write,
     heal.length > 0 && { name: 'heal', commands: heal },
     ending(model),
     ...outcomesToWatch(model),
