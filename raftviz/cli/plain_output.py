@@ -14,6 +14,7 @@ from raftviz.engine.core.events import Event
 from raftviz.lessons import Ask, Prediction, Run, StepResult
 from raftviz.lessons.format import template
 from raftviz.narrate.formatting import clip, format_rules
+from raftviz.narrate.waits import describe_advice
 from raftviz.protocols import event_data as ev
 from raftviz.simulation import Simulation
 from raftviz.variants import Skipped
@@ -123,7 +124,7 @@ def _blocked_reasons(simulation: Simulation, seq: int, lang: str) -> Iterator[st
 
 def explain_wait(answer: WaitAnswer, lang: str, *, prefix: str = "") -> str:
     """Return text that explains why something is waiting and what would end the wait."""
-    ends = narrate.describe_resolution(*answer.advice, prefix=prefix)
+    ends = describe_advice(*answer.advice, only_repairs=answer.only_repairs, prefix=prefix)
     why = narrate.describe_wait(answer.reason.said)
     both = narrate.sentence("help.sentences", a=why, b=ends) if ends else why
     return narrate.text(both, lang)

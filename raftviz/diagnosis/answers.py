@@ -52,6 +52,7 @@ class WaitAnswer:
     `fault_lasts` means that `reason` names a fault that only a command can end. An election may
     pass even so. `shortcut` then lists the commands that end it without waiting. `repairs` is a
     plainer fix than `helps`, which is enough if automatic timers are left to do the rest.
+    `only_repairs` means that the cluster can already commit, and the advice only ends a fault.
     """
 
     about: Topic
@@ -63,6 +64,7 @@ class WaitAnswer:
     fault_lasts: bool = field(default=False, kw_only=True)
     shortcut: CommandSequence = field(default=(), kw_only=True)
     repairs: CommandSequence = field(default=(), kw_only=True)
+    only_repairs: bool = field(default=False, kw_only=True)
 
     @property
     def advice(self) -> tuple[bool, CommandSequence]:
@@ -90,8 +92,11 @@ def _diagnose(
     forecast: Forecast,
     trouble: Instability | None,
 ) -> Iterator[WaitAnswer]:
+    can_commit = False
     for wait in cluster.rules.waits(now):
         is_cluster = wait.about == ("cluster",)
+        if isinstance(wait, ClusterWait):
+            can_commit = wait.summary.outlook == "commits"
         fault = next(describe_faults(now), None) if is_cluster else None
         fix = trials.find_fix(_prefer_heal(wait) if is_cluster else wait)
         may_pass = fix == () or (not now.manual_timers and _timers_suffice(wait, fix, trials))
@@ -121,8 +126,14 @@ def _diagnose(
             repairs=_repairs(wait, helps, trials)
             if _has_reliable_timers(now) and not passes
             else (),
+            only_repairs=is_cluster and can_commit and _are_repairs(helps),
         )
-    yield from _diagnose_faults(now, f"{cluster.protocol.phrase_prefix}waits")
+    for answer in _diagnose_faults(now, f"{cluster.protocol.phrase_prefix}waits"):
+        yield replace(answer, only_repairs=can_commit)
+
+
+def _are_repairs(commands: CommandSequence) -> bool:
+    return bool(commands) and all(map(REPAIR_COMMANDS.issuperset, commands))
 
 
 def _with_heal(fix: CommandSequence) -> CommandSequence:

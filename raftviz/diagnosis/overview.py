@@ -32,6 +32,7 @@ NO_QUORUM = phrase("waits.cluster.no_quorum")
 NO_WINNER = phrase("waits.cluster.no_winner")
 _VACANT = phrase("waits.cluster.vacant")
 _REJECTED = "waits.cluster.leads.rejected"
+_STOPPED = ("down", "paused", "disk")
 _BY_CHANCE = ("loss", "slow", "clock")
 
 
@@ -101,10 +102,22 @@ class Overview(Electorate):
         leader: NodeId | None = None,
         side: Sequence[NodeId] = (),
     ) -> Summary:
-        """Return a summary that begins with `said`, and names the main fault if there is room."""
-        said = (*said, *_unmentioned(said, self._describe_faults(leader, side)))
+        """Return a summary that begins with `said`, and names the main fault if there is room.
+
+        Stopped nodes are always named if they are the reason why there is no quorum.
+        """
+        faults = _unmentioned(said, self._describe_faults(leader, side))
+        said = (*said, *faults)[:2]
+        if self._stops_cost_quorum():
+            said += tuple(each for each in faults if each.cause in _STOPPED and each not in said)
         stale = tuple(filter(self._links.can_act, self._stranded))
-        return Summary(said[:2], outlook, leader, tuple(side), stale)
+        return Summary(said, outlook, leader, tuple(side), stale)
+
+    def _stops_cost_quorum(self) -> bool:
+        """Return whether there is no quorum, although the cuts alone would leave one."""
+        return self._lacks_quorum and any(
+            self.is_commit_quorum(node, self._links.linked_to(node)) for node in self._now.states
+        )
 
     def _summarize_leader(self, leader: NodeId, busy: str | None) -> Summary:
         """Say that a leader's side can commit or, if that is uncertain, what is known."""
@@ -213,11 +226,7 @@ class Overview(Electorate):
         stale = [own] if own and own not in said else []
         named = [each.params.get("node") for each in (said[0], *stale)]
         stale += self._describe_stale([node for node in summary.stale if node not in named])
-        # If the cuts alone leave a quorum, the reader needs the other faults to see why it is gone.
-        needs_faults = self._lacks_quorum and any(
-            self.is_commit_quorum(node, self._links.linked_to(node)) for node in self._now.states
-        )
-        said += [*faults, *stale] if needs_faults else [*stale, *faults]
+        said += [*faults, *stale] if self._stops_cost_quorum() else [*stale, *faults]
         return (*said, *_unmentioned(said, details))[:MAX_SENTENCES]
 
     def _describe_faults(self, leader: NodeId | None, side: Sequence[NodeId]) -> list[WaitPhrase]:

@@ -27,7 +27,10 @@ class Summary:
     """
 
     said: tuple[WaitPhrase, ...]
-    """The headline of the answer about the cluster, and then the main fault or obstacle."""
+    """The headline of the answer about the cluster, and then the main fault or obstacle.
+
+    Any further phrases name the stopped nodes without which there is no quorum.
+    """
     outlook: Prospect = "unsure"
     leader: NodeId | None = None
     """The node that leads a quorum. It is certain to commit only if `outlook` says so."""

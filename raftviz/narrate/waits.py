@@ -34,7 +34,11 @@ def _to_sentence(reason: WaitPhrase) -> Sentence:
 def _value(param: PhraseParam) -> Value:
     if isinstance(param, int):
         return param
-    return clip(param) if isinstance(param, str) else [_value(each) for each in param]
+    if isinstance(param, str):
+        return clip(param)
+    values = [_value(each) for each in param]
+    are_groups = any(isinstance(each, list) for each in values)
+    return chained("help.groups", values) if are_groups else values
 
 
 def describe_fix(command: ct.Command, *, prefix: str = "") -> Sentence:
@@ -59,6 +63,13 @@ def describe_resolution(
     `passes` means that it unblocks by itself. Otherwise, `helps` lists the commands that unblock
     it.
     """
+    return describe_advice(passes, helps, only_repairs=False, prefix=prefix)
+
+
+def describe_advice(
+    passes: bool, helps: CommandSequence, *, only_repairs: bool, prefix: str = ""
+) -> Sentence | None:
+    """Describe how a wait ends or, with `only_repairs`, how to end a fault that blocks no commit."""
     if passes:
         return sentence("help.passes")
     if not helps:
@@ -67,7 +78,9 @@ def describe_resolution(
         sentence("help.again") if each == previous else describe_fix(each, prefix=prefix)
         for previous, each in zip((None, *helps), helps, strict=False)
     ]
-    return sentence("help.these", steps=chained("help.then", steps))
+    return sentence(
+        "help.repair" if only_repairs else "help.these", steps=chained("help.then", steps)
+    )
 
 
 def describe_topic(about: Topic) -> Sentence | None:

@@ -257,6 +257,43 @@ def test_neither_writes_nor_failed_elections_change_what_is_said(protocol, fault
 
 
 @pytest.mark.parametrize("protocol", LED)
+@pytest.mark.parametrize("stop", ["crash", "pause"])
+def test_summary_names_the_stopped_node_that_costs_the_quorum(protocol, stop):
+    split = {"partition": [["node1", "node2", "node3"], ["node4", "node5"]]}
+    sim = led(protocol, {stop: "node1"}, {"advance": 1500}, split, timers="auto")
+    assert names(sim).startswith("no_quorum cut.sides peer.")
+    assert sim.summary().said[2].params["peers"] == ["node1"]
+
+
+def test_summary_names_the_crashed_node_besides_a_one_way_cut():
+    sim = led("raft", {"crash": "node1"}, {"cut": {"from": "node2", "to": "node3"}}, nodes=3)
+    assert [each.cause for each in sim.summary().said[1:]] == ["cut", "down"]
+
+
+@pytest.mark.parametrize(("lang", "separator"), [("en", "; "), ("zh", "\N{FULLWIDTH SEMICOLON}")])
+def test_sides_are_separated_by_semicolons(lang, separator):
+    sim = led("raft", {"partition": [["node1", "node2"], ["node3", "node4"], ["node5"]]})
+    told = explain_wait(sim.waiting()[0], lang)
+    assert f"node2{separator}node3" in told and f"node4{separator}node5" in told
+
+
+@pytest.mark.parametrize("protocol", LED)
+@pytest.mark.parametrize(
+    ("fault", "key"),
+    [
+        ({"crash": "node2"}, "help.repair"),
+        ({"isolate": "node2"}, "help.repair"),
+        ({"crash": MAJORITY}, "help.these"),
+    ],
+)
+def test_advice_is_called_a_repair_only_if_the_cluster_can_commit(protocol, fault, key):
+    answers = [each for each in led(protocol, fault).waiting() if each.fault_lasts]
+    assert {serialize_wait(each)["ends"][0] for each in answers} == {key}
+    opening = catalog()[key]["text"].partition("{")[0]
+    assert opening in explain_wait(answers[0], "en")
+
+
+@pytest.mark.parametrize("protocol", LED)
 def test_heal_alone_is_advised_after_an_even_split(protocol):
     halves = {"partition": [["node1", "node2"], ["node3", "node4"]]}
     sim = led(protocol, halves, {"advance": 1000}, nodes=4, timers="auto")

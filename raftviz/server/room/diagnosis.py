@@ -10,7 +10,8 @@ from collections.abc import Callable, Generator
 from typing import Any, NotRequired, TypedDict, TypeVar, cast
 
 from raftviz.diagnosis.answers import WaitAnswer
-from raftviz.narrate import describe_resolution, describe_wait, sentence, wait_sources, wire
+from raftviz.narrate import describe_wait, sentence, wait_sources, wire
+from raftviz.narrate.waits import describe_advice
 from raftviz.server.core.errors import internal_error
 from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.room.branches import Branch
@@ -45,7 +46,9 @@ def serialize_wait(answer: WaitAnswer, cited_prefix: str = "") -> Wait:
     if sources := wait_sources(reason.said, prefix=cited_prefix):
         wait["sources"] = sources
     passes, helps = answer.advice
-    if ends := describe_resolution(passes, helps, prefix=cited_prefix):
+    if ends := describe_advice(
+        passes, helps, only_repairs=answer.only_repairs, prefix=cited_prefix
+    ):
         wait["ends"] = wire(ends)
     if helps:
         wait["helps"] = [dict(command) for command in helps]
