@@ -10,7 +10,7 @@ from raftviz.protocols.rules import Rules
 from raftviz.protocols.waits import Situation, Wait, WaitPhrase
 
 Prospect = Literal["commits", "electing", "blocked", "unsure"]
-"""What becomes of new writes while the faults last.
+"""The fate of new writes while the faults last.
 
 - "commits": a leader can commit them.
 - "electing": no leader can, but a node could collect the votes, and a timer will make it try.

@@ -22,7 +22,7 @@ TONES = ("info", "good", "warn", "bad")
 
 
 Cause = Literal["cut", "down", "paused", "disk", "loss", "slow", "clock", "timer"]
-"""What holds a cluster back: a kind of fault, or a timer that has not fired yet."""
+"""The cause of a wait: a kind of fault, or a timer that has not fired yet."""
 
 
 class Phrase(TypedDict):
