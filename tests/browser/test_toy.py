@@ -33,7 +33,7 @@ def test_toy_is_drawn_takes_commands_forks_saves_and_loads(
     room = open_room("/sandbox?protocol=toy&nodes=3")
     page = room.page
     expect(room.tools().get_by_role("button")).to_have_text(
-        [re.compile("^Write"), "Partition", "", "Heal", "More", "Undo"]
+        [re.compile("^Write"), "", "Partition", "", "Heal", "More", "Undo"]
     )
     room.do("write: {key: 'x', value: 1, to: 'node1'}")
     card = room.node("node1", "waiting")

@@ -61,7 +61,13 @@ def test_failed_compare_and_set_gives_its_reason(protocol: str) -> None:
         for event, each in narrated_events(run(f"compare-and-set in {protocol}"))
         if (event.kind, event.node) == ("applied", "node1")
     ]
-    assert reasons == [None, "verdict.cas.exists", "verdict.cas.differs", "verdict.cas.missing", None]
+    assert reasons == [
+        None,
+        "verdict.cas.exists",
+        "verdict.cas.differs",
+        "verdict.cas.missing",
+        None,
+    ]
 
 
 def test_reply_to_an_idle_heartbeat_looks_back_only_to_that_heartbeat() -> None:

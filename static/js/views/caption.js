@@ -182,7 +182,7 @@ export function createCaption(root, dispatch) {
     text(output, last?.output?.replaceAll('\n', ' ⏎ ') ?? '');
     hide(button, !hasSituation && !last?.text);
     hide(hint, !isFree || !button.hidden);
-    text(hint, hintText);
+    text(hint, hint.hidden ? '' : hintText);
     fit(model, last === stop?.words ? last : null, hasNow);
   }
 
