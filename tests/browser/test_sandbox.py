@@ -242,7 +242,7 @@ def test_write_form_sends_the_chosen_write_and_covers_no_node(
 
 def test_right_arrow_steps_from_a_clicked_timeline_mark(open_room: Open) -> None:
     room = elected(open_room)
-    room.do("crash: leader", "advance: 1000")
+    room.do("crash: 'leader'", "advance: 1000")
     room.page.locator(".scrub-dot").first.click()
     marked = room.model("seq")
     room.page.keyboard.press("ArrowRight")
