@@ -12,6 +12,7 @@ import re
 from raftviz import Simulation
 from raftviz.errors import Error
 from raftviz.narrate import Sentence, catalog, describe_resolution, describe_wait, languages, text
+from raftviz.narrate.waits import describe_advice
 
 SETTLE = {"settle": True}
 
@@ -142,6 +143,7 @@ def unused_phrases(moments, *prefixes):
             for each in (
                 describe_wait(answer.reason.said),
                 describe_resolution(answer.passes, answer.helps),
+                describe_advice(*answer.advice, only_repairs=answer.only_repairs),
             ):
                 used_keys.update(keys_of(each))
     return [key for key in catalog() if key.startswith(prefixes) and key not in used_keys]
