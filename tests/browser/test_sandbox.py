@@ -215,7 +215,7 @@ def test_partition_picker_starts_with_the_one_click_split_and_covers_no_node(
 
 
 @pytest.mark.parametrize("size", sweep(PHONE, LAPTOP), ids=["phone", "laptop"])
-def test_write_form_sends_the_chosen_write_and_covers_no_node(
+def test_write_form_sends_the_chosen_write_and_covers_no_node_or_tool(
     open_room: Open, size: dict[str, int]
 ) -> None:
     room = open_room("/sandbox?nodes=9&seed=1", viewport=size)
@@ -225,9 +225,11 @@ def test_write_form_sends_the_chosen_write_and_covers_no_node(
     expect(form.get_by_label("key")).to_have_value("x")
     box = form.bounding_box()
     bottoms = room.nodes().evaluate_all("all => all.map(e => e.getBoundingClientRect().bottom)")
-    assert box and max(bottoms) <= box["y"]
+    tools = room.tools().bounding_box()
+    assert box and tools and max(bottoms) <= box["y"] < box["y"] + box["height"] <= tools["y"]
 
-    form.get_by_label("key").fill(" ")
+    expect(form.get_by_label("key")).to_be_focused()
+    room.page.keyboard.type(" ")  # It replaces the suggested key.
     room.press("Send")
     expect(form.get_by_label("key")).to_have_attribute("aria-invalid", "true")
     form.get_by_label("key").fill("size")

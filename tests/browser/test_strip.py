@@ -19,7 +19,12 @@ FAULTS = """() => {
     inner.top >= outer.top - 1.5 && inner.bottom <= outer.bottom + 1.5 && inner.right <= outer.right + 1;
   const parts = ['.caption-last', '#suggestion > p', '#suggestion > button', '#legend'];
   const faults = parts.filter((part) => !isInside(box(part), box('.stage-foot')));
-  if (!isInside(box('.caption-label + span'), box('.caption-now'))) faults.push('headline');
+  const words = find('.caption-label + span');
+  const headline = new Range();
+  const end = [...words.childNodes].find((each) => each.textContent.includes('.'));
+  headline.setStart(words, 0);
+  headline.setEnd(end, 1);
+  if (!isInside(headline.getBoundingClientRect(), box('.caption-now'))) faults.push('headline');
   if (box('.caption-last').height < 14) faults.push('last');
   if (box('.stage-foot').bottom > innerHeight) faults.push('window');
   return faults;
@@ -48,3 +53,23 @@ def test_strip_keeps_its_height_and_shows_its_headline(
             assert box
             assert box["height"] == heights.setdefault(size, box["height"]) <= limit, size
             assert room.page.evaluate(FAULTS) == [], size
+
+
+def test_phone_shows_the_strip_on_a_lessons_branch_and_beside_inspect(
+    open_room: Callable[..., Room],
+) -> None:
+    room = open_room("/lesson/partition?step=5")
+    room.do("crash: 'node1'")
+    for panel in ("#lesson", "#tabs"):
+        if panel == "#tabs":
+            room.page.keyboard.press("i")
+        for size in ((390, 664), (844, 390)):
+            room.resize(*size)
+            expect(room.page.locator(".caption-text")).to_be_in_viewport(ratio=0.99)
+            room.page.locator("#caption-more").click(trial=True)
+            strip, sheet = (
+                room.page.locator(each).bounding_box() for each in (".stage-foot", panel)
+            )
+            assert strip and sheet
+            upper, lower = sorted((strip, sheet), key=lambda box: box["y"])
+            assert upper["y"] + upper["height"] <= lower["y"] + 1

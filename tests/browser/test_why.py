@@ -154,6 +154,16 @@ def test_w_asks_about_the_cluster_and_the_menu_of_last_about_its_event(open_room
     room.page.get_by_role("menuitem", name="Why?").click()
     assert room.model("question") == {"kind": "event", "seq": elected}
 
+    caption.press("Enter")
+    assert room.model("question.kind") == "all"
+    room.page.get_by_role("button", name="Show the full text").press("Enter")
+    expect(room.page.locator("[data-line=now]")).to_be_focused()
+    room.page.keyboard.press("ArrowDown")
+    last = room.page.locator(".caption-last").get_attribute("title")
+    expect(room.page.locator(":focus")).to_contain_text(str(last))
+    room.page.keyboard.press("Enter")
+    assert room.model("question") == {"kind": "event", "seq": elected}
+
 
 def test_projected_answer_closes_without_ending_the_presentation(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=7")

@@ -3,18 +3,23 @@
  * during playback, and the step just taken at a paused cursor. The caption also marks joint consensus.
  */
 
-import { attr, hide, html, text, toggle } from '../lib/dom.js';
+import { attr, hide, html, text } from '../lib/dom.js';
 import { withOutput } from '../lib/program.js';
 import { isRefused } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
 import { whyTopic } from '../lib/why_topic.js';
+import { attachDropdown, dropdownItem } from './parts/dropdown.js';
+import { icon } from './parts/icons.js';
 import { stepText } from './parts/last_step.js';
 import { createHeadlines } from './parts/narration.js';
 import { currentConfiguration } from './parts/roles.js';
 
-/** @import { Model, Say, WireEvent } from '../types.js' */
+/** @import { Model, WireEvent } from '../types.js' */
 
 /** @typedef {import('./parts/last_step.js').StepText & {output?: string}} Last The words, and what a program printed. */
+
+/** In a larger cluster, the first sentence of "Now" can need a third line on a phone. */
+const MAX_NODES_IN_TWO_LINES = 5;
 
 /** The fields of a model on which the words depend. */
 const INPUTS = /** @type {const} */ (['seq', 'branch', 'lesson', 'role', 'session', 'explain', 'playing', 'situation']);
@@ -64,40 +69,26 @@ function describeStep(model) {
 }
 
 /**
- * Splits the words of "Now" into the headline and the rest.
- * @param {Model} model
- * @returns {[headline: string, rest: string]}
- */
-function situationTexts({ situation, explain }) {
-  if (!situation) return ['', ''];
-  const textOf = (/** @type {Say} */ say) => explain(/** @type {WireEvent} */ ({ say, kind: '' }))?.text ?? '';
-  const headline = textOf(situation.headline);
-  return [headline, textOf(situation.say).slice(headline.length)];
-}
-
-/**
- * Creates one of the caption's two lines. Its tooltip has the whole text, which may be cut off.
+ * Creates one of the caption's two lines, which may be cut off, and its menu item, which has the whole text.
  * @param {'now'|'last'} name
+ * @param {(topic: string) => void} ask
  */
-function createLine(name) {
-  const [label, main, rest] = [html('span', { class: 'caption-label' }), html('span'), html('span')];
-  const box = html('span', {}, [label, main, rest]);
-  const root = html('span', { class: `caption-${name}`, hidden: true }, [box]);
-  let shown = '';
+function createLine(name, ask) {
+  const [label, words] = [html('span', { class: 'caption-label' }), html('span')];
+  const root = html('span', { class: `caption-${name}`, hidden: true }, [html('span', {}, [label, words])]);
+  const item = dropdownItem('', () => ask(root.dataset.ask ?? whyTopic('all')), t('tab.why'), { 'data-line': name });
   return {
     root,
-    rest,
-    isCutOff: () => box.scrollHeight > box.clientHeight + 1,
-    /** @param {[main: string, rest: string]} texts @param {string[]} nodes @param {boolean} isLabeled */
-    draw(texts, nodes, isLabeled) {
-      const whole = texts.join('');
-      text(label, whole && isLabeled ? `${t(`caption.${name}`)} ` : '');
-      if (whole === shown) return;
-      shown = whole;
-      hide(root, !whole);
-      attr(root, 'title', whole);
-      main.replaceChildren(...withBoldNames(texts[0], nodes));
-      rest.replaceChildren(...withBoldNames(texts[1], nodes));
+    item,
+    /** @param {string} sentence @param {string[]} nodes @param {boolean} isLabeled */
+    draw(sentence, nodes, isLabeled) {
+      text(label, sentence && isLabeled ? `${t(`caption.${name}`)} ` : '');
+      hide(item, !label.textContent);
+      if (sentence === root.title) return;
+      hide(root, !sentence);
+      attr(root, 'title', sentence);
+      words.replaceChildren(...withBoldNames(sentence, nodes));
+      item.children[0].replaceChildren(html('b', { text: t(`caption.${name}`) }), ' ', sentence);
     },
   };
 }
@@ -110,6 +101,7 @@ function createLine(name) {
  */
 export function createCaption(root, dispatch) {
   let topic = '';
+  const ask = (/** @type {string} */ about) => dispatch({ type: 'ask', about });
   /** Where the cursor last came to rest. @type {{branch: string, seq: number, words: Last|null}|null} */
   let stop = null;
   const headlines = createHeadlines();
@@ -119,25 +111,21 @@ export function createCaption(root, dispatch) {
     html('sub', { text: 'old,new' }),
   ]);
   const hint = html('p', { class: 'caption-hint', hidden: true });
-  const [nowLine, lastLine] = [createLine('now'), createLine('last')];
+  const [nowLine, lastLine] = [createLine('now', ask), createLine('last', ask)];
   const output = html('samp', { class: 'caption-output', hidden: true });
-  const button = html(
-    'button',
-    {
-      class: 'caption-event',
-      type: 'button',
-      hidden: true,
-      onclick: () => dispatch({ type: 'ask', about: topic }),
-    },
-    [
-      html('span', { class: 'caption-lines' }, [
-        html('span', { class: 'caption-text' }, [nowLine.root, ' ', lastLine.root]),
-        output,
-      ]),
-      html('span', { class: 'caption-why', text: t('tab.why') }),
-    ],
-  );
-  root.append(joint, hint, button);
+  const button = html('button', { class: 'caption-event', type: 'button', hidden: true, onclick: () => ask(topic) }, [
+    html('span', { class: 'caption-lines' }, [
+      html('span', { class: 'caption-text' }, [nowLine.root, ' ', lastLine.root]),
+      output,
+    ]),
+    html('span', { class: 'caption-why', text: t('tab.why') }),
+  ]);
+  const name = t('caption.more');
+  const more = html('button', { id: 'caption-more', class: 'plain', type: 'button', 'aria-label': name, title: name }, [
+    icon('expand'),
+  ]);
+  attachDropdown(more, name, () => [nowLine.item, lastLine.item]);
+  root.append(joint, hint, button, more);
 
   /** @param {Model} model */
   function drawJoint(model) {
@@ -173,7 +161,15 @@ export function createCaption(root, dispatch) {
     const last = isFree ? latest(model) : null;
     const hintText = t(openingHint(model));
     attr(root, 'data-now', hasNow);
-    lastLine.draw([last?.text || (hasSituation ? hintText : ''), ''], nodes, hasNow && Boolean(last?.text));
+    attr(root, 'data-step', last === stop?.words && nodes.length <= MAX_NODES_IN_TWO_LINES);
+    nowLine.draw(
+      model.situation
+        ? (model.explain(/** @type {WireEvent} */ ({ say: model.situation.say, kind: '' }))?.text ?? '')
+        : '',
+      nodes,
+      true,
+    );
+    lastLine.draw(last?.text || (hasSituation ? hintText : ''), nodes, hasNow && Boolean(last?.text));
     const lastTopic = last && whyTopic('event', last.seq);
     topic = hasSituation || !lastTopic ? whyTopic('all') : lastTopic;
     attr(button, 'data-ask', topic);
@@ -181,35 +177,15 @@ export function createCaption(root, dispatch) {
     hide(output, !last?.output);
     text(output, last?.output?.replaceAll('\n', ' ⏎ ') ?? '');
     hide(button, !hasSituation && !last?.text);
+    hide(more, !hasNow || Boolean(button.hidden));
     hide(hint, !isFree || !button.hidden);
     text(hint, hint.hidden ? '' : hintText);
-    fit(model, last === stop?.words ? last : null, hasNow);
-  }
-
-  /**
-   * Makes room for a step: first hides the second sentence of "Now", and then that of the step.
-   * @param {Model} model
-   * @param {Last|null} step
-   * @param {boolean} isLabeled
-   */
-  function fit({ playing, nodes }, step, isLabeled) {
-    // Measuring forces a layout, which playback cannot afford.
-    if (playing && step) return;
-    toggle(nowLine.rest, 'visually-hidden', false);
-    if (!step || !lastLine.isCutOff()) return;
-    toggle(nowLine.rest, 'visually-hidden', true);
-    if (!step.brief || !lastLine.isCutOff()) return;
-    step.text = step.brief; // It stays short while the cursor moves on.
-    lastLine.draw([step.text, ''], nodes, isLabeled);
   }
 
   return {
     update(model, previous) {
       if (previous?.view.nodes !== model.view.nodes) drawJoint(model);
-      if (INPUTS.every((name) => previous?.[name] === model[name])) return;
-      if (previous?.situation !== model.situation || previous.explain !== model.explain)
-        nowLine.draw(situationTexts(model), model.nodes, true);
-      drawWords(model);
+      if (INPUTS.some((name) => previous?.[name] !== model[name])) drawWords(model);
     },
   };
 }

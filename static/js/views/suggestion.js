@@ -6,7 +6,7 @@ import { t } from '../lib/i18n.js';
 import { showsRules } from '../lib/rule_editing.js';
 import { readStored, tabStorage, writeStored } from '../lib/storage.js';
 import { iconButton } from './parts/icons.js';
-import { answerText, isWatching, moveTexts, nextMove } from './parts/next_move.js';
+import { answerText, moveTexts, nextMove } from './parts/next_move.js';
 import { requestCount } from './parts/quick_commands.js';
 import { requestText } from './parts/request_text.js';
 
@@ -72,7 +72,7 @@ export function createSuggestion(root, dispatch) {
 
   function makeMove() {
     if (!move || isSent) return;
-    if (isWatching(move)) {
+    if (move.watches) {
       if (!shown.playing) dispatch({ type: 'play' });
     } else if (move.request) {
       if (isEndingGuarded) return;
@@ -115,7 +115,7 @@ export function createSuggestion(root, dispatch) {
     showText(question, texts.question);
     text(button, texts.label);
     // Unlike `disabled`, this keeps the keyboard focus for the next move.
-    attr(button, 'aria-disabled', isWatching(move) && model.playing ? 'true' : null);
+    attr(button, 'aria-disabled', move.watches && model.playing ? 'true' : null);
     hide(ballots, !(oneDecision && owned) || outcome !== '');
     showText(ballots, t('suggest.ballots'));
   }

@@ -41,6 +41,9 @@ const CLASS_COMMANDS = ['cut', 'isolate', 'crash'];
 /** How long the reason for a disabled button stays visible, ms. */
 const REASON_DURATION = 4000;
 
+/** Returns whether a write may never arrive. One that precedes the first connection does. @param {Model} model */
+const isOffline = ({ connection }) => connection !== 'open' && connection !== 'connecting';
+
 /** @param {Model} model @returns {string} A key that changes once a fault button's commands are displayed. */
 const faultState = (model) =>
   JSON.stringify([crashTarget(model) ?? model.seq, restartCommands(model), model.view.links]);
@@ -231,7 +234,7 @@ export function createToolbar(root, dispatch) {
     const count = writeCount(latest);
     const commands = chosen ?? writeCommands(latest, count);
     if (commands.length === 0) return;
-    sentCount = count + 1;
+    if (!isOffline(latest)) sentCount = count + 1;
     // A leaderless cluster is paused until its first proposal.
     if (count === 0 && !hasLeaders(latest.protocol)) dispatch({ type: 'move', commands });
     else sendCommands(dispatch, commands);

@@ -10,7 +10,7 @@ import { createModel, createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { lastAnswer } from '../../../static/js/views/parts/last_answer.js';
-import { isWatching, moveTexts, nextMove } from '../../../static/js/views/parts/next_move.js';
+import { moveTexts, nextMove } from '../../../static/js/views/parts/next_move.js';
 import { leaderOf } from '../../../static/js/views/parts/roles.js';
 import { request } from '../room_page.js';
 
@@ -47,7 +47,7 @@ async function openSandbox(sandbox) {
       if (journal.event(seq + 1)?.time === journal.event(seq).time) continue;
       player.seekSeq(seq);
       const move = nextMove(model(), sandbox.protocol === 'paxos' ? createChosenValue()(model()) : null, dismissed);
-      if (!isWatching(move)) return move;
+      if (!move.watches) return move;
     }
   }
 

@@ -5,7 +5,8 @@ import { nextWrite, splitSizes, writeCommand, writeCommands } from '../../../sta
 import { bugGroups, moreGroups } from '../../../static/js/views/parts/tool_menus.js';
 import { chosenWriteCommands } from '../../../static/js/views/parts/write_picker.js';
 import { quickItemsFor } from '../../../static/js/views/stage/menu_items.js';
-import { healFault } from '../../../static/js/views/toolbar.js';
+import { openRoom } from '../room_page.js';
+import { createToolbar, healFault } from '../../../static/js/views/toolbar.js';
 import { violationText } from '../../../static/js/views/violation.js';
 
 /**
@@ -139,4 +140,16 @@ test('a chosen write for the leader is rejected while no node is running', () =>
   const down = { state: 'follower', term: 1, crashed: true };
   const model = cluster({ nodes: { a: down, b: down, c: down } });
   assert.equal(typeof chosenWriteCommands(model, 0, { key: 'x', value: 1 }, ''), 'string');
+});
+
+test('a write advances the label at once, unless the page is offline', async () => {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  const root = document.createElement('div');
+  const toolbar = createToolbar(root, () => {});
+  const labels = ['reconnecting', 'open'].map((connection) => {
+    toolbar.update({ ...room.model(), connection });
+    root.querySelector('[data-tool=write]').click();
+    return root.querySelector('code').textContent;
+  });
+  assert.deepEqual(labels, ['x=1', 'y=2']);
 });

@@ -156,6 +156,21 @@ export function validateField(name, input) {
 }
 
 /**
+ * Validates the inputs for a key and a value, and marks those that are invalid. A hidden one is not validated.
+ * @param {HTMLInputElement} key
+ * @param {HTMLInputElement} value
+ * @returns {string|null} The first error message, if any.
+ */
+export function validateWrite(key, value) {
+  const [keyError, valueError] = [key, value].map((input) => {
+    const error = input.parentElement?.hidden ? null : validateField(input === key ? 'key' : 'value', input.value);
+    attr(input, 'aria-invalid', String(error !== null));
+    return error;
+  });
+  return keyError ?? valueError;
+}
+
+/**
  * Creates the command for a client's request.
  * @param {{op: string, key: string, value: string, to: string, mode?: string, client?: string}} request An empty `to`
  *   means the leader, an empty `mode` the configured read mode, and an empty `client` the default client.
@@ -287,12 +302,8 @@ export function writeForm({ nodes, protocol, view }, { to = '', clients, op: ini
     label: t('form.send'),
     live: true,
     read() {
-      const keyError = keyField.hidden ? null : validateField('key', key.value);
-      const valueError = op.value === 'write' ? validateField('value', value.value) : null;
-      attr(key, 'aria-invalid', String(keyError !== null));
-      attr(value, 'aria-invalid', String(valueError !== null));
       const request = { op: op.value, key: key.value, value: value.value, to: target.value, mode: mode.value };
-      return keyError ?? valueError ?? requestCommand({ ...request, client: clients ? client.value.trim() : '' });
+      return validateWrite(key, value) ?? requestCommand({ ...request, client: clients ? client.value.trim() : '' });
     },
   };
 }

@@ -15,7 +15,6 @@ import { nodeList } from './run_facts.js';
 /**
  * @typedef {object} StepText
  * @property {string} text
- * @property {string} [brief] The most telling sentence alone, for a narrow strip.
  * @property {number} seq The event to ask Why? about.
  */
 
@@ -109,7 +108,7 @@ function describeRound(events, leader) {
   const first = t(timers.length === 0 ? 'step.round.rest' : resends ? 'step.round.resend' : 'step.round', params);
   const dropped = events.filter(ofKind('message_dropped'));
   if (dropped.length === 0) return { text: first, seq };
-  return { text: t('step.two', { first, second: describeLosses(dropped) }), brief: first, seq };
+  return { text: t('step.two', { first, second: describeLosses(dropped) }), seq };
 }
 
 /**
@@ -124,11 +123,7 @@ function describeStep(run, step, held) {
   const fits = (/** @type {WireEvent} */ each) =>
     each.kind !== main.kind && (main.kind === 'rule_used' || widthOf(sentences(run, [main, each])) <= MAX_WIDTH);
   const second = held && held !== main ? held : others.find(fits);
-  return {
-    text: sentences(run, second ? [main, second] : [main]),
-    brief: sentences(run, [held ?? main]),
-    seq: (held ?? main).seq,
-  };
+  return { text: sentences(run, second ? [main, second] : [main]), seq: (held ?? main).seq };
 }
 
 /** Describes the press that ends with a step. @param {Source} run @param {Step} step @returns {StepText} */
@@ -139,8 +134,7 @@ function describePress(run, step) {
   if (!events || !leader) return describeStep(run, step, held);
   const round = describeRound(events, leader);
   if (!held) return round;
-  const brief = sentences(run, [held]);
-  return { text: t('step.two', { first: brief, second: round.text }), brief, seq: held.seq };
+  return { text: t('step.two', { first: sentences(run, [held]), second: round.text }), seq: held.seq };
 }
 
 /**
@@ -154,8 +148,8 @@ export function stepText(model) {
   const shown = step.events.filter(({ seq }) => seq <= model.seq);
   if (shown.length < step.events.length)
     return { text: sentences(model, shown.slice(-1)), seq: shown[shown.length - 1].seq };
-  const { text, brief, seq } = describePress(model, step);
+  const { text, seq } = describePress(model, step);
   const previous = findStop(model, step.start - 1, -1);
   const isRepeat = previous !== null && describePress(model, previous).text === text;
-  return isRepeat ? { text: t('step.again', { text, seq }), seq } : { text, brief, seq };
+  return { text: isRepeat ? t('step.again', { text, seq }) : text, seq };
 }

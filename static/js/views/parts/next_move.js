@@ -65,7 +65,7 @@ function timeoutsSinceAction(model) {
   return (model.view.time - since) / model.session.timing.election_timeout[1];
 }
 
-/** Returns whether enough nodes are running to elect a leader. @param {Model} model */
+/** Returns whether enough nodes are running for a quorum, which single-decree Paxos's situation omits. @param {Model} model */
 const canElect = (model) => model.protocol.hasQuorums && runningNodes(model).some((id) => hasElectionQuorum(model, id));
 
 /** Returns whether the cluster can be expected to make progress by itself, at least on one side. @param {Model} model */
@@ -292,9 +292,6 @@ export function nextMove(model, chosen, dismissed = 0) {
   return moves.find((move) => move && move.request !== dismissed && move.commands.every(isAllowed)) || null;
 }
 
-/** Returns whether a move only asks the user to watch the run. @param {Move} move */
-export const isWatching = ({ watches }) => Boolean(watches);
-
 /**
  * Returns the answer to show before a move's question; empty if the move is the answer, or is to watch for it.
  * @param {Move} move
@@ -313,7 +310,7 @@ export function answerText({ name }, model) {
 export function moveTexts(move, { protocol, playing }) {
   const { name, node = '', params } = move;
   const question = protocolText(protocol, `suggest.${name}`, { node, ...params });
-  if (isWatching(move)) return { question, label: t(playing ? 'suggest.playing' : 'suggest.play') };
+  if (move.watches) return { question, label: t(playing ? 'suggest.playing' : 'suggest.play') };
   const key = name === 'crash' ? 'trouble.crash.node' : `suggest.${name}.do`;
   return { question, label: t(/** @type {import('../../lib/i18n.js').TranslationKey} */ (key), { node }) };
 }

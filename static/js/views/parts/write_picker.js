@@ -1,9 +1,9 @@
-/** The form behind the arrow of Write. It lies along the bottom edge, so the nodes stay visible. */
+/** The form behind the arrow of Write. It covers neither the nodes nor the tools (see bottom_form.css). */
 
-import { attr, html } from '../../lib/dom.js';
+import { html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { hasLeaders, protocolText } from '../../lib/protocol.js';
-import { createSelect, field, renderBottomForm, textInput, validateField } from './forms.js';
+import { createSelect, field, renderBottomForm, textInput, validateWrite } from './forms.js';
 import { roleText } from './partition_picker.js';
 import { idleClient, nextWrite, writeCommand, writeCommands } from './quick_commands.js';
 
@@ -37,19 +37,17 @@ export function createWritePicker(latest, count, send) {
   const model = latest();
   const next = nextWrite(model, count());
   const [key, value] = [textInput(next.key), textInput(String(next.value))];
+  key.addEventListener('focus', () => key.select());
   const nodes = model.nodes.map((id) => [id, t('tool.write.node', { node: id, role: roleText(model, id) })]);
   const target = hasLeaders(model.protocol)
     ? createSelect([['', protocolText(model.protocol, 'form.leader')], ...nodes])
     : createSelect(nodes, writeCommand(model, count())?.write.to);
 
   function read() {
-    const [keyError, valueError] = [validateField('key', key.value), validateField('value', value.value)];
-    attr(key, 'aria-invalid', String(keyError !== null));
-    attr(value, 'aria-invalid', String(valueError !== null));
     // The button sends numbers, so the same digits must be the same value here.
     const isNumber = /^(0|-?[1-9]\d{0,14})$/.test(value.value);
     const write = { key: key.value.trim(), value: isNumber ? Number(value.value) : value.value };
-    return keyError ?? valueError ?? chosenWriteCommands(latest(), count(), write, target.value);
+    return validateWrite(key, value) ?? chosenWriteCommands(latest(), count(), write, target.value);
   }
 
   const fields = [field(t('store.key'), key), field(t('form.value'), value), field(t('form.to'), target)];
