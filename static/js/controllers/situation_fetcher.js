@@ -36,6 +36,10 @@ export function createSituationFetcher({ store, player, room, changed }) {
     const [journal, seq] = [player.journal(), player.seq()];
     if (isBusy || recentRequests >= BURST.requests) return;
     if (latest.connection !== 'open' || seq < 1 || journal !== store.journal() || !isMissing()) return;
+    if (journal.situations.extend(seq, journal.event)) {
+      changed();
+      return;
+    }
     isBusy = true;
     recentRequests += 1;
     setTimeout(() => {

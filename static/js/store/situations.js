@@ -17,6 +17,8 @@ import { countUpTo } from './bisect.js';
  * @property {(update: SituationUpdate, last: number) => void} add Stores a situation that holds up to event `last`.
  * @property {(range: import('../types.js').SituationRange, end: number) => void} addRange Stores a range up to `end`.
  * @property {(events: readonly WireEvent[], update?: SituationUpdate) => void} follow Stores what a frame shows.
+ * @property {(seq: number, event: (seq: number) => WireEvent|undefined) => boolean} extend Extends a span to an event,
+ *   if only routine events lie between them. Returns whether it did.
  * @property {(seq: number) => void} evict Forgets the spans that end before an event.
  * @property {(seq: number) => Situations} until Returns a copy that ends at an event.
  */
@@ -78,6 +80,18 @@ export function createSituations(spans = []) {
     if (update) add(update, last);
   }
 
+  /** @type {Situations['extend']} */
+  function extend(seq, event) {
+    const changesNothing = (/** @type {WireEvent|undefined} */ each) => each && isRoutine(each);
+    let [first, last] = [seq, seq];
+    while (first > 1 && changesNothing(event(first))) first -= 1;
+    while (changesNothing(event(last + 1))) last += 1;
+    const known = before(last);
+    if (!known || known.last < first) return false;
+    insert({ first, last, situation: known.situation });
+    return true;
+  }
+
   return {
     before,
     near: (seq) => before(seq)?.situation ?? null,
@@ -86,6 +100,7 @@ export function createSituations(spans = []) {
       for (const change of changes) if (change.seq <= end) add(change, Math.min(last, end));
     },
     follow,
+    extend,
     evict: (seq) => void spans.splice(0, countEnded(seq - 1)),
     until: (seq) =>
       createSituations(spans.slice(0, countStarted(seq)).map((span) => ({ ...span, last: Math.min(span.last, seq) }))),

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { createSituationFetcher } from '../../../static/js/controllers/situation_fetcher.js';
+import { isRoutine } from '../../../static/js/lib/routine.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createSituations, situationAt, situationIn } from '../../../static/js/store/situations.js';
 import { createStore } from '../../../static/js/store/store.js';
@@ -61,9 +62,9 @@ test('only a moving cursor keeps the previous situation in a gap, and not for lo
 });
 
 /** Joins a room that has replaced its leader, as a page does after a reload. */
-async function joinAfterFailover(context) {
+async function joinAfterFailover(context, ...later) {
   const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
-  await room.run(SECOND, { crash: 'leader' }, SECOND);
+  await room.run(SECOND, { crash: 'leader' }, SECOND, ...later);
   const store = createStore();
   store.opened(await request({ join: 'viewer' }));
   const player = createPlayer(store.journal(), 1);
@@ -90,6 +91,25 @@ test('a page that joins asks nothing, and a rewind through every event asks once
   assert.equal(responses.length, 0);
   for (let seq = last; seq > 0; seq -= 1) assert.ok(await visit(seq));
   assert.equal(responses.length, 1);
+});
+
+test('a rewind through an idle cluster asks nothing, however many replays its events would take', async (context) => {
+  const { store, visit, responses } = await joinAfterFailover(context, { advance: 10_000 }, { advance: 10_000 });
+  const { first, last, events } = store.journal();
+  const start = Math.max(first, events.findLast((event) => !isRoutine(event))?.seq ?? 0);
+  const present = await visit(last());
+  assert.ok(last() - start > 2000);
+  for (const seq of [last() - 1, last() - 2000, start]) assert.equal(await visit(seq), present);
+  assert.equal(responses.length, 0);
+});
+
+test('a situation extends over routine events in both directions, up to a change', () => {
+  const situations = createSituations();
+  const all = events(1, '.x...x..');
+  const extend = (seq) => situations.extend(seq, (each) => all[each - 1]);
+  situations.add(update(3, 'a'), 3);
+  assert.deepEqual([1, 6, 5].map(extend), [false, false, true]);
+  assert.equal(known(situations, 8), '?aaaa???');
 });
 
 test('a few requests can follow each other at once, and further ones wait', async (context) => {
