@@ -37,6 +37,8 @@ class Phrase(TypedDict):
     """The cause that a sentence of *Why?* names."""
     always_holds: NotRequired[bool]
     """Whether a sentence of *Why?* stays true if Raft's rules are changed."""
+    momentary: NotRequired[bool]
+    """Whether a routine event, such as a message's arrival, can outdate a sentence of *Why?*."""
     relies_on: NotRequired[list[str]]
     otherwise: NotRequired[str]
     """The key to use instead, if one of Raft's rules in `relies_on` is changed."""

@@ -432,8 +432,9 @@
  *   sources: string[],
  *   placeholders?: Record<string, string>,
  *   holdsBack?: boolean,
+ *   momentary?: boolean,
  * }} Sentence A rendered narration sentence. `placeholders` holds the text of each placeholder. `holdsBack` says whether
- *   it names a rule that prevents a change.
+ *   it names a rule that prevents a change, and `momentary` whether a routine event can outdate it.
  */
 
 /**

@@ -99,3 +99,23 @@ def test_write_reaches_every_store_without_a_quorum(
     room.page.evaluate("raftviz.dispatch({type: 'command', command: {advance: 100}})")
     for node in ("node2", "node3"):
         expect(room.node(node).locator("[data-key=x]")).to_have_text("x: 1")
+
+
+def test_strip_follows_steps_and_a_rewind_after_a_reload(
+    browser: Browser, built_site: HostedSite
+) -> None:
+    with browser.new_context(reduced_motion="reduce") as context:
+        room = Room(context.new_page())
+        now, last = (room.page.locator(f".caption-{line}") for line in ("now", "last"))
+        room.page.goto(f"{built_site.url}/sandbox/?nodes=3&seed=7&play=no")
+        room.wait_for("model.room && model.situation")
+        leaderless = now.text_content() or ""
+        room.button("Step forward").click()
+        expect(last).to_contain_text("election")
+        room.page.evaluate("raftviz.dispatch({type: 'command', command: {advance: 600}})")
+        room.wait_for("model.situation?.leader && !model.playing")
+        expect(now).to_contain_text(room.model("situation.leader"))
+        room.page.reload()
+        room.wait_for("model.room && model.situation?.leader")
+        room.page.evaluate("raftviz.seekSeq(1)")
+        expect(now).to_have_text(leaderless)

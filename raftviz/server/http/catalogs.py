@@ -40,7 +40,7 @@ def ui_json(lang: str) -> str:
 @functools.cache
 def narration_json(lang: str) -> str:
     """Return the body of `/api/phrases/<lang>.json`, without the facts that only Python reads."""
-    shown = ("text", "sources", "tone", "holds_back")
+    shown = ("text", "sources", "tone", "holds_back", "momentary")
     entries = narration.catalog(lang).items()
     return _to_json({key: {n: v for n, v in entry.items() if n in shown} for key, entry in entries})
 

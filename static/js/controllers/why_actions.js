@@ -36,7 +36,8 @@ export function createWhyActions({ store, player, lessonPlayer, uiState, room, c
     if (seq === null) return;
     const branch = store.active();
     const empty = { branch, at: seq, found: [], problem: null };
-    if (seq === 0 || lessonPlayer.aside()) {
+    // After Undo, a teacher's question can be about an event that only the previous branch has.
+    if (seq === 0 || seq > store.journal().last() || lessonPlayer.aside()) {
       uiState.waits = empty;
       return;
     }

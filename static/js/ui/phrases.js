@@ -4,7 +4,7 @@ import { inflect, interpolate } from '../lib/i18n.js';
 
 /** @import { SayParam, Sentence, WireEvent } from '../types.js' */
 
-/** @typedef {Record<string, {text: string, tone?: Sentence['tone'], sources?: string[], holds_back?: boolean}>} Catalog */
+/** @typedef {Record<string, Partial<Sentence> & {text: string, holds_back?: boolean}>} Catalog */
 
 /**
  * Returns the narration catalog's text for a key, with its placeholders filled in; empty if the catalog lacks the key.
@@ -58,13 +58,14 @@ export function createPhrases(catalog, citedPrefix = () => '') {
     const known = cache.get(event);
     if (known) return known;
     const [key, params] = event.say;
-    const { tone, sources, holds_back: holdsBack } = (Object.hasOwn(catalog, key) && catalog[key]) || {};
+    const { tone, sources, holds_back: holdsBack, momentary } = (Object.hasOwn(catalog, key) && catalog[key]) || {};
     const text = phrase(catalog, key, params) || event.kind.replaceAll('_', ' ');
     const sentence = {
       text,
       tone: tone ?? 'info',
       sources: sources && key.startsWith(citedPrefix() ?? '') ? sources : [],
       ...(holdsBack && { holdsBack }),
+      ...(momentary && { momentary }),
       placeholders: formatParams(catalog, params),
     };
     cache.set(event, sentence);

@@ -15,7 +15,7 @@ import { explainRejection } from './parts/rejections.js';
 import { requestText } from './parts/request_text.js';
 import { revealLimit } from './parts/reveal_limit.js';
 import { commitLimitText } from './parts/verdicts.js';
-import { reasonsOf, sayText, waitingSection, withoutRepeats } from './parts/waiting.js';
+import { reasonsOf, sayText, waitingSection, withoutMomentary, withoutRepeats } from './parts/waiting.js';
 import { SHOWN_EVENT, whenVisible } from './parts/when_visible.js';
 
 /** @import { Model, Question, WireEvent } from '../types.js' */
@@ -233,9 +233,12 @@ export function createWhy(root, dispatch) {
     const { question } = model;
     if (question?.kind === 'all') {
       const validity = followWaits(model, question.at);
-      waits = validity === 'void' ? null : model.waits;
+      const fetched = validity === 'void' ? null : model.waits;
+      // Routine events cause no request, so details about single messages and timers hold only at a resting cursor.
+      const isExact = !model.playing && fetched?.at === seq;
+      waits = fetched && !isExact ? { ...fetched, found: withoutMomentary(model, fetched.found) } : fetched;
       isElsewhere = validity === 'earlier';
-      return [model.situation, waits, isElsewhere];
+      return [model.situation, fetched, isExact, isElsewhere];
     }
     const at = question && 'at' in question ? question.at : seq;
     waits = model.waits?.branch === model.branch ? model.waits : null;

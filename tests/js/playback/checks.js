@@ -1,5 +1,6 @@
 // Judges the frames and requests of a sequence.
 
+import { isRoutine } from '../../../static/js/lib/routine.js';
 import { createPhrases } from '../../../static/js/ui/phrases.js';
 import { PHRASES, WORDS } from '../english.js';
 import { request } from '../room_page.js';
@@ -27,6 +28,16 @@ async function fetchSummaries(moments) {
   return new Map([...distinct.keys()].map((key, index) => [key, withTexts[index]]));
 }
 
+/** Lists the faults of Last. A round of heartbeats, which starts with a routine event, has words of its own. */
+function wrongLast({ seq, last: { text, told, notable } }) {
+  const isBehind = notable && !(told?.time >= notable.time) && !text.includes(notable.text);
+  return [
+    told?.seq > seq && `Last is ahead of the cursor: "${text}"`,
+    told?.kind && !isRoutine(told) && !text.includes(told.text) && `Last reads "${text}" for "${told.text}"`,
+    isBehind && `Last still reads "${text}"`,
+  ];
+}
+
 /** Lists a frame's statements that are wrong, or missing. */
 function wrongStatements(frame, summaries) {
   const { view, now, headline, sides, diagnosed } = frame;
@@ -38,6 +49,7 @@ function wrongStatements(frame, summaries) {
     diagnosed && summaries.get(keyOf(diagnosed)).now !== summary.now && 'Why? has details of another situation',
     headline !== null && !diagnosed && NO_DETAILS,
     sides && summary.side.length > 0 && !isLabeledQuorum && sides.includes('\n') && 'no side is labeled Quorum',
+    ...wrongLast(frame),
     ...falseLabels(sides, view).map((label) => `no side fits the label "${label}"`),
     ...['now', 'suggestion', 'headline', 'details'].flatMap((part) =>
       falseSentences(frame[part] ?? '', view).map((sentence) => `the state contradicts "${sentence}" (${part})`),
@@ -132,6 +144,12 @@ export async function checkSequence(seed) {
           what: `for ${duration} ms, ${what}; the engine says "${expected}"`,
         })),
       ...flickers(page.frames),
+      ...page.requests
+        .filter(({ type, error }) => type === 'why' && error)
+        .map(({ time, body, error }) => ({
+          frame: { time, ...body },
+          what: `the room rejects Why?: ${error.message}`,
+        })),
       ...(await needlessRequests(page)),
     ];
     lines.push(...faults.map(({ frame, what }) => `  ${frame.time} ms, ${page.name}, event ${keyOf(frame)}: ${what}`));

@@ -1,5 +1,5 @@
 // Finds the page's sentences in a text, and checks them against plain facts of the cluster's state, without any
-// diagnosis. The sandboxes here have majority quorums, and no faults but crashes and two-way partitions.
+// diagnosis. The sandboxes here have majority quorums, and no faults but crashes and cut links.
 
 import assert from 'node:assert/strict';
 
@@ -7,7 +7,7 @@ import { PHRASES, WORDS } from '../english.js';
 
 const NODE = /node\d/g;
 const NODE_LIST = 'node\\d(?:(?:, | and )node\\d)*';
-const NODE_PLACEHOLDERS = ['node', 'nodes', 'peers', 'leader'];
+const NODE_PLACEHOLDERS = ['node', 'nodes', 'peers', 'leader', 'sources', 'targets', 'a', 'b'];
 
 /** Wraps a function so that it runs once for each argument. */
 const memoized = (compute, results) => (argument) => {
@@ -16,17 +16,27 @@ const memoized = (compute, results) => (argument) => {
 };
 
 /** @param {import('../../../static/js/types.js').View} view */
-function readFacts({ nodes, links }) {
+function readFacts({ nodes, links, messages }) {
   const ids = Object.keys(nodes);
   const isUp = (id) => !nodes[id].crashed;
-  const isLinked = (a, b) => !links[`${a}>${b}`]?.cut && !links[`${b}>${a}`]?.cut;
-  const sideOf = (id) => ids.filter((other) => isLinked(id, other));
+  const isCut = (from, to) => Boolean(links[`${from}>${to}`]?.cut);
+  const isLinked = (a, b) => !isCut(a, b) && !isCut(b, a);
+  const isInFlight = (from, to) => Object.values(messages).some((each) => each.from === from && each.to === to);
   const isMajority = (list) => 2 * list.length > ids.length;
-  const hasQuorum = (id) => isUp(id) && isMajority(sideOf(id).filter(isUp));
+  const hasQuorum = (id) => isUp(id) && isMajority(ids.filter((other) => isUp(other) && isLinked(id, other)));
   const leads = (id) => isUp(id) && nodes[id].state === 'leader';
-  const isQuorum = (list) => isMajority(list) && list.every((id) => isUp(id) && isLinked(list[0], id));
-  const sides = ids.filter((id) => sideOf(id)[0] === id).map(sideOf);
-  return { ids, isUp, isLinked, sideOf, isMajority, hasQuorum, leads, isQuorum, sides };
+  const isQuorum = (list) => isMajority(list) && list.some((hub) => list.every((id) => isUp(id) && isLinked(hub, id)));
+  const reached = (id, hasLink) => {
+    const found = new Set([id]);
+    for (const from of found) for (const to of ids) if (hasLink(from, to)) found.add(to);
+    return ids.filter((each) => found.has(each));
+  };
+  const groups = (groupOf) => ids.filter((id) => groupOf(id)[0] === id).map(groupOf);
+  const reachedFrom = (id) => reached(id, (from, to) => !isCut(from, to));
+  // No message passes between two islands. The nodes of a side reach each other in both directions.
+  const islands = groups((id) => reached(id, (a, b) => !isCut(a, b) || !isCut(b, a)));
+  const sides = groups((id) => reachedFrom(id).filter((other) => reachedFrom(other).includes(id)));
+  return { ids, isUp, isCut, isLinked, isInFlight, isMajority, hasQuorum, leads, isQuorum, islands, sides };
 }
 
 const factsOf = memoized(readFacts, new WeakMap());
@@ -39,8 +49,16 @@ const areDown = ({ isUp }, { peers }) => !peers.some(isUp);
 const canElect = (facts) => facts.ids.some(facts.hasQuorum);
 const cannotElect = (facts) => !canElect(facts);
 const lacksLeader = (facts) => !facts.ids.some((id) => facts.leads(id) && facts.hasQuorum(id));
-const areCutOff = ({ ids, isLinked }, { peers }) =>
-  peers.every((peer) => ids.every((id) => peers.includes(id) || !isLinked(peer, id)));
+const allPairs = (sources, targets, holds) =>
+  sources.every((from) => targets.every((to) => from === to || holds(from, to)));
+const areSevered = ({ isCut }, some, others) => allPairs(some, others, isCut) && allPairs(others, some, isCut);
+const areCutOff = (facts, { peers }) =>
+  areSevered(
+    facts,
+    peers,
+    facts.ids.filter((id) => !peers.includes(id)),
+  );
+const areSent = ({ isInFlight }, { node, peers }) => allPairs(node, peers, isInFlight);
 
 /** What each sentence claims, by its key without a protocol's prefix. A placeholder's value is a list of nodes. */
 const CLAIMS = {
@@ -61,7 +79,23 @@ const CLAIMS = {
   'waits.cluster.stale.several': ({ leads }, { nodes }) => nodes.every(leads),
   'peer.down.one': areDown,
   'peer.down.many': areDown,
-  'waits.cluster.cut.sides': ({ sides }, params) => params.sides.join() === sides.flat().join(),
+  'waits.cluster.cut.sides': ({ islands }, { sides }) => sides.join() === islands.flat().join(),
+  'waits.cluster.cut.one_way': ({ isCut }, { sources, targets }) => allPairs(sources, targets, isCut),
+  'waits.cluster.cut.deaf': ({ ids, isUp, isCut }, { peers }) => allPairs(ids.filter(isUp), peers, isCut),
+  'waits.cluster.cut.mute': ({ ids, isUp, isCut }, { peers }) => allPairs(peers, ids.filter(isUp), isCut),
+  'waits.cluster.cut.link': (facts, { a, b }) => areSevered(facts, a, b),
+  'waits.cluster.cut.links': ({ isCut }, { a, b }) => allPairs(a, b, isCut),
+  'waits.cluster.cut.node': (facts, { node, peers }) => areSevered(facts, node, peers),
+  'waits.cluster.cut.bridge': ({ ids, isUp, isLinked }, { node }) => allPairs(node, ids.filter(isUp), isLinked),
+  'waits.cluster.favorite': ({ hasQuorum }, { node: [node] }) => !hasQuorum(node),
+  'waits.cluster.no_winner': lacksLeader,
+  'waits.cluster.no_election_quorum': cannotElect,
+  'waits.cluster.behind': ({ hasQuorum }, { node: [node] }) => hasQuorum(node),
+  'waits.cluster.held': ({ ids, leads }) => ids.some(leads),
+  'peer.cut.one': ({ isCut }, { node, peers }) => allPairs(node, peers, isCut),
+  'peer.sent.one': areSent,
+  'peer.sent.many': areSent,
+  'peer.answered.many': ({ isInFlight }, { node, peers }) => allPairs(peers, node, isInFlight),
   'waits.idle': leadsQuorum,
   'waits.down': isDown,
   'waits.client.down': isDown,
@@ -136,6 +170,6 @@ export function falseLabels(text, view) {
 export function deadlockKey(view) {
   const facts = factsOf(view);
   return lacksLeader(facts)
-    ? JSON.stringify([facts.sides, facts.ids.filter(facts.isUp), facts.ids.filter(facts.leads)])
+    ? JSON.stringify([view.links, facts.ids.filter(facts.isUp), facts.ids.filter(facts.leads)])
     : null;
 }

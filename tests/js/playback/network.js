@@ -27,7 +27,7 @@ export async function createNetwork() {
     clearTimeout: (id) => timers.delete(id),
   });
 
-  /** Creates a page's link. `onRequest` sees each request as it is sent. */
+  /** Creates a page's link. `onRequest` sees each request as it is sent, and returns a record for its error. */
   function createLink(page, onRequest) {
     const [handlers, pending] = [new Map(), new Map()];
     let connected;
@@ -36,9 +36,13 @@ export async function createNetwork() {
       request(name, body) {
         return new Promise((resolve, reject) => {
           if (isStopped) return;
-          onRequest(name, body);
+          const record = onRequest(name, body);
           outbox.push({ page, name, body: structuredClone(body), id: (ids += 1) });
-          pending.set(ids, (response) => (response.ok ? resolve(response) : reject(new RequestError(response.error))));
+          pending.set(ids, (response) => {
+            record.error = response.error;
+            if (response.ok) resolve(response);
+            else reject(new RequestError(response.error));
+          });
         });
       },
       on: (name, handler) => handlers.set(name, handler),

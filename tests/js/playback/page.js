@@ -82,9 +82,10 @@ export function openPage(network, name, { sandbox, position = null, ...address }
     onRunChanged: () => actions.onRunChanged(),
     maxDuration: () => actions.maxDuration(),
   });
-  const link = network.createLink(name, (type, body) =>
-    requests.push({ time: network.now(), type, body, isLive: player.following() && store.playing().on }),
-  );
+  const link = network.createLink(name, (type, body) => {
+    requests.push({ time: network.now(), type, body, isLive: player.following() && store.playing().on });
+    return requests.at(-1);
+  });
   let { token } = address;
   const room = createRoom(
     link,

@@ -1,6 +1,7 @@
 // Presses a sandbox's buttons in a seeded order while it plays, and records what each page shows in each frame.
 
 import { t } from '../../../static/js/lib/i18n.js';
+import { parseTopic } from '../../../static/js/lib/why_topic.js';
 import { useHappyDom } from '../happy_dom.js';
 import { seededRandom } from '../recorded.js';
 import { FRAME, createNetwork } from './network.js';
@@ -33,15 +34,38 @@ function textOf(node) {
 
 const shownText = (element) => (element && isShown(element) ? textOf(element).trim() : '');
 
+/** The kinds of event that Last must not miss. */
+const NOTABLE = ['crashed', 'restarted', 'role_changed'];
+
+/** Reads Last, with the event that it is about and the latest notable event at the cursor. */
+function readLast(line, { seq, origin, event, explain }) {
+  const topic = line.getAttribute('data-ask');
+  const describe = (at) => ({
+    seq: at,
+    kind: event(at)?.kind,
+    time: event(at)?.time,
+    text: event(at) && explain(event(at))?.text,
+  });
+  let notable = seq;
+  while (event(notable) && !NOTABLE.includes(event(notable).kind)) notable -= 1;
+  return {
+    text: shownText(line),
+    told: topic ? describe(parseTopic(topic)[1]) : null,
+    notable: event(notable) && notable > origin.seq ? describe(notable) : null,
+  };
+}
+
 /** Returns a function that reads the page's claims. It finds the elements once, because searches are slow. */
 function createReader({ root }) {
-  const selectors = ['.caption-text .caption-now', '#suggestion', '.layer-side-names', '#panel-why'];
-  const [now, suggestion, sides, why] = selectors.map((selector) => root.querySelector(selector));
-  return ({ inspect, question, waits }) => {
+  const selectors = ['.caption-text .caption-now', '.caption-last', '#suggestion', '.layer-side-names', '#panel-why'];
+  const [now, last, suggestion, sides, why] = selectors.map((selector) => root.querySelector(selector));
+  return (model) => {
+    const { inspect, question, waits } = model;
     const isAboutCluster = inspect && question?.kind === 'all';
     const details = isAboutCluster ? [...why.querySelectorAll('.why-not')].map(shownText).join('\n') : '';
     return {
       now: shownText(now).replace(`${t('caption.now')} `, ''),
+      last: readLast(last, model),
       suggestion: suggestion.hasAttribute('data-empty') ? '' : shownText(suggestion),
       sides: [...sides.children].map(textOf).join('\n'),
       headline: isAboutCluster ? shownText(why.querySelector('.why-answer')) : null,
@@ -68,6 +92,17 @@ function rewind(page, random) {
   page.dispatch({ type: 'seek', p: span[0] + random(Math.ceil(p - span[0]) + 1) });
 }
 
+/** Cuts the links from or to a random node, with one other node or with all of them. */
+function cutOneWay(page, random) {
+  const others = [...page.model().nodes];
+  const [node] = others.splice(random(others.length), 1);
+  const isOutbound = random(2) === 0;
+  for (const other of random(2) === 0 ? others : [others[random(others.length)]]) {
+    const [from, to] = isOutbound ? [node, other] : [other, node];
+    page.dispatch({ type: 'command', command: { cut: { from, to } } });
+  }
+}
+
 /** What the presenter can press. A press is chosen in proportion to its weight. */
 const CHOICES = [
   button('Write', 2, '[data-tool=write]'),
@@ -80,6 +115,7 @@ const CHOICES = [
   PLAY,
   STEP,
   RELOAD,
+  { name: 'Cut one way', weight: 2, press: cutOneWay },
   { name: 'Rewind', weight: 1, press: rewind },
 ];
 

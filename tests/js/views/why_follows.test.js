@@ -4,7 +4,10 @@ import { test } from 'node:test';
 import { createWhyActions } from '../../../static/js/controllers/why_actions.js';
 import { createModel, createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
+import { createPhrases } from '../../../static/js/ui/phrases.js';
+import { reasonsOf } from '../../../static/js/views/parts/waiting.js';
 import { createWhy } from '../../../static/js/views/why.js';
+import { PHRASES } from '../english.js';
 import { flush } from '../fake_dom.js';
 import { all, openRoom, request, texts } from '../room_page.js';
 
@@ -83,6 +86,35 @@ test('commands that only let time pass leave the details in place', async (conte
   draw(last - 10);
   assert.ok(details.length > 0);
   assert.deepEqual(texts('.why-not', root), details);
+});
+
+test('details that a routine event can outdate are shown only at the resting cursor', async (context) => {
+  const { root, draw, stay, last, responses } = await openWhy(
+    context,
+    { advance: 1000 },
+    { write: { key: 'x', value: 1 } },
+    { step: 1 },
+  );
+  const fields = { explain: createPhrases(PHRASES.en), playing: false };
+  const { waits } = await stay(last, fields);
+  const sentences = waits.found.flatMap(({ say }) => reasonsOf(say)).map((say) => fields.explain({ say }));
+  const { text } = sentences.find(({ momentary }) => momentary);
+  assert.ok(root.textContent.includes(text));
+  for (const [seq, playing] of [
+    [last, true],
+    [last - 1, false],
+  ]) {
+    draw(seq, { ...fields, playing });
+    assert.ok(all('.why-not', root).length > 0);
+    assert.ok(!root.textContent.includes(text));
+  }
+  await Promise.all(responses);
+});
+
+test('a question about an event that the branch lacks is not sent', async (context) => {
+  const { handlers, last, responses } = await openWhy(context, ...CRASHED);
+  handlers.why({ question: { kind: 'all', at: last + 1 } });
+  assert.equal(responses.length, 1);
 });
 
 test('a burst of changes causes one request', async (context) => {

@@ -27,7 +27,7 @@ def test_translated_narration_includes_the_english_tone_and_sources(browser: Fla
     shown = ("text", "sources", "tone")
     catalog = narrate.catalog("zh")
     assert phrases == {
-        key: {name: entry[name] for name in (*shown, "holds_back") if name in entry}
+        key: {name: entry[name] for name in (*shown, "holds_back", "momentary") if name in entry}
         for key, entry in catalog.items()
     }
     english = {name: narrate.catalog()["voted.granted"][name] for name in shown}

@@ -102,6 +102,23 @@ export function reasonsOf(say) {
 }
 
 /**
+ * Leaves out the reasons that a routine event can outdate. A diagnosis that starts with one goes with it, except that
+ * of the cluster.
+ * @param {Model} model
+ * @param {Wait[]} waits
+ * @returns {Wait[]}
+ */
+export function withoutMomentary({ explain }, waits) {
+  const lasts = (/** @type {Say} */ say) => !explain(/** @type {any} */ ({ kind: '', say }))?.momentary;
+  /** @type {(a: Say, b: Say) => Say} */
+  const join = (a, b) => ['help.sentences', { a: { say: a }, b: { say: b } }];
+  return waits.flatMap((wait) => {
+    const [first, ...rest] = reasonsOf(wait.say);
+    return lasts(first) || wait.about[0] === 'cluster' ? { ...wait, say: rest.filter(lasts).reduce(join, first) } : [];
+  });
+}
+
+/**
  * Leaves out each client whose write has a diagnosis of its own, which gives the same reasons and a verdict,
  * and a crashed node whose restart is all that the answer about the cluster offers.
  * @param {Wait[]} waits
