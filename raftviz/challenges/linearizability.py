@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from raftviz.checks.linearizability import check_linearizability
-from raftviz.checks.linearizability.client_history import ClientHistory, Value, same_value
+from raftviz.checks.linearizability.client_history import ClientHistory, Value
 from raftviz.engine.core.events import Event
 from raftviz.protocols import event_data as ev
+from raftviz.protocols.event_data import same_value
 from raftviz.utils.yielding import yield_between
 
 _MAX_SEARCH_STATES = 5_000

@@ -13,7 +13,8 @@ from raftviz.lab.persistent import Table, Vector
 from raftviz.lab.wire import Clock, Json, Position, SaveAction, WireError
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Change, NodeId, Value
-from raftviz.protocols.machine import Cas, Delete, Set, execute, same_value
+from raftviz.protocols.event_data import same_value
+from raftviz.protocols.machine import Cas, Delete, Set, execute
 from raftviz.utils.immutable import Immutable
 from raftviz.utils.yielding import yield_between
 

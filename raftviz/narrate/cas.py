@@ -6,7 +6,6 @@ from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, sentence
 from raftviz.narrate.formatting import clip, format_value
 from raftviz.protocols import event_data as ev
-from raftviz.protocols.machine import same_value
 
 
 def request_suffix(op: str, expected: object) -> str:
@@ -21,7 +20,7 @@ def failure_reason(event: Event, data: ev.Applied) -> Sentence | None:
     cas, found = data["entry"]["cas"], data["result"]
     # The result cannot tell by itself, because the key may have held the new value all along.
     is_stored = any(path[2] == "stateMachine" for path, _, _ in event.changes)
-    if is_stored or same_value(found, cas["expected"]):
+    if is_stored or ev.same_value(found, cas["expected"]):
         return None
     reason = "exists" if cas["expected"] is None else "missing" if found is None else "differs"
     return sentence(

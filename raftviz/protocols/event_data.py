@@ -25,6 +25,12 @@ from typing import Any, Generic, NotRequired, TypeAlias, TypedDict, TypeVar, cas
 Value = str | int | float | bool
 """A value in the key-value store."""
 
+
+def same_value(left: Value | None, right: Value | None) -> bool:
+    """Return whether two values are equal and of the same type, so True, 1 and 1.0 all differ."""
+    return type(left) is type(right) and left == right
+
+
 D = TypeVar("D", bound=Mapping[str, object])
 """The type of an event's data."""
 

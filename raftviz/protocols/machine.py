@@ -6,6 +6,7 @@ from collections.abc import Mapping
 
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Value
+from raftviz.protocols.event_data import same_value
 from raftviz.utils.immutable import Immutable
 
 
@@ -68,11 +69,6 @@ class ClientSession(Immutable):
     serial: int
     succeeded: bool
     value: Value | None
-
-
-def same_value(left: Value | None, right: Value | None) -> bool:
-    """Return whether two values are equal and of the same type, so True, 1 and 1.0 all differ."""
-    return type(left) is type(right) and left == right
 
 
 def execute(

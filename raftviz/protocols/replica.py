@@ -14,8 +14,9 @@ from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import AdminArgument, Change, Effect, Entry, NodeId, Value
 from raftviz.protocols.bugs import OPTION
 from raftviz.protocols.description import Timing
+from raftviz.protocols.event_data import same_value
 from raftviz.protocols.fields import ValueType
-from raftviz.protocols.machine import ClientSession, execute, same_value
+from raftviz.protocols.machine import ClientSession, execute
 from raftviz.protocols.node import BaseNode
 from raftviz.protocols.options import Options
 from raftviz.protocols.table import Path, Row

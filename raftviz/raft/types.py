@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId, Value
+from raftviz.protocols.event_data import same_value
 from raftviz.protocols.machine import (
     Cas,
     ClientSession,
@@ -15,7 +16,6 @@ from raftviz.protocols.machine import (
     Noop,
     Set,
     execute,
-    same_value,
 )
 from raftviz.raft.quorum import Configuration, Index
 from raftviz.utils.immutable import Immutable

@@ -13,13 +13,9 @@ from typing import NamedTuple
 
 from raftviz.engine.core.events import Event
 from raftviz.protocols import event_data as ev
+from raftviz.protocols.event_data import same_value
 
 Value = ev.Value
-
-
-def same_value(left: Value | None, right: Value | None) -> bool:
-    """Compare two values strictly by type and value, so that true, 1 and 1.0 all differ."""
-    return type(left) is type(right) and left == right
 
 
 OK, MISMATCH, OPEN, FAILED = "ok", "mismatch", "open", "failed"
