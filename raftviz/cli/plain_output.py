@@ -124,7 +124,9 @@ def _blocked_reasons(simulation: Simulation, seq: int, lang: str) -> Iterator[st
 
 def explain_wait(answer: WaitAnswer, lang: str, *, prefix: str = "") -> str:
     """Return text that explains why something is waiting and what would end the wait."""
-    ends = describe_advice(*answer.advice, only_repairs=answer.only_repairs, prefix=prefix)
+    ends = describe_advice(
+        *answer.advice, only_repairs=answer.only_repairs, proposes=answer.proposes, prefix=prefix
+    )
     why = narrate.describe_wait(answer.reason.said)
     both = narrate.sentence("help.sentences", a=why, b=ends) if ends else why
     return narrate.text(both, lang)

@@ -53,6 +53,7 @@ class WaitAnswer:
     pass even so. `shortcut` then lists the commands that end it without waiting. `repairs` is a
     plainer fix than `helps`, which is enough if automatic timers are left to do the rest.
     `only_repairs` means that the cluster can already commit, and the advice only ends a fault.
+    `proposes` means that the protocol decides a single value, so the advice calls a write a proposal.
     """
 
     about: Topic
@@ -65,6 +66,7 @@ class WaitAnswer:
     shortcut: CommandSequence = field(default=(), kw_only=True)
     repairs: CommandSequence = field(default=(), kw_only=True)
     only_repairs: bool = field(default=False, kw_only=True)
+    proposes: bool = field(default=False, kw_only=True)
 
     @property
     def advice(self) -> tuple[bool, CommandSequence]:
@@ -127,6 +129,7 @@ def _diagnose(
             if _has_reliable_timers(now) and not passes
             else (),
             only_repairs=is_cluster and can_commit and _are_repairs(helps),
+            proposes=cluster.protocol.single_decree,
         )
     for answer in _diagnose_faults(now, f"{cluster.protocol.phrase_prefix}waits"):
         yield replace(answer, only_repairs=can_commit)

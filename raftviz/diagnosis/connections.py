@@ -10,6 +10,7 @@ from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from copy import copy
 from dataclasses import replace
 from itertools import islice, takewhile
+from math import inf
 from typing import Any, Self
 
 from raftviz.protocols.base import Effect, Message, Node, NodeId, Persist, Send
@@ -203,6 +204,11 @@ class Connections:
             for (node_id, name), at in self.situation.due_us.items()
             if name == ELECTION and at is not None
         }
+
+    def in_timeout_order(self, nodes: Iterable[NodeId]) -> list[NodeId]:
+        """Sort nodes by when their automatic election timers expire. The others keep their order."""
+        due = self.election_deadlines()
+        return sorted(nodes, key=lambda node: due.get(node, inf))
 
     def explain_winning_timer(self, winners: Sequence[NodeId]) -> tuple[WaitPhrase, ...]:
         """Return a phrase for the first election timer among the nodes that can be elected."""

@@ -99,7 +99,12 @@ def _link_setting(name: str, value: object) -> Value:
 
 
 def _groups(argument: list[list[str]]) -> Sentence:
-    return sentence("command.partition", groups=[format_names(group) for group in argument])
+    later = "command.partition.second" if len(argument) == 2 else "command.partition.further"
+    sides = [
+        sentence(later if n else "command.partition.first", nodes=format_names(group))
+        for n, group in enumerate(argument)
+    ]
+    return sentence("command.partition", groups=chained("help.groups", sides) if sides else "")
 
 
 def _cut(argument: list[str] | ct.OneWay) -> Sentence:

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from itertools import chain
 
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, catalog, chained, sentence
 from raftviz.narrate import clients, given, logs, messages, verdicts
 from raftviz.narrate.commands import describe_command
-from raftviz.narrate.context import Lookup, Narrators, narrator_for
+from raftviz.narrate.context import Lookup, Narrators, narrator_for, start_nodes, start_of
 from raftviz.narrate.formatting import (
     clip,
     format_fields,
@@ -56,6 +57,10 @@ def _changes(event: Event, data: object, lookup: Lookup) -> Sentence:
 
 
 def _command(event: Event, data: ev.Command, lookup: Lookup) -> Sentence:
+    if groups := data["command"].get("partition"):
+        order = [*start_nodes(start_of(lookup)), *sorted(chain(*groups))]  # Added nodes come last.
+        sides = [sorted(group, key=order.index) for group in groups if group]
+        return describe_command({"partition": sorted(sides, key=lambda side: order.index(side[0]))})
     return describe_command(data["command"])
 
 

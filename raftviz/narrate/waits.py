@@ -67,13 +67,23 @@ def describe_resolution(
 
 
 def describe_advice(
-    passes: bool, helps: CommandSequence, *, only_repairs: bool, prefix: str = ""
+    passes: bool,
+    helps: CommandSequence,
+    *,
+    only_repairs: bool,
+    prefix: str = "",
+    proposes: bool = False,
 ) -> Sentence | None:
-    """Describe how a wait ends or, with `only_repairs`, how to end a fault that blocks no commit."""
+    """Describe how a wait ends or, with `only_repairs`, how to end a fault that blocks no commit.
+
+    With `proposes`, a write is called a proposal.
+    """
     if passes:
         return sentence("help.passes")
     if not helps:
         return None
+    if proposes:
+        helps = tuple({"propose": {"node": c["write"]["to"]}} if "write" in c else c for c in helps)
     steps = [
         sentence("help.again") if each == previous else describe_fix(each, prefix=prefix)
         for previous, each in zip((None, *helps), helps, strict=False)
@@ -149,6 +159,7 @@ def _timer(argument: ct.TimerArgs) -> Sentence:
 
 _ADVICE: dict[str, Callable[[Any], Sentence]] = {
     "write": _write,
+    "propose": lambda argument: sentence("help.propose", node=clip(argument["node"])),
     "read": _read,
     "heal": _heal,
     "advance": lambda ms: sentence("help.advance", ms=milliseconds(ms)),

@@ -123,7 +123,7 @@ def test_election_and_waiting_write_are_answered_in_one_sentence(open_room: Open
     assert chain(room).count() > short
 
     page.locator(".why-all").click()
-    expect(answer).to_contain_text(re.compile("y=2.*node2.*node1, node3, or node4"))
+    expect(answer).to_contain_text(re.compile("y=2.*node2.*node1, node3 or node4"))
     expect(arrows).to_have_count(0)
     expect(chain(room).first).to_contain_text("partitioned")
     expect(chain(room).last).to_contain_text("node2 appends")

@@ -491,6 +491,7 @@ def test_every_diagnosis_phrase_is_used():
         "peer.primary_backup.",
         "help.read",
         "help.write.to",
+        "help.propose",
         "help.crash",
     )
     # test_instability.py covers these.

@@ -143,7 +143,9 @@ def unused_phrases(moments, *prefixes):
             for each in (
                 describe_wait(answer.reason.said),
                 describe_resolution(answer.passes, answer.helps),
-                describe_advice(*answer.advice, only_repairs=answer.only_repairs),
+                describe_advice(
+                    *answer.advice, only_repairs=answer.only_repairs, proposes=answer.proposes
+                ),
             ):
                 used_keys.update(keys_of(each))
     return [key for key in catalog() if key.startswith(prefixes) and key not in used_keys]

@@ -314,6 +314,23 @@ def test_heartbeats_do_not_change_the_first_sentence(protocol, fault):
 
 
 @pytest.mark.parametrize("protocol", LED)
+@pytest.mark.parametrize("ms", [60, 110, 160])
+def test_advice_names_the_timer_that_expires_next(protocol, ms):
+    sim = led(protocol, {"advance": ms}, SETTLE, {"crash": "node1"}, timers="auto")
+    nodes = sim.view()["nodes"]
+    first = min(("node2", *MAJORITY), key=lambda node: nodes[node]["timers"]["election"]["due"])
+    answer = sim.waiting()[0]
+    assert next(each["timeout"] for each in answer.advice[1] if "timeout" in each) == first
+    assert {each.params.get("node") or first for each in answer.reason.said} == {first}
+
+
+def test_basic_paxos_advises_a_proposal():
+    answer = Simulation(protocol="paxos").waiting()[0]
+    assert serialize_wait(answer)["ends"][1]["steps"]["say"][0] == "help.propose"
+    assert "write" not in explain_wait(answer, "en")
+
+
+@pytest.mark.parametrize("protocol", LED)
 def test_election_passes_although_its_fault_lasts(protocol):
     sim = led(protocol, {"crash": "node1"}, timers="auto")
     answer = sim.waiting()[0]

@@ -21,6 +21,11 @@ STORIES: dict[str, Story] = {
         {"protocol": "multipaxos"},
         [{"timeout": "node1"}, {"deliver": "all"}, {"timeout": "node1"}, {"settle": True}],
     ),
+    "a promise arrives twice": (
+        {**LOG, "nodes": 5},
+        [{"timeout": "node1"}, {"deliver": {"to": "node2"}}, {"duplicate": {"from": "node2"}},
+         {"deliver": {"from": "node2"}}],
+    ),
     "paxos: separate roles and typed ballots": (
         exam(),
         [{"run_until": {"state": {"P1": "idle"}}}, write("A", 0),

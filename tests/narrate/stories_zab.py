@@ -39,6 +39,9 @@ def only_node5_hears_of_an_epoch(ms: int) -> list[Command]:
 
 
 STORIES: dict[str, Story] = {
+    "zab: an acknowledgment arrives twice": (
+        ZAB, [*ELECT, MORE, DELIVER, {"duplicate": {"from": "node2"}}, SETTLE],
+    ),
     "zab: a leader, a write, and reads of both kinds": (
         ZAB,
         [*ELECT, *WRITE, *BEAT, {"read": {"key": "k"}}, SETTLE, LOCAL,

@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from collections import Counter
+
 import pytest
 
 from raftviz import Simulation
-from raftviz.narrate import describe_event
+from raftviz.narrate import describe_event, text
+from tests.narrate.stories_extensions import ELECT, WRITE
+from tests.zab import runs as zab
 
 FATES = {
     "message_dropped": lambda which: {"drop": which},
@@ -40,3 +44,47 @@ def test_injected_raft_reply_is_narrated_as_a_reply() -> None:
         "command.inject.reply",
         "message_sent.injected.reply",
     }
+
+
+@pytest.mark.parametrize(
+    ("protocol", "expected"),
+    [
+        (
+            "paxos",
+            {"promise": 2, "promise.late": 2, "acceptance": 2, "acceptance.late": 2, "learned": 4},
+        ),
+        (
+            "multipaxos",
+            {"promise": 2, "promise.late": 2, "acceptance": 2, "acceptance.late": 2, "answer": 4},
+        ),
+    ],
+)
+def test_paxos_reply_is_late_only_after_a_quorum(protocol: str, expected: dict) -> None:
+    sim = Simulation(5, protocol=protocol, timers="manual")
+    for command in (*(ELECT if protocol == "multipaxos" else ()), *WRITE):
+        sim.do(command)
+    replies = [
+        each for each in sim.events if each.kind == "message_delivered" and each.data["reply"]
+    ]
+    said = Counter(describe_event(each, lambda seq: sim.events[seq - 1]).key for each in replies)
+    assert said == {f"paxos.delivered.{key}": count for key, count in expected.items()}
+
+
+def test_zab_acknowledgment_is_known_only_the_second_time() -> None:
+    sim = Simulation(3, protocol="zab", timers="manual")
+    for command in (*zab.ELECT, {"write": {"key": "k", "value": 1}}, {"deliver": "all"}):
+        sim.do(command)
+    sim.do({"duplicate": {"from": "node2"}})
+    said = [
+        describe_event(each, lambda seq: sim.events[seq - 1]).key
+        for each in sim.do({"deliver": {"from": "node2"}})
+        if each.kind == "message_delivered"
+    ]
+    assert said == ["zab.delivered.ack", "zab.delivered.ack.known"]
+
+
+def test_partition_lists_its_sides_in_the_order_of_the_nodes() -> None:
+    sim = Simulation(["c", "b", "a"])
+    event = sim.do({"partition": [["b"], ["a", "c"]]})[0]
+    said = text(describe_event(event, lambda seq: sim.events[seq - 1]))
+    assert said.endswith("c and a on one side; b on the other.")

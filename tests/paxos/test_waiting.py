@@ -316,5 +316,5 @@ def test_every_diagnosis_phrase_is_used():
     *_, last = separate = list(role_states.moments())
     moments += [(sim, None) for sim in separate]
     moments += [(last, event.seq) for event in last.events if event.kind == "ballot_seen"]
-    stems = ("paxos.waits.", "peer.paxos.", "help.read", "help.write.to")
+    stems = ("paxos.waits.", "peer.paxos.", "help.read", "help.write.to", "help.propose")
     assert unused_phrases(moments, *stems) == []

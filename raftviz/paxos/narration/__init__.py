@@ -91,10 +91,36 @@ def _sent_key(data: ev.Message) -> str:
 
 def _delivered(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
     params = _message_params(event, data)
-    is_promise = data["type"] == "Prepare" and data["reply"] and data["promised"]
-    if is_promise and not event.mistaken and (now := _current_ballot(event, lookup)) > data["term"]:
-        return sentence("paxos.delivered.old_promise", **params, now=now)
-    return sentence("paxos.delivered.answer" if data["reply"] else "paxos.delivered", **params)
+    if not data["reply"] or event.mistaken:
+        return sentence("paxos.delivered.answer" if data["reply"] else "paxos.delivered", **params)
+    if data.get("promised") and (now := _current_ballot(event, lookup)) != data["term"]:
+        key = "old_promise" if now > data["term"] else "promise"
+        return sentence(f"paxos.delivered.{key}", **params, now=now)
+    if slots := data.get("slots"):
+        params["index"] = slots[0]
+    return sentence(f"paxos.delivered.{_reply_key(event, data, lookup)}", **params)
+
+
+def _reply_key(event: Event, data: ev.Message, lookup: Lookup) -> str:
+    """Return the narration key suffix that says what a delivered reply means to the proposer."""
+    if data["type"] == "Learn":
+        return "learned"
+    if not (data.get("promised") or data.get("accepted")):
+        return "refused"
+    if data["type"] == "Accept" and not data["slots"]:
+        return "lacks" if "lacks" in data else "answer"
+    key = "promise" if data["type"] == "Prepare" else "acceptance"
+    for earlier in surviving_events(event, lookup):
+        if earlier.kind in (ev.PROMISED, ev.BALLOT_SEEN):
+            break
+        if key == "promise" and (count := earlier.data_if(ev.PROMISE_COUNTED)):
+            is_enough = count["promises"] >= count["needed"]
+            if is_enough or count["from"] == data["from"]:
+                return "promise.late" if is_enough else "promise.again"
+        slot = earlier.data_if(ev.CHOSEN) or earlier.data_if(ev.ACCEPTED)
+        if slot and [slot["index"]] == data.get("slots"):
+            return "acceptance.late" if earlier.kind == ev.CHOSEN else key
+    return key
 
 
 def _current_ballot(event: Event, lookup: Lookup) -> int:

@@ -58,16 +58,13 @@ def explain_no_leader(cluster: ClusterView) -> Reason:
     running = [node_id for node_id in proposers if node_id not in cluster.situation.stalled]
     found = {node_id: timeouts_to_lead(cluster, node_id) for node_id in running}
     winners = {node_id: times for node_id, times in found.items() if times is not None}
-    first = min(
-        winners,
-        key=lambda each: (is_leader(cluster.nodes[each].state), winners[each]),
-        default=None,
-    )
+    ranked = sorted(winners, key=lambda each: (is_leader(cluster.nodes[each].state), winners[each]))
+    first = next(iter(cluster.in_timeout_order(ranked)), None)
     fixes = tuple(
         sorted(
             (
                 (*cluster.majority_commands(each), *campaign_commands(cluster, each))
-                for each in proposers
+                for each in cluster.in_timeout_order(proposers)
             ),
             key=len,
         )

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from math import inf
 
 from raftviz.diagnosis.connections import (
     count_with_status,
@@ -107,7 +108,9 @@ def explain_no_leader(cluster: ClusterView) -> Reason:
         and node_id not in cluster.superseded
         and membership.may_campaign(node)
     ]
-    winners = sorted((each for each in found if each.wins), key=lambda each: each.timeouts)
+    due = cluster.election_deadlines()
+    winners = [each for each in found if each.wins]
+    winners.sort(key=lambda each: (due.get(each.node.id, inf), each.timeouts))
     fixes: tuple[CommandSequence, ...] = tuple(election_commands(cluster))
     if winners:
         fixes = ((timeout_command(winners[0].node.id),) * winners[0].timeouts,)
@@ -146,8 +149,8 @@ def election_commands(cluster: ClusterView) -> list[CommandSequence]:
             *((heartbeat_command(node_id),) if node_id in cluster.superseded else ()),
             *(timeout_command(node_id),) * MAX_TIMEOUTS,
         )
-        for node_id, node in cluster.nodes.items()
-        if membership.may_campaign(node)
+        for node_id in cluster.in_timeout_order(cluster.nodes)
+        if membership.may_campaign(node := cluster.nodes[node_id])
     ]
     return sorted(fixes, key=len)
 

@@ -47,7 +47,11 @@ def serialize_wait(answer: WaitAnswer, cited_prefix: str = "") -> Wait:
         wait["sources"] = sources
     passes, helps = answer.advice
     if ends := describe_advice(
-        passes, helps, only_repairs=answer.only_repairs, prefix=cited_prefix
+        passes,
+        helps,
+        only_repairs=answer.only_repairs,
+        proposes=answer.proposes,
+        prefix=cited_prefix,
     ):
         wait["ends"] = wire(ends)
     if helps:

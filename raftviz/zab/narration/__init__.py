@@ -18,6 +18,7 @@ from raftviz.narrate.context import (
     narrator_for,
     preceding_events,
     quorums,
+    surviving_events,
     triggering_input,
 )
 from raftviz.narrate.formatting import clip, format_entry, format_stored_value
@@ -373,13 +374,37 @@ def _delivered(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
         key += ".answer"
     elif data.get("state") == "looking":
         key += ".vote.self" if vote == data["from"] else ".vote"
+    if not event.mistaken and (meaning := _meaning(event, data, lookup)):
+        key = f"zab.delivered.{meaning}"
     return sentence(
         key,
         **{"node": clip(event.node), "from": clip(data["from"]), "type": clip(data["type"])},
         term=data["term"],
         round=data.get("round", 0),
         vote=clip(vote),
+        accepted=data.get("acceptedEpoch", 0),
+        index=data.get("matchIndex", 0),
     )
+
+
+def _meaning(event: Event, data: ev.Message, lookup: Lookup) -> str | None:
+    """Return the key suffix for a delivered message that says more than its type and epoch."""
+    match data["type"], data["reply"]:
+        case "Notification", _ if data["state"] in ("follower", "leader"):
+            return data["state"]
+        case "FollowerInfo", _:
+            return "offer" if data["acceptedEpoch"] else "offer.first"
+        case "LeaderInfo", True:
+            return "epoch" if data["counts"] else "epoch.uncounted"
+        case "NewLeader", True:
+            return "history"
+        case "Proposal", True:
+            for earlier in surviving_events(event, lookup):
+                known = earlier.data_if(ev.INDEX_CHANGED)
+                if earlier.kind == ev.ROLE_CHANGED or (known and known["peer"] == data["from"]):
+                    return "ack.known" if known and known["to"] >= data["matchIndex"] else "ack"
+            return "ack"
+    return None
 
 
 # Clients.

@@ -145,7 +145,7 @@ class ClusterView(ReplicaView[ZabNode]):
         """Return the commands that make each voter in turn start an election."""
         return (
             *(each for node in self.superseded for each in step_down_commands(node.id)),
-            *map(timeout_command, self.voters),
+            *map(timeout_command, self.in_timeout_order(self.voters)),
         )
 
     def catch_up_commands(self, leader: NodeId, peer: NodeId) -> CommandSequence:

@@ -69,22 +69,6 @@ function mostImportant(lines) {
 }
 
 /**
- * Returns an event's narration for speech, which has no sound for the bar between the sides of a partition.
- * @param {Model} model
- * @param {WireEvent} event
- * @returns {string|undefined}
- */
-function spokenText(model, event) {
-  const sentence = model.explain(event);
-  const groups = sentence?.placeholders?.groups ?? '';
-  const [first, ...others] = groups.split(' | ');
-  if (others.length === 0) return sentence?.text;
-  const key = others.length === 1 ? 'announce.side.second' : 'announce.side.further';
-  const sides = [t('announce.side.first', { nodes: first }), ...others.map((nodes) => t(key, { nodes }))];
-  return sentence?.text.replace(groups, sides.join(t('comma.part')));
-}
-
-/**
  * Returns what the page itself has to say about a change, such as a new step; null if there is nothing. Errors and
  * notices are left out, because the banner or form that shows them is an alert, which screen readers already read.
  * @param {Model} model
@@ -106,7 +90,7 @@ function pageMessage(model, previous) {
   }
   // Someone who steps through the events hears each of them.
   const event = !model.playing && Math.abs(model.seq - previous.seq) === 1 ? model.event(model.seq) : undefined;
-  return (event && spokenText(model, event)) ?? null;
+  return (event && model.explain(event)?.text) ?? null;
 }
 
 /**
@@ -123,7 +107,7 @@ function eventLines(model, previous) {
     if (!event || priority === 0) continue;
     // A partition changes many links. Its command names the sides, as the caption does.
     const cause = event.kind === 'link_changed' ? model.event(event.cause ?? 0) : undefined;
-    const text = spokenText(model, cause?.kind === 'command' && cause.say ? cause : event);
+    const text = model.explain(cause?.kind === 'command' && cause.say ? cause : event)?.text;
     if (text) lines.push({ text, priority });
   }
   return lines;

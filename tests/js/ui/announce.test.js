@@ -78,8 +78,7 @@ test('announces a partition and its healing once each, in the words of the comma
   ];
   const [partition, ...rest] = await hear({ partition: sides });
   assert.deepEqual(rest, []);
-  assert.ok(partition.includes(t('announce.side.first', { nodes: 'node1 and node2' })));
-  assert.ok(partition.includes(t('announce.side.second', { nodes: 'node3, node4 and node5' })));
+  assert.match(partition, /node1 and node2 on one side; node3, node4 and node5 on the other/);
   const seq = room.model().seq + 1;
   assert.deepEqual(await hear({ heal: true }), [explain(room.model().event(seq)).text]);
 });
@@ -90,7 +89,7 @@ test('names each of three sides to someone who steps onto a partition', async ()
   await room.run({ partition: [['node1', 'node2', 'node3'], ['node4'], ['node5']] });
   update({ seq, playing: false });
   const [partition] = take();
-  for (const nodes of ['node4', 'node5']) assert.ok(partition.includes(t('announce.side.further', { nodes })));
+  for (const nodes of ['node4', 'node5']) assert.ok(partition.includes(`${nodes} on another`));
 });
 
 test('keeps an important event that happens during the interval', async () => {

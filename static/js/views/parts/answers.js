@@ -5,13 +5,12 @@
 
 import { changesRule, differsFromRaft } from '../../lib/changed_rules.js';
 import { entryLabel } from '../../lib/format.js';
-import { language } from '../../lib/i18n.js';
 import { isAsking, kindOf, supportersOf } from '../../lib/protocol.js';
 import { quorumSize } from '../../lib/quorums.js';
 import { COUNTING_EVENTS, causesOf, decisionsBehind, inOrder, withRuleUses } from './causes.js';
 import { explainCommit } from './commit_answer.js';
 import { requestText } from './request_text.js';
-import { electorateOf, faultBehind, isSilenced } from './run_facts.js';
+import { electorateOf, faultBehind, isSilenced, nodeList } from './run_facts.js';
 import { explainStepDown } from './step_down_answer.js';
 
 /** @import { Model, WireEvent } from '../../types.js' */
@@ -245,6 +244,6 @@ export function summarizeWait(run, { about, counts = [] }, at) {
       (!isSilenced(view, to, id) || arriving.some((each) => each.from === to && each.to === id)));
   const lost = voters.filter((id) => counts[0]?.members[id] !== 'counted' && !mayReply(id));
   if (voters.length - lost.length >= needed) return null;
-  const peers = new Intl.ListFormat(language(), { type: 'disjunction' }).format(lost);
+  const peers = nodeList(lost, 'list.or');
   return ['why.answer.waiting', { request: requestText(client), node: to, needed, peers }];
 }
