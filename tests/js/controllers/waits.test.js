@@ -109,7 +109,7 @@ function page() {
   const context = /** @type {any} */ ({
     uiState,
     changed() {},
-    store: { active: () => 'main', session: () => ({ timers: 'manual' }) },
+    store: { journal: () => journal, active: () => 'main', session: () => ({ timers: 'manual' }) },
     player,
     lessonPlayer: { aside: () => null },
     room: {

@@ -154,15 +154,18 @@ export function falseSentences(text, view) {
 
 /** Lists the side labels that fit no side of the state. Each is a line, with a verdict and usually a count. */
 export function falseLabels(text, view) {
-  const { sides, isUp, isMajority } = factsOf(view);
+  const facts = factsOf(view);
+  const { sides, isUp, isMajority } = facts;
   const running = sides.length > 1 ? sides.map((side) => side.filter(isUp)) : [];
   return text
     .split('\n')
     .filter(Boolean)
     .filter((label) => {
       const [count] = label.match(/\d/) ?? [];
-      const hasQuorum = label.startsWith(WORDS.en['side.quorum']);
-      return !running.some((side) => isMajority(side) === hasQuorum && side.length === Number(count ?? side.length));
+      const isBlocked = label.startsWith(WORDS.en['side.blocked']);
+      if (isBlocked && !lacksLeader(facts)) return true;
+      const hasEnough = isBlocked || label.startsWith(WORDS.en['side.quorum']);
+      return !running.some((side) => isMajority(side) === hasEnough && side.length === Number(count ?? side.length));
     });
 }
 
