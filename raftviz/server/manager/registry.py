@@ -5,7 +5,7 @@ Callers pass in the current time as `now`, in seconds of a monotonic clock.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -60,6 +60,9 @@ class RoomRegistry:
     def shared(self) -> bool:
         """Whether rooms are shared with other server processes."""
         return self.disk is not None and self.disk.shared
+
+    def __iter__(self) -> Iterator[Room]:
+        return iter([entry.room for entry in self._entries.values()])
 
     def __len__(self) -> int:
         return len(self._entries)
@@ -219,8 +222,7 @@ class RoomRegistry:
 
     def with_lesson(self, lesson_id: str) -> list[Room]:
         """Return the rooms in which the given lesson is shown or waits, excluding drafts."""
-        rooms = [entry.room for entry in self._entries.values()]
-        return [room for room in rooms if library_lesson_id(room.home) == lesson_id]
+        return [room for room in self if library_lesson_id(room.home) == lesson_id]
 
     def new_code(self) -> str:
         """Generate a class join code that no other room uses."""

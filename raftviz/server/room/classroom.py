@@ -25,7 +25,7 @@ from raftviz.server.room.lecture import Lecture, SavedLecture
 from raftviz.server.room.outbox import Outbox, RoomMessage
 from raftviz.server.room.pairing import Pairing, PairingCode
 from raftviz.server.room.polls import Question, Questions, step_poll
-from raftviz.server.room.progress import Progress, SavedProgress
+from raftviz.server.room.progress import LessonKey, Progress, SavedProgress
 from raftviz.server.wire.broadcasts import ClassDetour, ClassState, StudentCommand
 from raftviz.server.wire.lessons import WireStep
 from raftviz.server.wire.requests import (
@@ -43,7 +43,6 @@ from raftviz.server.wire.requests import (
     PairingRequest,
     Plan,
     PlannedLesson,
-    PollDefinition,
     Position,
     Press,
     Redeem,
@@ -88,6 +87,7 @@ class SavedClassroom(TypedDict, total=False):
     remotes: dict[str, bool]
     pairing: PairingCode | None
     place: Position | None
+    relayed: bool
     progress: SavedProgress
     lecture: SavedLecture
     detour: ClassDetour | None
@@ -116,6 +116,8 @@ class Classroom:
         self.pairing = Pairing(saved.get("pairing"), saved.get("remotes", {}))
         self.position: Position | None = saved.get("place")
         """The teacher's position: the details of the view, and a copy of the progress's screen."""
+        self._is_relayed = saved.get("relayed", "version" not in (self.position or {}))
+        """Whether the position is a client's, from a `show` without a version, and stays as sent."""
         self.lecture = Lecture(**saved.get("lecture", {}))
         self.detour = saved.get("detour")
         self.detours = saved.get("detours", 0)
@@ -128,6 +130,8 @@ class Classroom:
         if "progress" not in saved:
             polls = [each for each in self.questions if self.lecture.is_current(each.id)]
             self.progress.infer(polls, self.position or {})
+        if "layers" not in saved.get("progress", {}):
+            self.progress.infer_layers(self.assignments.current is not None)
         self.acted: StudentCommand | None = None
         """The latest command from a student. It is not persisted."""
         self.away = False
@@ -152,6 +156,7 @@ class Classroom:
             "remotes": dict(self.pairing.remotes),
             "pairing": self.pairing.code,
             "place": self.position,
+            "relayed": self._is_relayed,
             "progress": self.progress.saved_state(),
             "lecture": {"lessons": self.lecture.lessons, "ends": self.lecture.ends},
             "detour": self.detour,
@@ -172,26 +177,38 @@ class Classroom:
         lecture = self.lecture if self.lecture.lessons else Lecture([shown])
         return lecture.moved_to(target, self.questions.latest.id if self.questions.latest else 0)
 
-    def finish_lesson(self, lecture: Lecture) -> None:
-        """Continue with the current lesson of `lecture`. The results stay, for the report."""
-        self._stop_activities()
+    def change_lesson(
+        self, lecture: Lecture, left: LessonKey | None, entered: LessonKey | None, keep: bool
+    ) -> None:
+        """Continue with the current lesson of `lecture`. The results stay, for the report.
+
+        With `keep`, the lesson that the class has `left` waits, and the one it has `entered` resumes.
+        """
+        if not keep:
+            self.progress.forget_visits()
+        self.progress.change_lesson(left if keep else None, entered)
+        if self.assignments.current and not self.progress.has_challenge:
+            self.assignments.current.end()
+        self.allow(())
         self.lecture = lecture
         self.position = self.acted = None
-        self.progress.start_lesson()
         self._commit()
 
-    def start_detour(self, detour: ClassDetour) -> None:
+    def start_detour(self, detour: ClassDetour, keep: bool) -> None:
         """Suspend the lesson for a detour, or replace the current detour."""
         self.detour, self.detours = detour, detour["number"]
         self.position = self.acted = None
-        self.progress.suspend()
+        self.progress.start_detour(keep)
         self._commit()
 
-    def end_detour(self, steps: Sequence[WireStep], branch: Branch) -> None:
-        """Resume the lesson with `steps`, at the end of the step that it had reached."""
+    def end_detour(self) -> None:
+        """Resume the lesson at the step that it had reached."""
         self.detour = self.position = self.acted = None
-        self.progress.resume(self.assignments.current is not None)
+        self.progress.end_detour()
         self._commit()
+
+    def show_step(self, steps: Sequence[WireStep], branch: Branch) -> None:
+        """Set the position to the end of the class's step, if the lesson has that step."""
         step = self.progress.screen["step"] or 0
         if step < len(steps):
             self._set_view(
@@ -211,7 +228,7 @@ class Classroom:
         texts = enumerate(press.translated or steps)
         polls = [step_poll(index, step) if may_ask else None for index, step in texts]
         before = self.progress.json
-        self.progress.press(press, polls, self.assignments.current is not None)
+        self.progress.press(press, polls)
         self._commit(press)
         after, view = self.progress.json, dict(self.position or {})
         moved = (before["step"], before["ended"]) != (after["step"], after["ended"])
@@ -236,7 +253,7 @@ class Classroom:
             self.position = None
             if self.progress.follow(place):
                 self._commit()
-            self.position = place
+            self.position, self._is_relayed = place, True
         elif version == self.progress.version:
             self._set_view(place)
 
@@ -256,29 +273,27 @@ class Classroom:
         outcome = view.get("outcome", screen["outcome"])
         if outcome in (None, screen["step"]) and (place["revealed"] or self.code is None):
             place["outcome"] = outcome
-        self.position = cast(Position, place)
+        self.position, self._is_relayed = cast(Position, place), False
 
     def _commit(self, press: Press | None = None) -> None:
         """Give the progress a new version, to be persisted and then broadcast without delay."""
         self.progress.commit(press)
         self.version += 1
         self._next_update = 0.0
-        if self.position and "version" in self.position:
+        if self.position and not self._is_relayed:
             self._set_view(self.position)
 
     def end(self) -> None:
         """End the class, which revokes its join code and helper keys."""
-        self._stop_activities()
-        self.revoke_helpers()
-        self.code, self.ended = None, True
-        self._commit()
-
-    def _stop_activities(self) -> None:
         for question in self.questions:
             question.open = False
         if self.assignments.current:
             self.assignments.current.end()
+        self.progress.end_challenge()
         self.allow(())
+        self.revoke_helpers()
+        self.code, self.ended = None, True
+        self._commit()
 
     def allow(self, commands: tuple[str, ...]) -> None:
         """Set the commands that students may run. An empty tuple revokes them all."""
@@ -300,15 +315,12 @@ class Classroom:
         self.helpers.clear()
         self.version += 1
 
-    def ask(self, definition: PollDefinition, aside: bool = False) -> Question:
-        """Open a new poll question. With `aside`, the lesson's poll waits instead of closing.
-
-        Raises RequestError if there are too many questions.
-        """
+    def ask(self, request: Ask) -> Question:
+        """Open a new poll question. Raises RequestError if there are too many questions."""
+        assert request.question is not None
         self._check_question_limit()
-        if aside:
-            self.progress.show_step_poll(False)
-        return self._record(self.questions.ask(definition))
+        self.progress.make_way(request)
+        return self._record(self.questions.add(request.question))
 
     def ask_again(self, question: int) -> Question:
         """Open the next round of the question that is shown. Raises RequestError."""
@@ -355,15 +367,17 @@ class Classroom:
 
     def assign(self, request: Assign) -> Assignment:
         """Set a challenge, and close or set aside the poll that would cover it."""
-        self.progress.start_challenge(request.aside)
+        self.progress.make_way(request)
+        self.progress.start_challenge()
         self._commit()
         return self.assignments.start(request.challenge, request.title)
 
     def unassign(self, assignment: Assignment) -> None:
         """End a challenge, and return to the poll that it set aside."""
         assignment.end()
+        self.progress.end_challenge()
         if self.questions.shown is None:
-            self.progress.show_step_poll(True)
+            self.progress.show_top()
         self._commit()
 
     # Answers to the lesson's questions
@@ -373,9 +387,18 @@ class Classroom:
         """Whether the room is used for a class: it has a join code, or a question was asked."""
         return self.code is not None or self.questions.latest is not None
 
+    def polled_lessons(self, step: int) -> set[str | None]:
+        """Return the ids of the lessons in which the poll of a 0-based step is open or set aside.
+
+        None stands for the room's lesson, if the class has had no other.
+        """
+        polls = (each for each in self.questions if each.open and each.step == step)
+        lessons = (self.lecture.lesson_of(each.id) for each in polls)
+        return {each["id"] if each else None for each in lessons}
+
     def is_polling(self, step: int) -> bool:
-        """Return whether the poll of a 0-based lesson step is open or set aside."""
-        return any(question.open and question.step == step for question in self.questions)
+        """Return whether the poll of a step of the current lesson is open or set aside."""
+        return self.lecture.current in self.polled_lessons(step)
 
     def has_revealed(self, step: int) -> bool:
         """Return whether the teacher has closed a step's question, or is showing its outcome."""
@@ -385,7 +408,7 @@ class Classroom:
 
     def withholds(self, step: int) -> bool:
         """Return whether students must wait for a step's answer: its poll is open or still to come."""
-        if self.is_polling(step):
+        if self.is_polling(step) or (self.progress.was_skipped(step) and not self.ended):
             return True
         screen = self.progress.screen
         current = screen["step"]
@@ -419,7 +442,7 @@ class Classroom:
         """Serialize the classroom state for a presenter or helper if `can_control` is true, and
         otherwise for a viewer.
         """
-        assignment = self.assignments.current
+        assignment = self.assignments.current if self.progress.shows_challenge else None
         question = self.questions.shown
         state: ClassState = {
             "taught": self.code is not None,
@@ -510,7 +533,7 @@ def apply_class_request(
             raise RequestError(
                 ErrorCode.BAD_REQUEST, kind="question.right", where="ask.question.right"
             )
-        response["question"] = classroom.ask(request.question, request.aside).id
+        response["question"] = classroom.ask(request).id
     elif isinstance(request, AskAgain):
         response["question"] = classroom.ask_again(request.question).id
     elif isinstance(request, Reply):

@@ -124,13 +124,6 @@ class Questions:
         self._questions[question.id] = question
         return question
 
-    def ask(self, definition: PollDefinition, round_number: int = 1) -> Question:
-        """Open and show a new question or round, closing the one that was shown."""
-        if self.shown:
-            self.shown.open = False
-        self.shown = self.add(definition, round_number)
-        return self.shown
-
     def vote(self, number: int, voter: str, choice: int) -> Question:
         """Record a vote, replacing the voter's earlier one.
 
@@ -164,7 +157,9 @@ class Questions:
         question = _require(number, [self.shown], "again.question")
         if question.round >= MAX_ROUNDS:
             raise RequestError(ErrorCode.LIMIT, kind="question.rounds", most=str(MAX_ROUNDS))
-        return self.ask(question.definition, question.round + 1)
+        question.open = False
+        self.shown = self.add(question.definition, question.round + 1)
+        return self.shown
 
     def close(self, number: int) -> Question:
         """Close a question to further votes, which reveals its results.

@@ -3,6 +3,10 @@
 A question is unasked until its step has a poll, and revealed once that poll is closed. In between,
 it is open while the class is shown the poll, and otherwise set aside. This module does no I/O.
 
+Whatever else the teacher opens is a layer on top of the lesson: a poll of their own, a challenge or a
+detour. Closing a layer uncovers the one below. Another lesson has its own step, polls and layers.
+A request without `keep` comes from an older client, and may close what it covers.
+
 A press carries the version that its page saw. It applies if that version is current, or if every
 later change came from the same device. Two quick presses therefore both count, but two presenters
 who press at once move the class once. Presses are numbered, so a repeated one does nothing, even
@@ -12,11 +16,11 @@ after a restart.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TypedDict
+from typing import Literal, NamedTuple, NotRequired, TypedDict
 
 from raftviz.server.room.polls import Question, Questions
 from raftviz.server.wire.broadcasts import ClassProgress, ClassScreen, StepPoll
-from raftviz.server.wire.requests import PollDefinition, Position, Press
+from raftviz.server.wire.requests import Ask, Assign, PollDefinition, Position, Press
 
 StepPolls = Sequence[PollDefinition | None]
 """The poll to open at each step of the lesson, if any."""
@@ -30,20 +34,43 @@ class Streak(TypedDict):
     since: int
 
 
-class ParkedLesson(TypedDict):
-    """The progress of the lesson that waits during a detour."""
+Layer = int | Literal["challenge", "detour"]
+"""Something that is open on top of the lesson. A number is the id of a poll that has no step."""
+
+SKIPPED = 0
+"""The poll id of a question that was skipped without votes. No poll has it, so it is asked again."""
+
+
+class Place(TypedDict):
+    """A step in a lesson, and the polls of the lesson's steps."""
 
     screen: ClassScreen
     polls: dict[str, int]
 
 
-class SavedProgress(ParkedLesson):
-    """A class's progress as it is persisted."""
+class Visit(Place):
+    """The progress in a lesson that the class has left. It holds only for the same `steps`."""
+
+    steps: str
+    layers: list[Layer]
+
+
+class SavedProgress(Place):
+    """A class's progress as it is persisted. `layers` and `visits` are new in room store format 5."""
 
     version: int
     shown: int | None
     streak: Streak | None
-    parked: ParkedLesson | None
+    parked: Place | None
+    layers: NotRequired[list[Layer]]
+    visits: NotRequired[dict[str, Visit]]
+
+
+class LessonKey(NamedTuple):
+    """A lesson's id, and a digest of its steps."""
+
+    id: str
+    steps: str
 
 
 def screen_at(step: int | None) -> ClassScreen:
@@ -62,6 +89,9 @@ class Progress:
         """The id of each asked step's latest round. The keys are strings, as in JSON."""
         self._streak = saved["streak"] if saved else None
         self._parked = saved["parked"] if saved else None
+        self._layers = saved.get("layers", []) if saved else []
+        """What is open on top of the lesson, from the bottom up."""
+        self._visits = saved.get("visits", {}) if saved else {}
         questions.shown = questions.find(saved["shown"] if saved else None)
         self.json = self._to_json()
         """The committed state for clients. It is cached, because every vote causes an update."""
@@ -75,7 +105,18 @@ class Progress:
             "shown": self._questions.shown.id if self._questions.shown else None,
             "streak": self._streak,
             "parked": self._parked,
+            "layers": self._layers,
+            "visits": self._visits,
         }
+
+    def infer_layers(self, in_challenge: bool) -> None:
+        """Rebuild the layers of a class that was stored without them. They had a fixed order."""
+        shown = self._questions.shown
+        self._layers = ["detour"] if self._parked else []
+        if in_challenge:
+            self._layers.append("challenge")
+        if shown and shown.step is None:
+            self._layers.append(shown.id)
 
     def infer(self, polls: Sequence[Question], place: Position) -> None:
         """Rebuild the progress of a class that was stored with only its polls and position."""
@@ -92,6 +133,10 @@ class Progress:
         """Return the latest round of a step's question, or None if it is unasked."""
         return self._questions.find(self._polls.get(str(step)))
 
+    def was_skipped(self, step: int) -> bool:
+        """Return whether a step's question was skipped without votes, and is still to be asked."""
+        return self._polls.get(str(step)) == SKIPPED
+
     def _to_json(self) -> ClassProgress:
         states: dict[str, StepPoll] = {}
         for poll in self._questions:
@@ -99,7 +144,8 @@ class Progress:
                 state = states[str(poll.step)] = StepPoll(state="revealed", id=poll.id)
                 if poll.open:
                     state["state"] = "open" if poll is self._questions.shown else "aside"
-        return {"version": self.version, **self.screen, "questions": states}
+        waiting = sum(each is not self._questions.shown for each in self._own_polls)
+        return {"version": self.version, **self.screen, "questions": states, "waiting": waiting}
 
     # Versions
 
@@ -124,36 +170,37 @@ class Progress:
 
     # Presses
 
-    def press(self, press: Press, steps: StepPolls, in_challenge: bool) -> None:
+    def press(self, press: Press, steps: StepPolls) -> None:
         """Apply a press, and open the poll that the class arrives at. Raises RequestError."""
         screen, button, poll = self.screen, press.button, self._questions.shown
         if steps:  # A position from `show` may have no step, or one that the lesson lacks.
             screen["step"] = min(screen["step"] or 0, len(steps) - 1)
-        if button in ("go", "join") and press.step is not None:
+        may_move = not (press.keep and self._is_covered)
+        if button in ("go", "join") and press.step is not None and may_move:
             self._move(press.step, steps)
         if button == "join":
             screen["joining"] = True
         elif button == "unjoin" or (screen["joining"] and button in ("forward", "back")):
             screen["joining"] = False
         elif button == "forward":
-            self._forward(press.question, steps, in_challenge)
-        elif button == "back" and not in_challenge:
+            self._forward(press.question, steps)
+        elif button == "back" and may_move and not self.shows_challenge:
             self._move(self._index - 1, steps)
         elif poll and press.question in (None, poll.id):
             self._press_on_poll(press, poll, steps)
         if definition := self.unasked(steps):
             self._polls[str(screen["step"])] = self._questions.add(definition).id
-        self.show_step_poll(not in_challenge)
+        self.show_top()
 
-    def _forward(self, seen: int | None, steps: StepPolls, in_challenge: bool) -> None:
+    def _forward(self, seen: int | None, steps: StepPolls) -> None:
         poll = self._questions.shown
         if poll and poll.open:
             self.screen["goes"] = False
             if seen == poll.id:  # Otherwise a double click would give the answer away.
                 self._reveal(poll)
-        elif poll and self._shows_side_question:
+        elif poll and poll.step is None and self._is_in_use(poll.id):
             self._dismiss(poll)
-        elif not in_challenge and not self.unasked(steps):
+        elif not self.shows_challenge and not self.unasked(steps):
             self._move(self._index + 1, steps, animate=True)
 
     def _press_on_poll(self, press: Press, poll: Question, steps: StepPolls) -> None:
@@ -173,7 +220,7 @@ class Progress:
     def _forget_if_unanswered(self, skipped: Question) -> None:
         """Mark a question without votes as unasked, so that it is asked if the class returns."""
         if skipped is self.poll_at(skipped.step) and not any(each.votes for each in skipped.rounds):
-            del self._polls[str(skipped.step)]
+            self._polls[str(skipped.step)] = SKIPPED
 
     def _reveal(self, poll: Question) -> None:
         poll.open = self.screen["goes"] = False
@@ -201,13 +248,6 @@ class Progress:
         """The current step, where the summary counts as one past the last."""
         return (self.screen["step"] or 0) + self.screen["ended"]
 
-    @property
-    def _shows_side_question(self) -> bool:
-        poll = self._questions.shown
-        return bool(
-            poll and poll.step is None and (poll.open or poll.id > self.screen["dismissed"])
-        )
-
     def unasked(self, steps: StepPolls) -> PollDefinition | None:
         """Return the current step's question, if it has one that is unasked."""
         index = self._index
@@ -217,25 +257,58 @@ class Progress:
         if self._questions.shown and not self._questions.shown.open:
             self._questions.shown = None
 
-    # Other changes
+    # Layers
 
-    def show_step_poll(self, visible: bool) -> None:
-        """Show the current step's poll or set it aside. A side question stays in front."""
-        if not self._shows_side_question:
+    def show_top(self) -> None:
+        """Show the poll of the top layer or, if the lesson is on top, that of its step."""
+        self._layers = [each for each in self._layers if self._is_in_use(each)]
+        shown = self._questions.shown
+        if self._layers:
+            top = self._layers[-1]
+            poll = self._questions.find(top) if isinstance(top, int) else None
+        else:
             poll = self.poll_at(self._index)
             # The join screen delays a poll, but does not interrupt one.
-            is_delayed = self.screen["joining"] and poll is not self._questions.shown
-            self._questions.shown = poll if visible and not is_delayed else None
+            poll = None if self.screen["joining"] and poll is not shown else poll
+        self._questions.shown = poll
+
+    def _is_in_use(self, layer: Layer) -> bool:
+        """Return whether a layer is still in use. A poll that has closed stays for its results."""
+        poll = self._questions.find(layer) if isinstance(layer, int) else None
+        if poll is None:
+            return isinstance(layer, str)
+        return poll.open or (poll is self._questions.shown and poll.id > self.screen["dismissed"])
+
+    @property
+    def _is_covered(self) -> bool:
+        """Whether a layer would still hide the lesson after a move, which clears only results."""
+        return any(isinstance(each, str) for each in self._layers) or bool(self._own_polls)
+
+    @property
+    def _own_polls(self) -> list[Question]:
+        """The open polls among the layers."""
+        polls = (self._questions.find(each) for each in self._layers if isinstance(each, int))
+        return [each for each in polls if each and each.open]
+
+    @property
+    def shows_challenge(self) -> bool:
+        """Whether the challenge is on screen. A poll leaves it there, but a detour replaces it."""
+        named = [each for each in self._layers if isinstance(each, str)]
+        return named[-1:] == ["challenge"]
+
+    # Other changes
 
     def record(self, poll: Question) -> None:
         """Show a poll that has just been asked. It replaces any earlier poll of its step."""
         self._questions.shown = poll
         self.screen["joining"] = False
-        if poll.step is not None:
-            if earlier := self.poll_at(poll.step):
-                earlier.open = False
-            self._polls[str(poll.step)] = poll.id
-            self.screen["outcome"] = None
+        if poll.step is None:
+            self._layers.append(poll.id)
+            return
+        if earlier := self.poll_at(poll.step):
+            earlier.open = False
+        self._polls[str(poll.step)] = poll.id
+        self.screen["outcome"] = None
 
     def follow(self, place: Position) -> bool:
         """Adopt an unvalidated position from `show`, and return whether that changed anything."""
@@ -251,37 +324,85 @@ class Progress:
         )
         return self.screen != before
 
-    def start_challenge(self, aside: bool) -> None:
-        """Clear the screen for a challenge. With `aside`, the lesson's poll waits instead of closing."""
-        self.screen["joining"] = False
-        if aside:
-            self.show_step_poll(False)
+    def make_way(self, request: Ask | Assign) -> None:
+        """Set the shown poll aside if the request keeps it, and otherwise close it."""
         if poll := self._questions.shown:
-            poll.open = False
-            if aside:
-                self._hide_results()
+            poll.open &= request.keep or (request.aside and poll.step is not None)
+            if isinstance(request, Ask) or request.keep or request.aside:
+                self._questions.shown = None
             else:
                 self.screen["dismissed"] = poll.id
 
-    def start_lesson(self) -> None:
-        """Move to the first step of another lesson, whose questions are all unasked."""
-        self.screen, self._polls = screen_at(0), {}
-        self._parked = self._questions.shown = None
+    def start_challenge(self) -> None:
+        """Put a challenge on top. It replaces any other, because a class has one at a time."""
+        self.end_challenge()
+        self._layers.append("challenge")
+        self.screen["joining"] = False
 
-    def suspend(self) -> None:
-        """Park the lesson's step and polls, unless a lesson is already waiting."""
-        self._parked = self._parked or ParkedLesson(screen=self.screen, polls=self._polls)
-        self.screen, self._polls = screen_at(None), {}
+    def end_challenge(self) -> None:
+        """Remove the challenge, wherever it waits."""
+        for layers in (self._layers, *(each["layers"] for each in self._visits.values())):
+            _discard(layers, "challenge")
+
+    def start_detour(self, keep: bool) -> None:
+        """Park the lesson under a detour. Without `keep`, other layers stay on top of the detour."""
+        self._parked = self._parked or Place(screen=self.screen, polls=self._polls)
         self._hide_results()
-        self.show_step_poll(False)
+        self.screen, self._polls = screen_at(None), {}
+        _discard(self._layers, "detour")
+        self._layers.insert(len(self._layers) if keep else 0, "detour")
+        self.show_top()
 
-    def resume(self, in_challenge: bool) -> None:
-        """Return to the parked step and its poll."""
+    def end_detour(self) -> None:
+        """Return to the parked step. A poll or challenge that began on the detour stays on top."""
+        _discard(self._layers, "detour")
         if self._parked:
-            self.screen = {**self._parked["screen"], "goes": False}
-            self._polls, self._parked = self._parked["polls"], None
-            self._hide_results()
-            self.show_step_poll(not in_challenge)
+            self._return_to(self._parked)
+            self._parked = None
+
+    def change_lesson(self, left: LessonKey | None, entered: LessonKey | None) -> None:
+        """Remember the progress in the lesson that the class has `left`, and resume that of `entered`.
+
+        The polls that the class can no longer return to are closed.
+        """
+        visit = Visit(screen=self.screen, polls=self._polls, layers=self._layers, steps="")
+        if left:
+            self._visits[left.id] = {**visit, "steps": left.steps}
+        earlier = self._visits.pop(entered.id, None) if entered else None
+        if not (earlier and entered and earlier["steps"] == entered.steps):
+            earlier = Visit(screen=screen_at(0), polls={}, layers=[], steps="")
+        self._layers = earlier["layers"]
+        self._return_to(earlier)
+        for poll in self._questions:
+            poll.open &= any(
+                poll.id in each["layers"] or poll.id in each["polls"].values()
+                for each in (earlier, *self._visits.values())
+            )
+
+    @property
+    def has_begun(self) -> bool:
+        """Whether the class has moved past the lesson's first step, or has had a poll in it."""
+        return bool(self._index or self._polls)
+
+    def forget_visits(self) -> None:
+        """Forget the lessons that the class has left, so that they start over."""
+        self._visits = {}
+
+    @property
+    def has_challenge(self) -> bool:
+        """Whether a challenge is on screen, or waits where the class can return to it."""
+        waiting = (each["layers"] for each in self._visits.values())
+        return any("challenge" in layers for layers in (self._layers, *waiting))
+
+    def _return_to(self, place: Place) -> None:
+        self._hide_results()
+        self.screen, self._polls = {**place["screen"], "goes": False}, place["polls"]
+        self.show_top()
+
+
+def _discard(layers: list[Layer], layer: Layer) -> None:
+    if layer in layers:
+        layers.remove(layer)
 
 
 def _as_index(value: object) -> int | None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
@@ -60,9 +61,23 @@ def class_csv(classroom: Classroom, headings: Sequence[str]) -> str:
     return to_csv(yield_between([headings, *(row[: len(headings)] for row in rows)]))
 
 
+def _questions(classroom: Classroom) -> list[list[Question]]:
+    """Return the rounds of each question. A lesson's question that is asked anew gains rounds."""
+    askings: dict[object, list[list[Question]]] = {}
+    for rounds in yield_between(classroom.questions.by_question()):
+        first, lesson = rounds[0], classroom.lecture.lesson_of(rounds[0].id)
+        question = lesson and lesson["id"], json.dumps(first.definition, sort_keys=True)
+        askings.setdefault(first.id if first.step is None else question, []).append(rounds)
+    return [
+        [each for rounds in asked if any(each.votes for each in rounds) for each in rounds]
+        or asked[-1]
+        for asked in askings.values()
+    ]
+
+
 def _answered_questions(classroom: Classroom) -> Iterator[tuple[int, list[Question]]]:
     """Yield the number and the rounds of each question, leaving out those without votes."""
-    for number, rounds in enumerate(yield_between(classroom.questions.by_question()), 1):
+    for number, rounds in enumerate(_questions(classroom), 1):
         if answered := [each for each in rounds if each.votes]:
             yield number, answered
 
@@ -98,8 +113,8 @@ def _solvers_by_moves(assignment: Assignment) -> list[tuple[int, int]]:
 
 def _question_rows(classroom: Classroom, by_round: bool) -> Iterator[list[str | int]]:
     """Yield a CSV row for each choice. Unless `by_round`, every round has a number of its own."""
-    for number, rounds in enumerate(classroom.questions.by_question(), 1):
-        for question in yield_between(rounds):
+    for number, rounds in enumerate(_questions(classroom), 1):
+        for round_number, question in enumerate(yield_between(rounds), 1):
             definition, lesson = question.definition, classroom.lecture.lesson_of(question.id)
             for index, count in enumerate(question.counts):
                 yield [
@@ -108,7 +123,7 @@ def _question_rows(classroom: Classroom, by_round: bool) -> Iterator[list[str | 
                     definition["choices"][index],
                     count,
                     "x" if definition.get("right") == index else "",
-                    question.round,
+                    round_number,
                     "",
                     lesson["title"] if lesson else "",
                 ]

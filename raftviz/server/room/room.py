@@ -31,8 +31,9 @@ from raftviz.server.room.programs import problems, require_offered, require_writ
 from raftviz.server.room.quota import RoomQuota
 from raftviz.server.room.reload import Reload
 from raftviz.server.room.situations import ROUTINE_PREFIXES
-from raftviz.server.room.start import RoomStart, library_lesson_id
+from raftviz.server.room.start import RoomStart, lesson_key, library_lesson_id
 from raftviz.server.wire.challenges import DecideResponse, GoalsResponse
+from raftviz.server.wire.lessons import WireStep
 from raftviz.server.wire.requests import (
     ClassRequest,
     ControlRequest,
@@ -80,6 +81,8 @@ class StartLesson:
     """The lesson that `start` opens."""
     returns: bool = False
     """Whether a detour ends if `target` is the lesson that waits."""
+    keep: bool = False
+    """Whether the current lesson waits, and `target` resumes."""
 
 
 Change = ControlRequest | Reload | StartLesson | StartDetour
@@ -383,8 +386,7 @@ class Room:
         raise TypeError(request)
 
     def _press(self, request: Press) -> PressResponse:
-        classroom, lesson = self.classroom, self.session.get("lesson")
-        steps = lesson["steps"] if lesson else []
+        classroom, steps = self.classroom, self._steps
         applied = classroom.press(request, steps, self.active)
         if applied and classroom.position:
             self._outbox.queue_position(classroom.position)
@@ -420,8 +422,11 @@ class Room:
         if request.target["id"] != library_lesson_id(self.home):
             lecture = self.classroom.lecture_after(request.shown, request.target)
             self._end_detour()
+            left, entered = lesson_key(self.session), lesson_key(request.start.session)
             self._release(self._show(request.start))
-            self.classroom.finish_lesson(lecture)
+            self.classroom.change_lesson(lecture, left, entered, request.keep)
+            if self.classroom.progress.has_begun:
+                self.classroom.show_step(self._steps, self.active)
         elif request.returns:
             self._end_detour()
 
@@ -440,7 +445,8 @@ class Room:
         else:
             self.waiting = Waiting(RoomStart(session, left[0], tuple(left[1:]), active), wrong)
         self.classroom.start_detour(
-            {"number": number, "query": change.request.query, "lesson": "lesson" in self.home}
+            {"number": number, "query": change.request.query, "lesson": "lesson" in self.home},
+            change.request.keep,
         )
 
     def _end_detour(self) -> None:
@@ -450,8 +456,12 @@ class Room:
         self._release(self._show(waiting.start))
         if self.attempt:
             self.attempt.wrong = waiting.wrong
-        lesson = self.session.get("lesson")
-        self.classroom.end_detour(lesson["steps"] if lesson else [], self.active)
+        self.classroom.end_detour()
+        self.classroom.show_step(self._steps, self.active)
+
+    @property
+    def _steps(self) -> Sequence[WireStep]:
+        return self.session["lesson"]["steps"] if "lesson" in self.session else ()
 
     def _show(self, start: RoomStart) -> list[Branch]:
         """Replace the session and its branches, and return the previous branches."""

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import hashlib
+import json
 from dataclasses import dataclass
 from typing import Literal
 
@@ -10,7 +12,9 @@ from raftviz.engine.core.clock import from_ms
 from raftviz.server.core.errors import serialize_error
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.branches import Branch
+from raftviz.server.room.polls import step_poll
 from raftviz.server.room.programs import program_info, require_writable
+from raftviz.server.room.progress import LessonKey
 from raftviz.server.wire.responses import SessionInfo
 from raftviz.session import cluster
 from raftviz.simulation import Simulation
@@ -44,6 +48,19 @@ def library_lesson_id(session: SessionInfo) -> str | None:
     """Return the id of the library lesson that a session shows, or None for a sandbox or a draft."""
     is_draft: bool = session.get("draft", False)
     return session["lesson"]["id"] if "lesson" in session and not is_draft else None
+
+
+def lesson_key(session: SessionInfo) -> LessonKey | None:
+    """Return what a class remembers a session's lesson by, or None if the session has no lesson.
+
+    The steps count as the same if they end at the same events and ask the same questions.
+    """
+    if "lesson" not in session:
+        return None
+    lesson = session["lesson"]
+    steps = [(each["end"], step_poll(each["index"], each)) for each in lesson["steps"]]
+    digest = hashlib.sha256(json.dumps(steps, sort_keys=True).encode()).hexdigest()[:16]
+    return LessonKey(library_lesson_id(session) or f"draft:{lesson['id']}", digest)
 
 
 def edition_id(session: SessionInfo) -> str:

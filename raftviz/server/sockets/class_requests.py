@@ -79,7 +79,7 @@ class ClassRequests:
         if isinstance(request, Ask) and request.practice is not None:
             asked = [each.definition for each in room.classroom.questions]
             poll = fresh_poll(KINDS[request.practice], request.language, asked)
-            return Ask(poll, aside=request.aside)
+            return Ask(poll, aside=request.aside, keep=request.keep)
         if isinstance(request, Invite):
             return Invite(*client.new_key())
         if isinstance(request, Teach):
@@ -128,6 +128,7 @@ class ClassRequests:
             PlannedLesson(id=shown, title=titles.get(shown, room.home["title"])),
             PlannedLesson(id=name, title=titles[name]),
             returns=isinstance(request, GoToLesson),
+            keep=request.keep,
         )
 
     def _translate(self, room: Room, press: Press) -> Press:

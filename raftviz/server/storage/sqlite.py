@@ -19,7 +19,7 @@ from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.logs import one_line
 from raftviz.utils.yielding import yield_point
 
-SCHEMA_VERSION = 4
+SCHEMA_VERSION = 5
 
 MIN_SQLITE = (3, 24)
 """The first version with upserts. Before 3.35, an upsert must name its conflict target."""
@@ -121,7 +121,12 @@ CREATE TABLE waiting (
 ) WITHOUT ROWID;
 """
 
-MIGRATIONS = {1: _SCHEMA_1, 2: _SCHEMA_2, 3: _SCHEMA_3, 4: _SCHEMA_4}
+_SCHEMA_5 = """
+-- No table changes. The progress in rooms.class gains "layers" and "visits". Earlier versions would
+-- drop them, and with them the polls that wait.
+"""
+
+MIGRATIONS = {1: _SCHEMA_1, 2: _SCHEMA_2, 3: _SCHEMA_3, 4: _SCHEMA_4, 5: _SCHEMA_5}
 """Migration script for each schema version, applied to the previous version.
 
 An empty file has version 0.

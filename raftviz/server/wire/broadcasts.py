@@ -194,6 +194,8 @@ class ClassProgress(ClassScreen):
 
     version: int
     questions: dict[str, StepPoll]
+    waiting: int
+    """The number of the teacher's own polls that wait under what is shown."""
 
 
 class ClassState(TypedDict):

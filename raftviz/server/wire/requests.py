@@ -449,25 +449,33 @@ class Plan(ClassRequest):
 class NextLesson(GroupRequest):
     """Request to move the class to its lecture's next lesson.
 
-    It names the lesson, so that two devices that send it at once do not skip one.
+    It names the lesson, so that two devices that send it at once do not skip one. `keep` is as for
+    `goto`.
     """
 
     lesson: Annotated[str, _LESSON]
+    keep: Annotated[bool, _FLAG] = False
 
 
 @message("goto", "presenter", cost=4)
 class GoToLesson(GroupRequest):
-    """Request to move the class to any lesson of the library."""
+    """Request to move the class to any lesson of the library.
+
+    With `keep`, the lesson that the class leaves waits with its step and polls, and one that it has
+    visited resumes. Otherwise, all polls close, and the lesson starts over.
+    """
 
     lesson: Annotated[str, _LESSON]
     language: Annotated[str, _LANGUAGE] = "en"
+    keep: Annotated[bool, _FLAG] = False
 
 
 @message("detour", "presenter", cost=4)
 class Detour(GroupRequest):
     """Request to take the class to a sandbox or a saved session, given as for `open`.
 
-    It does nothing unless `number` is one more than the class's `detours`.
+    It does nothing unless `number` is one more than the class's `detours`. With `keep`, the
+    teacher's own poll or challenge waits too, instead of covering the detour.
     """
 
     number: Annotated[int, _NUMBER]
@@ -476,6 +484,7 @@ class Detour(GroupRequest):
     deflated: Annotated[str | None, _DEFLATED] = None
     query: Annotated[str, WireField(long_text(Part("message.query"), MAX_QUERY_CHARACTERS))] = ""
     """The query and fragment of the cluster's own URL, which tell the pages what to open beside it."""
+    keep: Annotated[bool, _FLAG] = False
 
     def __post_init__(self) -> None:
         if sum(each is not None for each in (self.sandbox, self.session, self.deflated)) != 1:
@@ -510,6 +519,7 @@ class Press(ClassRequest):
     """The `number`th press on a device, which was showing a `version` of the class's progress.
 
     `question` is the poll that it was showing. The server fills in the `translated` steps.
+    With `keep`, the lesson stays at its step while a poll or a challenge covers it.
     """
 
     button: Annotated[Button, WireField(choice(*get_args(Button)))]
@@ -520,6 +530,7 @@ class Press(ClassRequest):
     question: Annotated[int | None, _NUMBER] = None
     language: Annotated[str, _LANGUAGE] = "en"
     translated: Sequence[StepTexts] = ()
+    keep: Annotated[bool, _FLAG] = False
 
     def __post_init__(self) -> None:
         if self.button == "go" and self.step is None:
@@ -543,13 +554,14 @@ class Ask(ClassRequest):
     """Request to open a poll question.
 
     If `practice` names a kind of practice question, the server fills in a fresh `question`.
-    With `aside`, an open lesson poll waits instead of closing.
+    With `keep`, any open poll waits instead of closing. With `aside`, only a lesson's does.
     """
 
     question: Annotated[PollDefinition | None, WireField(_QUESTION)] = None
     practice: Annotated[str | None, WireField(choice(*KINDS))] = None
     language: Annotated[str, _LANGUAGE] = "en"
     aside: Annotated[bool, _FLAG] = False
+    keep: Annotated[bool, _FLAG] = False
 
     def __post_init__(self) -> None:
         if self.question is None and self.practice is None:
@@ -595,13 +607,14 @@ class AskAgain(ClassRequest):
 class Assign(AssignmentRequest):
     """Request to set a challenge for the class. The server fills in `title`.
 
-    With `aside`, an open lesson poll waits instead of closing.
+    `keep` and `aside` are as for `ask`.
     """
 
     challenge: Annotated[str, _LESSON]
     language: Annotated[str, _LANGUAGE] = "en"
     title: str = ""
     aside: Annotated[bool, _FLAG] = False
+    keep: Annotated[bool, _FLAG] = False
 
 
 @message("unassign", "presenter", cost=1)

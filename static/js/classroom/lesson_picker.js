@@ -53,7 +53,8 @@ export function createLessonPicker({ model, ask, dispatch }) {
       number ? t('header.number', { number }) : t('course.deeper'),
       ...(minutes ? [t('catalogue.minutes', { count: minutes })] : []),
     ];
-    const move = () => ask('goto', { lesson: id, language: language() }).then(() => root.close(), showProblem);
+    const move = () =>
+      ask('goto', { lesson: id, language: language(), keep: true }).then(() => root.close(), showProblem);
     const isCurrent = id === currentId();
     return createButton(
       [html('strong', { text: name }), html('span', { text: facts.join(' · ') })],

@@ -108,6 +108,7 @@ export function mainDetail({ classroom: { question, upcoming, people = 0 }, less
 /** Returns the line that says what the class has left and can return to, if anything. @param {State} model */
 export function waitingText({ classroom: { detour, progress, joining, ended } }) {
   if (joining || ended) return '';
+  if (progress?.waiting) return t('remote.aside.own', { count: progress.waiting });
   if (detour?.lesson) return t('remote.aside.lesson');
   const aside = Object.entries(progress?.questions ?? {}).findLast(([, { state }]) => state === 'aside');
   return aside ? t('remote.aside.poll', { step: Number(aside[0]) + 1 }) : '';

@@ -16,6 +16,13 @@ export function classActivity({ joining, question, dismissed, challenge, acts },
 }
 
 /**
+ * Returns whether this page is a projector on which a challenge or a practice question has replaced the cluster.
+ * @param {Classroom} classroom
+ */
+export const hidesCluster = ({ projecting, challenge, question }) =>
+  projecting && Boolean(challenge || question?.practice);
+
+/**
  * Returns the teacher's current step if its answer is shown to the class, or else null.
  * @param {Classroom} classroom
  */

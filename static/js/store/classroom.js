@@ -87,6 +87,7 @@
  * @property {boolean} joining Whether the projector shows the join screen.
  * @property {number} dismissed The id of the last question that the teacher dismissed.
  * @property {Record<number, {state: 'open'|'aside'|'revealed', id: number}>} questions The asked ones, by step.
+ * @property {number} waiting The number of the teacher's own polls that wait under what is shown.
  */
 
 /**

@@ -4,7 +4,8 @@ A request may be lost, repeated or overtaken, even across a restart. Messages to
 order, as on a socket, but late, and are lost when it reconnects.
 
 Screens must agree, a question must be asked only once, no student may be sent an answer early, and
-no acknowledged vote may be lost.
+no acknowledged vote may be lost. Classes with odd seeds send `keep`, as today's pages do, and also
+move between lessons. In them, every poll must come back until a teacher ends it.
 """
 
 from __future__ import annotations
@@ -17,7 +18,9 @@ from dataclasses import dataclass, field, replace
 
 from raftviz import lessons
 from raftviz.errors import Error
+from raftviz.practice.catalog import KINDS
 from raftviz.server.content.library import LessonLibrary
+from raftviz.server.content.practice_polls import practice_poll
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.errors import ErrorCode, RequestError
@@ -26,17 +29,35 @@ from raftviz.server.core.rate_limit import TokenBucket, Visitor
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.detour import StartDetour
 from raftviz.server.room.report import class_report
+from raftviz.server.room.room import Change
 from raftviz.server.sockets import answer_keys
+from raftviz.server.sockets.class_requests import ClassRequests
 from raftviz.server.sockets.client import ConnectedClient
 from raftviz.server.storage import Database, RoomStore
 from raftviz.server.wire.messages import parse
-from raftviz.server.wire.requests import Answer, Detour, Press, Reply, Request, Teach
+from raftviz.server.wire.requests import (
+    Answer,
+    Ask,
+    Detour,
+    GoToLesson,
+    Press,
+    Reply,
+    Request,
+    Teach,
+)
 from raftviz.utils.generators import finish
 from tests.server.room.class_properties import AGREE, EARLY, ClassProperties, Json
 
 LESSON = "election"
 """It has a question and a prediction in consecutive steps."""
-LIBRARY = LessonLibrary([lessons.find(LESSON)])
+LESSONS = (LESSON, "leader-crash")
+LIBRARY = LessonLibrary([lessons.find(each) for each in LESSONS])
+STEPS = {each: LIBRARY.start(each).session["lesson"]["steps"] for each in LESSONS}
+ASKING = {
+    lesson: [each["index"] for each in steps if each["ask"] or each["predict"]]
+    for lesson, steps in STEPS.items()
+}
+PRACTICE = practice_poll(KINDS["vote"].generate(1), "en")
 LIMITS = Limits()
 ACTIONS = 200
 BUTTONS = [
@@ -75,7 +96,9 @@ class Page:
     def screen(self) -> tuple[object, ...]:
         """Return what must be the same on every page. An outdated position adds no details."""
         poll, challenge = self.state["question"] or {}, self.state["challenge"] or {}
-        shown = [poll.get(key) for key in ("id", "open", "round", "answers")]
+        # Students do not get the count of a practice poll.
+        keys = ("id", "open", "round", *(() if "practice" in poll else ("answers",)))
+        shown = [poll.get(key) for key in keys]
         progress = self.state["progress"]
         is_current = self.place and self.place["version"] == progress["version"]
         assert not is_current or self.place["step"] == progress["step"], AGREE
@@ -93,9 +116,8 @@ class ClassSequence:
         self.students = [Page("student0", ClientRole.VIEWER)]
         self.start_server()
         self.room = self.rooms.create(LIBRARY.start(LESSON), "", 0.0)
-        self.steps = self.room.session["lesson"]["steps"]
-        self.asking = [each["index"] for each in self.steps if each["ask"] or each["predict"]]
-        self.properties = ClassProperties(set(self.asking))
+        self.keep = seed % 2 == 1
+        self.properties = ClassProperties(ASKING, self.keep)
         for request in (Teach(True, "1234567"), Press("join", 0, "first", 1)):
             self.room.submit(request, lambda _: None)
         self.update()
@@ -113,7 +135,8 @@ class ClassSequence:
             self.vote: 14,
             self.peek: 5,
             self.show: 3,
-            self.ask_aside: 1,
+            self.ask_aside: 3 if self.keep else 1,
+            self.change_lesson: 2 if self.keep else 0,
             self.challenge: 1,
             self.experiment: 1,
             self.detour: 2,
@@ -130,6 +153,37 @@ class ClassSequence:
         self.restart()
         self.properties.check_report(class_report(self.room.classroom))
         assert self.settle() == screen, AGREE
+        if self.keep:
+            self.uncover_everything()
+            self.properties.check_nothing_was_lost()
+
+    def uncover_everything(self) -> None:
+        """Return to each lesson, close whatever covers it, and visit the steps whose polls wait."""
+        page = self.teachers[0]
+
+        def request(name: str, **fields: object) -> None:
+            self.handle(page, name, fields)
+            self.settle()
+
+        for lesson in LESSONS:
+            request("goto", lesson=lesson, keep=True)
+            for _ in range(ACTIONS):
+                progress, poll = page.state["progress"], page.state["question"]
+                aside = [
+                    int(step)
+                    for step, each in progress["questions"].items()
+                    if each["state"] == "aside"
+                ]
+                if poll and (poll["open"] or "step" not in poll):
+                    request("press", **self.press_fields(page, "forward", poll))
+                elif challenge := page.state["challenge"]:
+                    request("unassign", assignment=challenge["id"])
+                elif progress["joining"]:
+                    request("press", **self.press_fields(page, "unjoin", None))
+                elif aside:
+                    request("press", **self.press_fields(page, "go", None) | {"step": aside[0]})
+                else:
+                    break
 
     # People
 
@@ -139,20 +193,23 @@ class ClassSequence:
         if not poll and button in ("reveal", "skip", "dismiss", "again"):
             return
         is_animating = button == "forward" and self.rng.random() < 0.5
+        self.send(page, "press", **self.press_fields(page, button, None if is_animating else poll))
+
+    def press_fields(self, page: Page, button: str, poll: Json | None) -> Json:
         page.presses += 1
-        self.send(
-            page,
-            "press",
-            button=button,
-            version=page.state["progress"]["version"],
-            device=f"{page.name}{page.reloads}",
-            number=page.presses,
-            step=self.random_step() if button == "go" else None,
-            question=poll["id"] if poll and not is_animating else None,
-        )
+        return {
+            "button": button,
+            "version": page.state["progress"]["version"],
+            "device": f"{page.name}{page.reloads}",
+            "number": page.presses,
+            "step": self.random_step() if button == "go" else None,
+            "question": poll["id"] if poll else None,
+            "keep": self.keep,
+        }
 
     def random_step(self) -> int:
-        return self.rng.choice([*self.asking, self.rng.randint(0, len(self.steps))])
+        lesson = self.room.home["lesson"]["id"]
+        return self.rng.choice([*ASKING[lesson], self.rng.randint(0, len(STEPS[lesson]))])
 
     def vote(self) -> None:
         page = self.rng.choice(self.students)
@@ -169,14 +226,20 @@ class ClassSequence:
 
     def ask_aside(self) -> None:
         question = {"text": "Which?", "choices": ["a", "b"], "right": 0, "why": "Because."}
-        self.send(self.rng.choice(self.teachers), "ask", question=question, aside=True)
+        asked = self.rng.choice([{"question": question}, {"practice": "vote"}])
+        self.send(self.rng.choice(self.teachers), "ask", **asked, aside=True, keep=self.keep)
+
+    def change_lesson(self) -> None:
+        self.send(
+            self.rng.choice(self.teachers), "goto", lesson=self.rng.choice(LESSONS), keep=True
+        )
 
     def challenge(self) -> None:
         page = self.rng.choice(self.teachers)
         if current := page.state["challenge"]:
             self.send(page, "unassign", assignment=current["id"])
         elif self.rng.random() < 0.4:
-            self.send(page, "assign", challenge="two-leaders", aside=True)
+            self.send(page, "assign", challenge="two-leaders", aside=True, keep=self.keep)
 
     def experiment(self) -> None:
         page = self.rng.choice(self.teachers)
@@ -189,7 +252,8 @@ class ClassSequence:
         page = self.rng.choice(self.teachers)
         number = page.state.get("detours", 0)
         if self.rng.random() < 0.25:
-            self.send(page, "detour", number=number + 1, sandbox={"nodes": 3, "seed": 1})
+            sandbox = {"nodes": 3, "seed": 1}
+            self.send(page, "detour", number=number + 1, sandbox=sandbox, keep=self.keep)
         elif number:
             self.send(page, "return", number=number)
 
@@ -275,7 +339,18 @@ class ClassSequence:
             except Error as error:
                 respond(error)
         else:
-            self.room.submit(_complete(request, page), respond)
+            self.room.submit(self.complete(request, page), respond)
+
+    def complete(self, request: Request, page: Page) -> Change:
+        """Fill in what the socket handlers would."""
+        if isinstance(request, Detour):
+            return StartDetour(request, start_sandbox(request.sandbox, LIMITS))
+        if isinstance(request, GoToLesson):
+            requests = ClassRequests(self.rooms, LIBRARY, LIMITS, lambda: 0.0)
+            return requests.lesson_change(self.room, request)
+        if isinstance(request, Ask) and request.practice:
+            return replace(request, question=PRACTICE)
+        return replace(request, voter=page.name) if isinstance(request, Reply) else request
 
     def update(self, seconds: float = 0.0) -> None:
         self.now += seconds
@@ -299,13 +374,6 @@ def _client(page: Page) -> ConnectedClient:
     """Return a page's client on a server without a teacher key, which withholds the least."""
     limit = TokenBucket(1, 1)
     return ConnectedClient(page.name, "", "", Visitor("", None), limit, limit, teacher_access=True)
-
-
-def _complete(request: Request, page: Page) -> Request | StartDetour:
-    """Fill in what the socket handlers would."""
-    if isinstance(request, Detour):
-        return StartDetour(request, start_sandbox(request.sandbox, LIMITS))
-    return replace(request, voter=page.name) if isinstance(request, Reply) else request
 
 
 def check_sequences(seeds: range) -> Counter[str]:

@@ -7,4 +7,4 @@ from tests.server.room.class_sequences import BUTTONS, check_sequences
 
 def test_random_classes_keep_their_properties():
     messages = {"reply", "answer", "show", "ask", "assign", "unassign", "do", "detour", "return"}
-    assert check_sequences(range(40)).keys() >= {*BUTTONS, *messages}
+    assert check_sequences(range(40)).keys() >= {*BUTTONS, *messages, "goto"}

@@ -69,9 +69,9 @@ def test_single_user_room_sends_no_class_updates() -> None:
 def test_only_the_teacher_is_told_whether_any_question_has_a_vote():
     classroom = room_with_student().room.classroom
     for _ in range(2):
-        asked = classroom.questions.ask({"text": "Which?", "choices": ["a", "b"]})
+        asked = classroom.questions.add({"text": "Which?", "choices": ["a", "b"]})
     assert classroom.to_json(True, 1)["answered"] is False
     classroom.questions.vote(asked.id, "voter", 0)
-    classroom.questions.ask({"text": "And now?", "choices": ["a", "b"]})
+    classroom.questions.add({"text": "And now?", "choices": ["a", "b"]})
     assert classroom.to_json(True, 1)["answered"] is True
     assert "answered" not in classroom.to_json(False, 1)

@@ -11,15 +11,16 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.room.classroom import Classroom
 from raftviz.server.room.polls import Questions
 from raftviz.server.room.report import class_csv
+from raftviz.server.wire.requests import Ask
 
 POLL = {"text": "Which?", "choices": ["a", "b"]}
 
 
 def test_resent_vote_counts_once_and_is_confirmed_after_the_question_closes():
     questions = Questions()
-    first = questions.ask(POLL)
+    first = questions.add(POLL)
     questions.vote(first.id, "ann", 1)
-    questions.ask(POLL)
+    questions.close(first.id)
     questions.vote(first.id, "ann", 1)
     for voter, choice in (("ann", 0), ("bob", 1)):
         with pytest.raises(RequestError):
@@ -29,7 +30,7 @@ def test_resent_vote_counts_once_and_is_confirmed_after_the_question_closes():
 
 def exported(choice):
     classroom = Classroom(Limits())
-    classroom.ask({"text": "Which?", "choices": [choice, "b"]})
+    classroom.ask(Ask({"text": "Which?", "choices": [choice, "b"]}))
     return list(csv.reader(class_csv(classroom, "abcde").splitlines()))[1][2]
 
 

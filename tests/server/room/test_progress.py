@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import csv
+from dataclasses import replace
 
 import pytest
 
@@ -12,6 +13,7 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.room.classroom import Classroom
 from raftviz.server.room.polls import Question, Questions, step_poll
 from raftviz.server.room.report import class_csv, class_report
+from raftviz.server.room.room import StartLesson
 from raftviz.server.wire.requests import (
     Ask,
     Assign,
@@ -27,7 +29,7 @@ from raftviz.server.wire.requests import (
 from tests.server.room_helpers import lesson, sandbox
 from tests.server.storage_helpers import detour
 
-LIBRARY = LessonLibrary([lessons.find("election")])
+LIBRARY = LessonLibrary([lessons.find("election"), lessons.find("leader-crash")])
 SIDE = {"text": "Which?", "choices": ["a", "b"]}
 
 
@@ -381,3 +383,70 @@ def test_class_stored_without_progress_keeps_a_poll_that_was_not_skipped(is_open
 def test_prediction_whose_outcome_is_not_a_choice_has_no_correct_one():
     prediction = {"question": "Who leads?", "choices": ["node1", "node2"], "answer": "node3"}
     assert "right" not in step_poll(0, {"ask": None, "predict": prediction})
+
+
+def test_position_without_a_version_stays_as_sent_whatever_its_fields():
+    teacher = Teacher()
+    place = {"version": "mine", "step": "intro"}
+    for request in (Show(place), Ask(SIDE), Close(2)):
+        teacher.request(request)
+    assert teacher.classroom.position == place
+
+
+def test_skipped_question_keeps_its_answer_and_is_listed_once():
+    teacher = Teacher()
+    teacher.press("skip")
+    assert teacher.classroom.withholds(2)
+    teacher.press("back")
+    teacher.request(Reply(teacher.poll["id"], 0, "ann"))
+    rows = list(csv.reader(class_csv(teacher.classroom, "abcdef").splitlines()))[1:]
+    asked = [(row[0], row[5]) for row in rows if row[1] == teacher.poll["text"]]
+    assert asked == [("1", "1")] * len(teacher.poll["choices"])
+
+
+def move(teacher, lesson_id, keep=True, **changed_step):
+    """Take the class to a lesson, optionally with a change to the step of its first question."""
+    start = LIBRARY.start(lesson_id)
+    steps = list(start.session["lesson"]["steps"])
+    steps[2] = {**steps[2], **changed_step}
+    session = {**start.session, "lesson": {**start.session["lesson"], "steps": steps}}
+    shown = teacher.harness.room.home["lesson"]["id"]
+    names = [{"id": each, "title": each} for each in (shown, lesson_id)]
+    teacher.request(StartLesson(replace(start, session=session), *names, keep=keep))
+
+
+@pytest.mark.parametrize(
+    ("change", "resumes"),
+    [
+        ({}, True),
+        ({"html": "A typo is fixed."}, True),
+        ({"end": 1}, False),
+        ({"keep": False}, False),
+    ],
+)
+def test_lesson_resumes_with_its_poll_unless_its_steps_changed(change, resumes):
+    teacher = Teacher()
+    teacher.request(Reply(1, 0, "ann"))
+    move(teacher, "leader-crash")
+    assert teacher.poll is None and not teacher.classroom.is_polling(2)
+    assert teacher.classroom.polled_lessons(2) == {"election"}
+    move(teacher, "election", **change)
+    assert (teacher.progress["step"], teacher.states) == ((2, {2: "open"}) if resumes else (0, {}))
+    assert teacher.classroom.is_polling(2) is resumes
+    teacher.press("go", step=2)
+    teacher.request(Reply(teacher.poll["id"], 0, "bob"))
+    (question,) = class_report(teacher.classroom)["questions"]
+    assert [each[0] for each in question["rounds"]] == ([2] if resumes else [1, 1])
+
+
+@pytest.mark.parametrize("keep", [True, False])
+def test_detour_covers_a_challenge_and_a_poll_only_with_keep(keep):
+    teacher = Teacher()
+    teacher.request(Assign("two-leaders", keep=True))
+    teacher.request(Ask(SIDE, keep=True))
+    change = detour(1)
+    teacher.request(replace(change, request=replace(change.request, keep=keep)))
+    state = teacher.classroom.to_json(False, 0)
+    assert [state["question"] is None, state["challenge"] is None] == [keep, keep]
+    teacher.request(EndDetour(1))
+    assert teacher.poll["open"] and teacher.classroom.to_json(False, 0)["challenge"]

@@ -14,6 +14,7 @@ from raftviz.practice.catalog import KINDS, VERSION
 from raftviz.server.content.practice_polls import fresh_poll, practice_poll
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.classroom import Classroom
+from raftviz.server.wire.requests import Ask
 from tests.server.process import Client, Server
 from tests.tables import for_each
 
@@ -67,7 +68,7 @@ def test_fixed_pool_repeats_no_question_until_it_runs_out() -> None:
 
 def test_vote_does_not_resend_the_picture_to_students() -> None:
     classroom = Classroom(Limits())
-    question = classroom.ask(practice_poll(KINDS["vote"].generate(1), "en"))
+    question = classroom.ask(Ask(practice_poll(KINDS["vote"].generate(1), "en")))
     before = classroom.to_json(can_control=False, viewers=2)
     classroom.vote(question.id, "ann", 0)
     assert classroom.to_json(can_control=False, viewers=2) == before

@@ -13,7 +13,7 @@ import pytest
 
 from raftviz.server.storage.redis_scripts import FORMAT, ROOM
 from raftviz.server.storage.sqlite import SCHEMA_VERSION
-from raftviz.server.wire.requests import EndDetour, Reply
+from raftviz.server.wire.requests import Ask, EndDetour, Press, Reply
 from tests.server.storage.test_detours import LIBRARY, send
 from tests.server.storage.test_redis_rooms import Process
 from tests.server.storage.test_redis_samples import FIXTURES, redis_server, write_keys  # noqa: F401
@@ -55,3 +55,15 @@ def test_class_in_redis_returns(number, redis_server, caplog):  # noqa: F811
 
 def test_no_sample_is_newer_than_its_format():
     assert not (FOLDER / f"redis-{FORMAT + 1}.json").exists()
+
+
+def test_class_of_format_4_keeps_its_own_poll_on_a_challenge_on_a_detour(tmp_path):
+    with closing(sqlite3.connect(tmp_path / "rooms.sqlite3")) as connection:
+        connection.executescript((FIXTURES / "rooms" / "format-4.sql").read_text("utf-8"))
+    stored = StoredRooms(tmp_path, LIBRARY)
+    room = stored.load(stored.disk.by_code("1234567"))
+    send(stored, room, Ask({"text": "And?", "choices": ["a", "b"]}, keep=True))
+    send(stored, room, Press("skip", room.classroom.progress.version, "laptop", 1))
+    state = stored.load(room.id).classroom.to_json(True, 0)
+    assert (state["question"]["open"], state["question"]["counts"]) == (True, [1, 0])
+    assert (state["challenge"]["solved"], state["detour"]["number"]) == (1, 1)

@@ -3,6 +3,7 @@
  * page draws the progress that comes back.
  */
 
+import { hidesCluster } from '../../lib/class_activity.js';
 import { errorReporter } from '../../lib/error_text.js';
 import { t } from '../../lib/i18n.js';
 import { rememberEnded } from '../../lib/taught_rooms.js';
@@ -84,6 +85,9 @@ const NAVIGATION_ACTIONS = new Set([
   'inspect',
   'replay',
 ]);
+
+/** The navigation actions that become presses, which the room judges. */
+const PRESS_ACTIONS = new Set(['forward', 'next', 'back']);
 
 /** Other actions whose result a teacher shares with the class. */
 const VIEW_ACTIONS = new Set([
@@ -184,6 +188,7 @@ export function withClassActions(page, handlers) {
   for (const type of /** @type {Array<keyof Handlers>} */ ([...NAVIGATION_ACTIONS, ...VIEW_ACTIONS])) {
     const handler = /** @type {(action: unknown) => void} */ (all[type]);
     all[type] = (/** @type {unknown} */ action) => {
+      if (NAVIGATION_ACTIONS.has(type) && !PRESS_ACTIONS.has(type) && hidesCluster(classroom())) return;
       if (isTeacher()) sharing.setOwn(true);
       else if (NAVIGATION_ACTIONS.has(type)) student.stopFollowing();
       handler(action);

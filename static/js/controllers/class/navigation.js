@@ -53,7 +53,7 @@ export function createClassNavigation(context, { press, isPending, mayGoBack }, 
     else if (challenge) forwardInChallenge(challenge).catch(showError);
     else if (!lesson || lessonPlayer.partway()) next(held);
     else if (lessonPlayer.ended() ? mayGoBack() : isPending()) press('forward');
-    else if (lessonPlayer.ended() && upcoming) room.ask('next', { lesson: upcoming.id }).catch(showError);
+    else if (lessonPlayer.ended() && upcoming) room.ask('next', { lesson: upcoming.id, keep: true }).catch(showError);
     else if (lessonPlayer.ended()) context.showDialog('report');
     else if (step === lesson.steps.length - 1 && player.seq() < lesson.steps[step].end) press('go', step);
     else press('forward');
@@ -70,17 +70,17 @@ export function createClassNavigation(context, { press, isPending, mayGoBack }, 
   }
 
   /**
-   * Handles Next or Back, which first leave the join screen, and do not move the lesson behind a challenge.
+   * Handles Next or Back, which first leave the join screen, and do not move the lesson behind a challenge or a poll.
    * @param {'skip'|'forward'|'back'} button
    * @param {() => void} moveLocally
    */
   function move(button, moveLocally) {
-    const { joining, challenge, projecting } = classroom();
+    const { joining, challenge, projecting, question } = classroom();
     if (!isTeaching()) moveLocally();
     else if (joining) press('unjoin');
     else if (projecting && challenge) {
       if (challenge.replay) requests.showSolution({ type: 'showSolution', number: null });
-    } else if (store.lesson()) press(button);
+    } else if (store.lesson() || (question && question.step === undefined)) press(button);
     else moveLocally();
   }
 
