@@ -633,7 +633,7 @@
  *   | {type: 'tryHere'}
  *   | {type: 'composeQuestion'}
  *   | {type: 'askPractice', kind: string}
- *   | {type: 'askClass', question: {text: string, choices: string[], kind?: string, right?: number, why?: string}}
+ *   | {type: 'askClass', question: import('./classroom/compose.js').OwnQuestion}
  *   | {type: 'closeQuestion'}
  *   | {type: 'skipQuestion'}
  *   | {type: 'replyClass', choice: number}

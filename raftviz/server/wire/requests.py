@@ -197,7 +197,8 @@ class PollDefinition(TypedDict):
     """A poll question as the teacher sends it.
 
     `right` is the index of the correct choice, and `why` explains it. Only the server sets
-    `practice`, which is keyed by language, and `solution`.
+    `practice`, which is keyed by language, and `solution`. A page shows the choices of a `preset`,
+    and the generic text of a `spoken` question, in its own language.
     """
 
     text: str
@@ -206,6 +207,8 @@ class PollDefinition(TypedDict):
     why: NotRequired[str]
     step: NotRequired[int]
     kind: NotRequired[Literal["ask", "predict", "nodes"]]
+    preset: NotRequired[Literal["yesNo", "letters"]]
+    spoken: NotRequired[bool]
     practice: NotRequired[Mapping[str, PracticeTexts]]
     solution: NotRequired[PracticeSolution]
 
@@ -248,6 +251,8 @@ _QUESTION = fields(
         "why": text(Part("message.why"), 500),
         "step": _NUMBER.schema,
         "kind": choice("ask", "predict", "nodes"),
+        "preset": choice("yesNo", "letters"),
+        "spoken": _FLAG.schema,
     },
 )
 

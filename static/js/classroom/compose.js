@@ -2,7 +2,16 @@
 
 import { createButton, firstClickOnly, html, keyed, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
+import { presetChoices } from './poll.js';
 import { createPracticePicker } from './practice_picker.js';
+
+/**
+ * @typedef {Pick<
+ *   import('../store/classroom.js').ClassQuestion,
+ *   'text'|'choices'|'kind'|'right'|'why'|'preset'|'spoken'
+ * >} OwnQuestion
+ */
+/** @typedef {{label: string, choices?: string[], preset?: OwnQuestion['preset']}} Preset */
 
 /** The maximum number of choices in a question. */
 const MAX_CHOICES = 6;
@@ -24,15 +33,16 @@ export function composedQuestion({ text: question, choices, right, why }) {
 
 /**
  * Returns the polls that take one tap, for a question that the teacher asks aloud.
- * @returns {Array<{label: string, choices: string[]|null}>} Null choices stand for the cluster's nodes.
+ * @returns {Preset[]} One without choices offers the cluster's nodes.
  */
 const presets = () => [
-  { label: t('compose.preset.yesNo'), choices: [t('compose.yes'), t('compose.no')] },
+  { label: t('compose.preset.yesNo'), choices: presetChoices('yesNo', 2), preset: 'yesNo' },
   ...['ABC', 'ABCD'].map((letters) => ({
     label: [...letters].join(' / '),
-    choices: [...letters].map((letter) => t('compose.choice', { place: letter })),
+    choices: presetChoices('letters', letters.length),
+    preset: /** @type {const} */ ('letters'),
   })),
-  { label: t('compose.preset.nodes'), choices: null },
+  { label: t('compose.preset.nodes') },
 ];
 
 /**
@@ -59,7 +69,7 @@ export function createQuestionForm({ model, dispatch }) {
   const presetButtons = presets().map((each) =>
     createButton(
       each.label,
-      firstClickOnly(() => askPreset(each.choices)),
+      firstClickOnly(() => askPreset(each)),
     ),
   );
   const practice = createPracticePicker((kind) => {
@@ -124,17 +134,18 @@ export function createQuestionForm({ model, dispatch }) {
     send(made, nodes.checked);
   }
 
-  /** @param {string[]|null} labels */
-  function askPreset(labels) {
+  /** @param {Preset} chosen */
+  function askPreset({ choices: labels, preset }) {
     const { lesson, step, origin, nodes: names } = model();
     // The step's title tells the spoken questions apart in the report, but a question's title would seem to be asked.
     const at = lesson?.steps[step] ?? origin.step;
     const title = at?.ask || at?.predict ? t('compose.spoken.side', { step: at.index + 1 }) : at?.title;
     const spoken = title ? t('compose.spoken.at', { step: title }) : t('compose.spoken');
-    send({ text: question.value.trim() || spoken, choices: labels ?? names }, labels === null);
+    const written = question.value.trim();
+    send({ text: written || spoken, spoken: !written, choices: labels ?? names, ...(preset && { preset }) }, !labels);
   }
 
-  /** @param {ReturnType<typeof composedQuestion>} made @param {boolean} isAboutNodes */
+  /** @param {OwnQuestion} made @param {boolean} isAboutNodes */
   function send(made, isAboutNodes) {
     dispatch({ type: 'askClass', question: { ...made, ...(isAboutNodes && { kind: 'nodes' }) } });
     root.close();

@@ -2,7 +2,7 @@
 
 import { choiceOrder } from '../lib/choice_order.js';
 import { gradeChoice } from '../lib/choice_verdict.js';
-import { language } from '../lib/i18n.js';
+import { language, t } from '../lib/i18n.js';
 import { urlOf } from '../lib/urls.js';
 
 /** @import { Model } from '../types.js' */
@@ -61,21 +61,35 @@ export function practiceReasons(question) {
   };
 }
 
-/**
- * @param {Pick<Model, 'session'>} model
- * @param {Pick<ClassQuestion, 'kind'|'step'|'choices'|'practice'>} question
- * @returns {string[]} The choices in the page's language.
- */
-export const choiceTexts = (model, question) =>
-  (practiceTexts(question) ?? lessonQuestion(model, question) ?? question).choices;
+/** @param {number} position */
+export const letterAt = (position) => String.fromCharCode(65 + position);
+
+/** Returns a preset's choices in the page's language. @param {ClassQuestion['preset']} preset @param {number} count */
+export const presetChoices = (preset, count) =>
+  preset === 'yesNo'
+    ? [t('compose.yes'), t('compose.no')]
+    : Array.from({ length: count }, (_, index) => t('compose.choice', { place: letterAt(index) }));
 
 /**
  * @param {Pick<Model, 'session'>} model
- * @param {Pick<ClassQuestion, 'kind'|'step'|'choices'|'text'|'practice'>} question
+ * @param {Pick<ClassQuestion, 'kind'|'step'|'choices'|'practice'|'preset'>} question
+ * @returns {string[]} The choices in the page's language.
+ */
+export function choiceTexts(model, question) {
+  const { choices } = practiceTexts(question) ?? lessonQuestion(model, question) ?? question;
+  const translated = question.preset ? presetChoices(question.preset, choices.length) : choices;
+  return translated.length === choices.length ? translated : choices;
+}
+
+/**
+ * @param {Pick<Model, 'session'>} model
+ * @param {Pick<ClassQuestion, 'kind'|'step'|'choices'|'text'|'practice'|'spoken'>} question
  * @returns {string} The question in the page's language.
  */
 export const questionText = (model, question) =>
-  practiceTexts(question)?.title ?? lessonQuestion(model, question)?.question ?? question.text;
+  practiceTexts(question)?.title ??
+  lessonQuestion(model, question)?.question ??
+  (question.spoken ? t('compose.spoken') : question.text);
 
 /**
  * @param {Pick<ClassQuestion, 'answers'|'counts'>} question
@@ -124,7 +138,7 @@ export function pollRows(model, question, { tally = false } = {}) {
   const chosen = isPending ? pendingVote.choice : votes[id];
   return letterOrder(model, question).map((index, position) => ({
     index,
-    letter: String.fromCharCode(65 + position),
+    letter: letterAt(position),
     text: choices[index],
     ...choiceFeedback(model, question, index),
     ...((tally || !open) && { count: counts?.[index], before: earlier?.[0]?.[index] }),

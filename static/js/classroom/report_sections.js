@@ -4,7 +4,7 @@ import { html } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { createBars } from './bars.js';
 import { createPracticeFigure } from './practice_figure.js';
-import { choiceTexts, letterOrder, questionText } from './poll.js';
+import { choiceTexts, letterAt, letterOrder, questionText } from './poll.js';
 
 /** @typedef {Pick<import('../types.js').Model, 'room'|'session'>} Model */
 
@@ -25,8 +25,8 @@ import { choiceTexts, letterOrder, questionText } from './poll.js';
  *   count with its number of solvers.
  */
 
-/** @param {number} position */
-const letterAt = (position) => String.fromCharCode(65 + position);
+/** Returns a question's text. That of a spoken one keeps its step. @param {Model} model @param {QuestionReport} question */
+const labelOf = (model, question) => questionText(model, { ...question, spoken: false });
 
 /** @param {number[]} counts */
 const sum = (counts) => counts.reduce((total, each) => total + each, 0);
@@ -64,7 +64,7 @@ function questionItem(model, question, all) {
   const figure = createPracticeFigure();
   figure.update({ ...question, id: number, open: true });
   return html('li', { class: 'stack' }, [
-    html('h4', { text: `${number}. ${questionText(model, question)}` }),
+    html('h4', { text: `${number}. ${labelOf(model, question)}` }),
     ...[lesson?.title ?? [], repeats, roundSummaries(question)]
       .flat()
       .map((line) => html('p', { class: 'hint', text: line })),
@@ -88,7 +88,7 @@ const wrongItem = (model, question, { choice, count }) =>
         count,
         total: sum(question.rounds[0]),
         number: question.number,
-        question: questionText(model, question),
+        question: labelOf(model, question),
       }),
     }),
   ]);

@@ -12,6 +12,8 @@
  * @property {string[]} choices
  * @property {'ask'|'predict'|'nodes'} [kind] The question's source: a lesson question, a lesson prediction, or a choice
  *   among the nodes. Absent if the teacher typed the choices.
+ * @property {'yesNo'|'letters'} [preset] The kind of choices, if the teacher tapped a preset.
+ * @property {boolean} [spoken] Whether the teacher asked aloud, so that `text` only labels the question in the report.
  * @property {number} [step] The lesson step that the question belongs to.
  * @property {number[]} [counts] The number of votes for each choice.
  * @property {number} [right]

@@ -9,6 +9,7 @@ import pytest
 
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.report import class_csv, class_report
+from raftviz.server.wire.messages import parse
 from raftviz.server.wire.requests import (
     Ask,
     AskAgain,
@@ -62,6 +63,14 @@ def test_students_see_no_results_until_the_last_round_is_revealed(harness: RoomH
     assert (revealed["earlier"], revealed["counts"]) == ([[2, 1, 0]], [0, 2, 0])
     assert (revealed["right"], revealed["why"]) == (1, "Because.")
     assert not harness.room.classroom.withholds(3)
+
+
+def test_preset_reaches_students_and_keeps_its_text_in_the_csv(harness: RoomHarness) -> None:
+    preset = {"text": "At step 2", "choices": ["Yes", "No"], "preset": "yesNo", "spoken": True}
+    harness.request(parse("ask", ({"question": preset},)))
+    vote(harness, 1, 0)
+    assert state(harness, False)["question"].items() >= preset.items()
+    assert "At step 2,Yes,1" in class_csv(harness.room.classroom, "abcde")
 
 
 def test_repeated_request_opens_only_one_round(harness: RoomHarness) -> None:
