@@ -236,4 +236,34 @@ def test_second_section_gets_a_class_of_its_own(server: Server, context: Context
     press(page, "Start a class")
     press(page, "Start a new class")
     expect(page.locator("#class-list li")).to_have_count(2)
-    assert open_projector(page).model("classroom.code") != first
+    second = open_projector(page).model("classroom.code")
+    assert second != first
+    expect(page.locator("#class-list li")).to_contain_text(
+        [f"{code[:3]} {code[3:]}" for code in (second, first)]
+    )
+
+
+def test_plan_is_presented_without_a_class(server: Server, context: Context) -> None:
+    room = Room(context().new_page())
+    page = room.page
+    page.goto(f"{server.url}/teach")
+    boxes = page.locator("[data-lecture]:visible input")
+    boxes.nth(1).uncheck()
+    first, third = (boxes.nth(index).get_attribute("value") for index in (0, 2))
+    press(page, "Present")
+    page.wait_for_selector("[data-screen=projector]")
+    room.wait_for(f"model.lesson?.id === '{first}' && !model.classroom.taught")
+    expect(page.locator(".projector-join")).to_be_hidden()
+
+    page.evaluate(
+        "raftviz.dispatch({type: 'lessonStep', index: raftviz.model().lesson.steps.length - 1})"
+    )
+    page.evaluate("raftviz.dispatch({type: 'next'})")
+    line = page.locator(".completion-upcoming")
+    expect(line).to_be_in_viewport(ratio=1)
+    expect(line).not_to_be_empty()
+    announced = line.inner_text()
+    page.keyboard.press("PageDown")
+    page.wait_for_url(f"**/lesson/{third}?*")
+    page.wait_for_selector("[data-screen=projector]")
+    assert room.model("lesson.title") in announced

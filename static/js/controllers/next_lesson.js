@@ -1,5 +1,6 @@
 /** Leaves a lesson's summary for the next lesson, when there is no class to take along. */
 
+import { plannedLessons } from '../lib/lesson_plan.js';
 import { urlOf } from '../lib/urls.js';
 import { replacePage } from './class/page.js';
 
@@ -14,10 +15,8 @@ export function openNextLesson(isPresenting) {
     onward?.click();
     return;
   }
-  const plan = [...new Set(new URLSearchParams(location.search).get('lessons')?.match(/[^\s,]+/g))];
-  const index = plan.indexOf(document.body.dataset.lesson ?? '');
-  const next = plan[index + 1];
-  const href = index < 0 ? onward?.href : next && urlOf(`/lesson/${encodeURIComponent(next)}?lessons=${plan}`);
+  const { plan, next } = plannedLessons() ?? {};
+  const href = !plan ? onward?.href : next && urlOf(`/lesson/${encodeURIComponent(next)}?lessons=${plan}`);
   if (!href) return;
   const url = new URL(href, location.href);
   url.searchParams.set('screen', 'projector');

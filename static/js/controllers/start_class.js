@@ -99,7 +99,7 @@ async function openClass(choice) {
     const { code } = await room.ask('teach', { on: true });
     classChanged({ taught: true, code });
     model.session.title = choice.title ?? store.session()?.title ?? '';
-    rememberTaught(String(model.room), model.session.title, dateNow());
+    rememberTaught(String(model.room), model.session.title, dateNow(), code);
     return { choice: JSON.stringify(choice), model, ask: room.ask, leave: link.stop };
   } catch (error) {
     link.stop();

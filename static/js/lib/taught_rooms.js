@@ -2,7 +2,10 @@
 
 import { browserStorage, readStoredValue, writeStoredValue } from './storage.js';
 
-/** @typedef {{room: string, title: string, at?: number, ended?: boolean}} TaughtRoom `at` is ms since the epoch. */
+/**
+ * @typedef {{room: string, title: string, at?: number, code?: string, ended?: boolean}} TaughtRoom `at` is ms since the
+ *   epoch.
+ */
 
 const KEY = 'raftviz:classes';
 const MAX_ROOMS = 50;
@@ -15,10 +18,11 @@ export const taughtRooms = () => readStoredValue(KEY, browserStorage) ?? [];
  * @param {string} room
  * @param {string} [title] The room's title. If omitted, the room is removed from the list.
  * @param {number} [at] The current time, ms since the epoch.
+ * @param {string} [code] The class's join code.
  */
-export function rememberTaught(room, title, at) {
+export function rememberTaught(room, title, at, code) {
   const others = taughtRooms().filter((each) => each.room !== room);
-  const all = title === undefined ? others : [{ room, title, at }, ...others];
+  const all = title === undefined ? others : [{ room, title, at, code }, ...others];
   writeStoredValue(KEY, all.slice(0, MAX_ROOMS), browserStorage);
 }
 

@@ -1,5 +1,6 @@
 /** The entry point of /teach: choosing a lecture or a lesson, starting a class with it, and this browser's classes. */
 
+import { formatJoinCode } from '../classroom/bar.js';
 import { setUpQuestionBank } from '../classroom/question_bank.js';
 import { MAX_DRAFT_BYTES } from '../lib/draft.js';
 import { attr, hide, html, text } from '../lib/dom.js';
@@ -21,11 +22,14 @@ const form = /** @type {HTMLFormElement} */ (byId('plans'));
 const lesson = /** @type {HTMLSelectElement} */ (byId('single-lesson'));
 const file = /** @type {HTMLInputElement} */ (byId('single-file'));
 const start = byId('start');
+const present = byId('present');
 /** @param {string} selector */
 const all = (selector) => /** @type {HTMLElement[]} */ ([...form.querySelectorAll(selector)]);
 
 /** Returns the checkboxes of the lessons to teach in the chosen lecture. */
 const checkedLessons = () => /** @type {HTMLInputElement[]} */ (all('[data-lecture]:not([hidden]) :checked'));
+
+const isSingle = () => new FormData(form).get('plan') === 'single';
 
 /** Returns the address of a plan's printable page, without its unchecked lessons. @param {string} plan */
 function printUrl(plan) {
@@ -78,13 +82,14 @@ async function readChoice() {
 /** Lists the classes that this browser has taught, and forgets those that the server no longer has. */
 function listClasses() {
   const dates = new Intl.DateTimeFormat(pageLanguage, { dateStyle: 'medium', timeStyle: 'short' });
-  const rows = taughtRooms().map(({ room, title, at, ended }) => {
+  const rows = taughtRooms().map(({ room, title, at, code, ended }) => {
     const url = urlOf(`/room/${encodeURIComponent(room)}`);
+    const status = ended ? t('teach.classes.ended') : code && t('remote.code', { code: formatJoinCode(code) });
     const row = html('li', { class: 'wrap-row' }, [
       html('span', { class: 'header-space', text: title }),
       html('span', {
         class: 'hint',
-        text: [at && dates.format(at), ended && t('teach.classes.ended')].filter(Boolean).join(' · '),
+        text: [at && dates.format(at), status].filter(Boolean).join(' · '),
       }),
       ended ? null : html('a', { class: 'button', href: url, text: t('teach.classes.open') }),
       html('a', { class: 'button', href: `${url}?screen=report`, text: t('report.open') }),
@@ -128,6 +133,7 @@ function showSingleLesson() {
   if (file.files?.length) lesson.value = '';
   attr(byId('single-preview'), 'href', urlOf(`/lesson/${encodeURIComponent(lesson.value)}`));
   hide(byId('single-preview'), !lesson.value);
+  hide(present, !lesson.value && isSingle()); // Only a class can open a file here.
 }
 
 /** Activates the parts that need a server. */
@@ -135,8 +141,8 @@ function setUpClasses() {
   const loadStarter = fetchWhenIdle(() => import('../controllers/start_class.js'));
   lesson.addEventListener('change', () => (file.value = ''));
   form.addEventListener('change', showSingleLesson);
-  form.addEventListener('submit', (event) => void startChosenClass(event, loadStarter));
   addEventListener('pageshow', showSingleLesson);
+  form.addEventListener('submit', (event) => void startChosenClass(event, loadStarter));
   onTaughtRoomsChanged(listClasses);
   showSingleLesson();
   listClasses();
@@ -150,17 +156,13 @@ function chooseLinkedPlan() {
   if (radio instanceof HTMLInputElement) radio.checked = true;
 }
 
-/** Activates a website's form, which presents the checked lessons without a class. */
-function setUpPresenting() {
-  chooseLinkedPlan();
-  form.addEventListener('submit', (event) => {
-    event.preventDefault();
-    const lessons = checkedLessons().map(({ value }) => value);
-    if (lessons.length === 0) text(byId('start-problem'), t('teach.lessons.none'));
-    else location.assign(urlOf(`/lesson/${lessons[0]}?lessons=${lessons}&screen=projector`));
-  });
-  byId('present').removeAttribute('disabled');
-}
+// On a website, this is the submit button, so Enter in the form clicks it too.
+present.addEventListener('click', (event) => {
+  event.preventDefault();
+  const lessons = isSingle() ? [lesson.value] : checkedLessons().map(({ value }) => value);
+  if (lessons.length === 0) text(byId('start-problem'), t('teach.lessons.none'));
+  else location.assign(urlOf(`/lesson/${lessons[0]}?lessons=${lessons}&screen=projector`));
+});
 
 form.addEventListener('change', () => {
   text(byId('start-problem'), '');
@@ -188,7 +190,8 @@ for (const link of all('[data-print]')) {
 
 // The browser restores the form's values just before this event.
 addEventListener('pageshow', showChoice);
-if (isSite()) setUpPresenting();
+if (isSite()) chooseLinkedPlan();
 else setUpClasses();
+present.removeAttribute('disabled');
 showChoice();
 setUpQuestionBank();

@@ -4,6 +4,7 @@ import { classActivity } from '../lib/class_activity.js';
 import { attr, createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
 import { keepTextFitted } from '../lib/fit_text.js';
 import { t } from '../lib/i18n.js';
+import { nextLessonTitle } from '../lib/lesson_plan.js';
 import { currentProgress, gradeAnswers, scoreOf, unansweredText } from '../lib/lesson_progress.js';
 import { LESSON_RULES } from '../lib/lesson_rules.js';
 import { ruleSandboxUrl } from '../lib/rule_editing.js';
@@ -152,6 +153,13 @@ const createLectureOffer = ({ title }, dispatch) =>
     ),
   ]);
 
+/** Creates the line that tells an audience without a class which lesson follows. @param {LessonInfo} lesson */
+function createUpcomingLine(lesson) {
+  const line = html('p', { class: 'completion-upcoming' });
+  void nextLessonTitle(lesson).then((title) => text(line, title ? t('lesson.onward', { lesson: title }) : ''));
+  return line;
+}
+
 /**
  * Creates the completion screen.
  * @param {HTMLElement} desk
@@ -172,13 +180,14 @@ export function createCompletion(desk, dispatch) {
   /** @param {Model} model @param {LessonInfo} lesson */
   function draw(model, lesson) {
     const { course } = lesson;
-    const { upcoming, taught } = model.classroom;
+    const { upcoming, taught, projecting } = model.classroom;
     const review = [createRecap(lesson), model.classroom.answers ? null : createAnswers(model, lesson, dispatch)];
     const parts = [
       createHead(lesson, dispatch, { hasSandbox, inClass: taught }),
       course && createChapterStrip(lesson, course),
       review.some(Boolean) ? html('div', { class: 'completion-review' }, review) : null,
       upcoming ? createLectureOffer(upcoming, dispatch) : course && createOffers(lesson, course),
+      projecting && !taught ? createUpcomingLine(lesson) : null,
     ];
     root.replaceChildren(...parts.flatMap((part) => part ?? []));
   }
@@ -198,6 +207,7 @@ export function createCompletion(desk, dispatch) {
         lesson !== drawn?.lesson ||
         answers !== drawn.answers ||
         model.classroom.taught !== drawn.classroom.taught ||
+        model.classroom.projecting !== drawn.classroom.projecting ||
         model.classroom.upcoming?.id !== drawn.classroom.upcoming?.id
       ) {
         draw(model, lesson);

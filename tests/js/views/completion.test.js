@@ -2,9 +2,11 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import { storeResult } from '../../../static/js/lib/challenge_progress.js';
+import { t } from '../../../static/js/lib/i18n.js';
 import { createMastery } from '../../../static/js/lib/mastery.js';
 import { createCompletion } from '../../../static/js/views/completion.js';
 import { createTakeaways } from '../../../static/js/views/parts/takeaways.js';
+import { flush } from '../fake_dom.js';
 import { useHappyDom } from '../happy_dom.js';
 import { all, openRoom, texts } from '../room_page.js';
 
@@ -33,6 +35,22 @@ test('the partition walkthrough offers lesson 5, challenge 4 until it is solved,
   storeResult('two-leaders', { moves: 3, solution: {}, link: '1.a' });
   show({ answers: {} });
   assert.deepEqual(offers(), ['/lesson/two-sides', '/lesson/partition-paper']);
+});
+
+test('a presentation without a class names the lesson that follows, in the course or in the plan', async (context) => {
+  const { lesson, model, show } = await finish('partition');
+  document.body.dataset.lesson = 'partition';
+  context.mock.method(globalThis, 'fetch', async (url) => Response.json({ title: url }));
+  async function upcoming(search, taught = false) {
+    globalThis.location = new URL(`http://localhost/lesson/partition${search}`);
+    show({ answers: {}, classroom: { ...model.classroom, projecting: true, taught } });
+    await flush();
+    return texts('.completion-upcoming').join();
+  }
+  assert.equal(await upcoming(''), t('lesson.onward', { lesson: lesson.course.next.title }));
+  assert.equal(await upcoming('?lessons=election,partition'), '');
+  assert.equal(await upcoming('', true), '');
+  assert.match(await upcoming('?lessons=partition,election'), /lessons\/election/);
 });
 
 test('a lesson offers practice in its first kind of question that is not mastered', async () => {

@@ -29,7 +29,7 @@ export function createClassRequests(context, press, { onAudienceChanged, bringCl
     update({ taught: true, code });
     onAudienceChanged();
     if (store.lesson() && !classroom().poll) bringClass();
-    rememberTaught(String(uiState.room), store.session()?.title ?? '', dateNow());
+    rememberTaught(String(uiState.room), store.session()?.title ?? '', dateNow(), code);
     isNewClass = true;
     showDialog('teach');
   }
