@@ -125,8 +125,13 @@ export function createRemote(source) {
     html('span', { class: 'header-space', text: t('remote.acting') }),
     createButton(t('remote.acting.stop'), () => dispatch({ type: 'allowClass', acts: [] })),
   ]);
+  // A remote never shows the desk, so it takes over the strip and the tools, which the page's views keep up to date.
+  const adopt = (/** @type {string} */ id) => (source.model().classroom.remote ? document.getElementById(id) : null);
+  const strip = html('div', { class: 'remote-strip' }, [adopt('caption')]);
+  const tools = html('div', { class: 'remote-tools' }, [adopt('stage-tools')]);
   const body = html('div', { class: 'remote-body', tabindex: 0 }, [
     title,
+    strip,
     counts,
     bars.root,
     waiting,
@@ -150,6 +155,7 @@ export function createRemote(source) {
     progress,
     body,
     acting,
+    tools,
     buttons,
     forward,
     menu.root,
@@ -182,6 +188,12 @@ export function createRemote(source) {
     if (!event.repeat) pressMain(); // A held key would reveal an answer.
   }
   document.addEventListener('keydown', onKeyDown, { capture: true });
+
+  /** Keeps a double tap in a tool's form off the main button, which the form covers. @param {MouseEvent} event */
+  function guardAfterForm({ target }) {
+    if (/** @type {Element} */ (target).closest('.dropdown')) guardedUntil = now() + GUARD_TIME;
+  }
+  document.addEventListener('click', guardAfterForm, { capture: true });
 
   // Buttons are keyed by position, so that one keeps the focus when its meaning changes.
   const drawButtons = keyed(
@@ -240,7 +252,8 @@ export function createRemote(source) {
     text(waiting, waitingText(model));
     hide(waiting, !waiting.textContent);
     text(experimentHint, t(model.editing ? 'remote.rules' : 'remote.experiment'));
-    hide(experimentHint, mode !== 'step' && mode !== 'sandbox');
+    hide(experimentHint, mode !== 'step' && !(mode === 'sandbox' && model.editing));
+    for (const part of [strip, tools]) hide(part, mode !== 'sandbox');
     hide(start.root, mode !== 'joining');
     if (mode === 'joining') start.update(model);
     hide(classes, mode !== 'ended');

@@ -290,9 +290,11 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     return true;
   }
 
+  const playFiresTimers = () => isPresenting(uiState) && hasConsequences() && store.session()?.timers === 'manual';
+
   function requestPlay() {
     if (rejectIfReadOnly()) return;
-    if (isPresenting(uiState) && hasConsequences() && store.session()?.timers === 'manual') {
+    if (playFiresTimers()) {
       // Time alone fires no manual timer, so the server would only report that the cluster is idle.
       if (pendingCommands === 0) gesturesNoted = showConsequences(gestures, store.active()).catch(showError);
       return;
@@ -382,8 +384,8 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
 
   /** @param {number} count @param {boolean} [continues] */
   function sendSteps(count, continues) {
-    const notice = uiState.parallelRun?.pending ? () => t('note.step.beside') : undefined;
-    return sendCommand({ step: count }, notice, continues);
+    const idle = uiState.parallelRun?.pending ? 'note.step.beside' : playFiresTimers() && 'note.step.idle';
+    return sendCommand({ step: count }, idle ? () => t(idle) : undefined, continues);
   }
 
   /** Moves by one event. @param {1|-1} direction */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { composedQuestion, createQuestionForm } from '../../../static/js/classroom/compose.js';
-import { questionText } from '../../../static/js/classroom/poll.js';
+import { choiceTexts, questionText } from '../../../static/js/classroom/poll.js';
 import { remoteControls, remoteMode } from '../../../static/js/classroom/remote_controls.js';
 import { roundSummaries } from '../../../static/js/classroom/report_sections.js';
 import { t } from '../../../static/js/lib/i18n.js';
@@ -59,6 +59,12 @@ test('the main button leads from the join screen to the report', () => {
   assert.deepEqual(atEnd({ upcoming: {} }), { label: 'remote.lesson.next', actions: [{ type: 'forward' }] });
 });
 
+test('a sandbox, a detour and a branch can all be played and stepped', () => {
+  const sandbox = { lesson: null, session: {} };
+  for (const model of [state({}, sandbox), state({ detour: {} }, sandbox), state({}, { lesson: null })])
+    assert.ok(offered(model).includes('toggle') && offered(model).includes('wholeStep'));
+});
+
 test('the main button ends a challenge only after a replay', () => {
   const main = (/** @type {object} */ more) => remoteControls(state({ challenge: { ...CHALLENGE, ...more } }))[0];
   assert.equal(main({}).disabled, true);
@@ -112,6 +118,18 @@ test('a preset opens a poll with one tap', () => {
     asked.map(({ text }) => text),
     ['Typed?', ...Array(3).fill(t('compose.spoken.at', { step: 'A vote' }))],
   );
+
+  // Whatever the teacher's language, a reader sees their own, except for what the teacher typed and the nodes' names.
+  const foreign = asked.map((each) => ({ ...each, text: '?', choices: each.choices.map(() => '?') }));
+  assert.deepEqual(
+    foreign.map((each) => choiceTexts(model(), each)),
+    [...asked.slice(0, 3).map(({ choices }) => choices), ['?', '?', '?']],
+  );
+  assert.deepEqual(
+    foreign.map((each) => questionText(model(), each)),
+    ['?', ...Array(3).fill(t('compose.spoken'))],
+  );
+  assert.deepEqual(choiceTexts(model(), { preset: 'yesNo', choices: ['a', 'b', 'c'] }), ['a', 'b', 'c']);
 });
 
 test("a spoken side question does not take the title of the lesson's question", () => {

@@ -25,7 +25,7 @@ function setUp(classroom, more) {
   const keys = {};
   Object.assign(document, { addEventListener: (name, listener) => (keys[name] = listener), querySelector: () => null });
   const clock = { ms: 0 };
-  let model;
+  let model = { classroom: emptyClassroom() };
   const [actions, requests, rendered] = [[], [], []];
   const remote = createRemote({
     model: () => model,
@@ -57,6 +57,7 @@ function setUp(classroom, more) {
     main: root.children.find((each) => each.getAttribute('class')?.includes('remote-forward')),
     pressKey: (key, more) =>
       keys.keydown({ key, shiftKey: false, ctrlKey: false, metaKey: false, preventDefault() {}, ...more }),
+    tapInForm: () => keys.click({ target: { closest: () => true } }),
     button: (name) => findButton(root, name),
     shows: (words) => visibleTexts(root).includes(words),
     async respond(name, response) {
@@ -79,6 +80,13 @@ test('the main button ignores presses for 400 ms after acting, however often it 
   assert.deepEqual(actions, [{ type: 'forward' }]);
   pressAt(1400);
   assert.deepEqual(actions.slice(1), [{ type: 'forward' }]);
+});
+
+test("a double tap in a tool's form does not press the main button underneath", () => {
+  const { actions, main, tapInForm } = setUp({}, { lesson: null });
+  tapInForm();
+  main.click();
+  assert.deepEqual(actions, []);
 });
 
 test('the Right arrow and Page Down press the main button, unless they are held or it is disabled', () => {
@@ -174,11 +182,11 @@ test("a step's notes, text and successor appear only where they apply", async ()
   assert.ok(!shows('Your notes'));
 });
 
-test('the remote says where to change the cluster, except during a question', () => {
+test('the remote says where to change the cluster, only at a step of a lesson', () => {
   const { show, shows } = setUp();
   assert.ok(shows(t('remote.experiment')));
   show({}, SANDBOX);
-  assert.ok(shows(t('remote.experiment')));
+  assert.ok(!shows(t('remote.experiment')));
   show({ question: QUESTION });
   assert.ok(!shows(t('remote.experiment')));
 });

@@ -121,6 +121,7 @@ export function openPage(network, name, { sandbox, position = null, ...address }
     requests,
     dispatch,
     model: () => model,
+    token: () => token,
     /** Returns the branch that is drawn. The model names a new one before its events have arrived. */
     branch: () => branch,
     /** Advances playback, and updates the views if anything changed. */
