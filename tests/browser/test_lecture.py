@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import BrowserContext, expect
 
-from tests.browser.classroom import PHONE, close_dialog, forward_button, press_forward
+from tests.browser.classroom import PHONE, close_dialog, forward_button, press_forward, start_class
 from tests.browser.room import Room
 from tests.browser.test_accessibility import axe_violations
 from tests.server.process import Server
@@ -129,3 +129,32 @@ def test_class_follows_the_picker_and_links_and_stays_in_full_screen(
     assert page.evaluate("Boolean(document.fullscreenElement)")
     page.evaluate("void document.exitFullscreen()")
     expect(page.locator("body")).to_have_attribute("data-lesson", "leader-crash")
+
+
+def test_editor_opens_its_lesson_in_the_running_class(
+    context: Callable[..., BrowserContext], server: Server
+) -> None:
+    laptop, student = context(), Room(context(**PHONE).new_page())
+    teacher, code = start_class(laptop, server, "/lesson/election")
+    close_dialog(teacher)
+    student.page.goto(f"{server.url}/join?code={code}")
+    editor = Room(laptop.new_page())
+    editor.page.goto(f"{server.url}/edit")
+    expect(editor.button("Open in class")).to_be_enabled()
+    text = editor.page.get_by_role("textbox", name="Lesson source (YAML)")
+
+    text.fill("id: mine\ntitle: Mien\nsummary: A typo.\nlevel: beginner\nsteps:\n- title: One\n")
+    editor.press("Open in class")
+    editor.page.get_by_role("button", name="Leader election").click()
+    for screen in (teacher, student):
+        expect(screen.page.get_by_role("heading", name="Mien", level=1)).to_be_attached()
+
+    editor.page.keyboard.press("Escape")
+    text.fill("id: mine\ntitle: Mine\nsummary: No typo.\nlevel: beginner\nsteps:\n- title: One\n")
+    teacher.page.wait_for_function("() => localStorage['raftviz:draft'].includes('No typo')")
+    dispatch(teacher, type="chooseLesson")
+    teacher.page.get_by_role("button", name="Mine").and_(
+        teacher.page.locator("[aria-current]")
+    ).click()
+    for screen in (teacher, student):
+        expect(screen.page.get_by_role("heading", name="Mine", level=1)).to_be_attached()

@@ -158,7 +158,11 @@ class Classroom:
             "place": self.position,
             "relayed": self._is_relayed,
             "progress": self.progress.saved_state(),
-            "lecture": {"lessons": self.lecture.lessons, "ends": self.lecture.ends},
+            "lecture": {
+                "lessons": self.lecture.lessons,
+                "ends": self.lecture.ends,
+                "revision": self.lecture.revision,
+            },
             "detour": self.detour,
             "detours": self.detours,
             "ended": self.ended,
@@ -456,6 +460,8 @@ class Classroom:
             state["progress"] = self.progress.json
         if lesson := self.lecture.current:
             state["lesson"] = lesson
+        if revision := self.lecture.revision:
+            state["revision"] = revision
         if self.detour:
             state["detour"] = self.detour if can_control else {**self.detour, "query": ""}
         if can_control and self.detours:

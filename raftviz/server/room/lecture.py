@@ -2,7 +2,8 @@
 
 `plan` stores the lessons. `next` and `goto` replace the room's session and branches with a lesson's
 in one write. Each page then loads the room again, including the projector, which is a second
-presenter page. A repeated lesson is listed again, so that each poll keeps its lesson.
+presenter page. A repeated lesson is listed again, so that each poll keeps its lesson. The room
+does not keep a draft's source, so only `goto` can return to a draft, and it is never upcoming.
 
 `end` clears the join code and refuses everyone but the presenter and the remotes, until `teach`
 resumes the class with a new code.
@@ -21,12 +22,16 @@ from raftviz.server.wire.requests import PlannedLesson
 MAX_VISITS = 500
 """Maximum number of finished lessons, counting skipped and repeated ones. All are persisted."""
 
+DRAFT_PREFIX = "draft:"
+"""Starts a draft's id in a lecture, because a draft may reuse the id of a library lesson."""
+
 
 class SavedLecture(TypedDict, total=False):
     """A lecture as it is persisted."""
 
     lessons: list[PlannedLesson]
     ends: list[int]
+    revision: str | None
 
 
 @dataclass(slots=True)
@@ -39,6 +44,8 @@ class Lecture:
     lessons: list[PlannedLesson] = field(default_factory=list)
     ends: list[int] = field(default_factory=list)
     """For each finished lesson, the id of the last poll question asked by then, or 0."""
+    revision: str | None = None
+    """The revision of the current lesson, if it is a draft."""
 
     @property
     def current(self) -> str | None:
@@ -65,8 +72,9 @@ class Lecture:
             raise RequestError(ErrorCode.LIMIT, kind="lecture.long", most=str(MAX_VISITS))
         remaining, skipped = self.lessons[done:], _position(target, self.lessons[done:])
         if skipped is None:
-            earlier = _position(target, self.outline)
-            remaining = [target, *remaining] if earlier is None else self.outline[earlier:]
+            listed = [each for each in self.outline if not each["id"].startswith(DRAFT_PREFIX)]
+            earlier = _position(target, listed)
+            remaining = [target, *remaining] if earlier is None else listed[earlier:]
         ends = [last_question] * (1 + (skipped or 0))
         return Lecture([*self.lessons[:done], *remaining], [*self.ends, *ends])
 

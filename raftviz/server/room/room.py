@@ -31,7 +31,7 @@ from raftviz.server.room.programs import problems, require_offered, require_writ
 from raftviz.server.room.quota import RoomQuota
 from raftviz.server.room.reload import Reload
 from raftviz.server.room.situations import ROUTINE_PREFIXES
-from raftviz.server.room.start import RoomStart, lesson_key, library_lesson_id
+from raftviz.server.room.start import RoomStart, lecture_id, lesson_key
 from raftviz.server.wire.challenges import DecideResponse, GoalsResponse
 from raftviz.server.wire.lessons import WireStep
 from raftviz.server.wire.requests import (
@@ -419,16 +419,24 @@ class Room:
         return Ok(ok=True)
 
     def _start_lesson(self, request: StartLesson) -> None:
-        if request.target["id"] != library_lesson_id(self.home):
+        start, revision = request.start, request.start.session.get("revision")
+        if (request.target["id"], revision) == (lecture_id(self.home), self.home.get("revision")):
+            self._release(start.branches)
+            if request.returns:
+                self._end_detour()
+            return
+        try:
             lecture = self.classroom.lecture_after(request.shown, request.target)
-            self._end_detour()
-            left, entered = lesson_key(self.session), lesson_key(request.start.session)
-            self._release(self._show(request.start))
-            self.classroom.change_lesson(lecture, left, entered, request.keep)
-            if self.classroom.progress.has_begun:
-                self.classroom.show_step(self._steps, self.active)
-        elif request.returns:
-            self._end_detour()
+        except RequestError:
+            self._release(start.branches)
+            raise
+        lecture.revision = revision
+        self._end_detour()
+        left, entered = lesson_key(self.session), lesson_key(start.session)
+        self._release(self._show(start))
+        self.classroom.change_lesson(lecture, left, entered, request.keep)
+        if self.classroom.progress.has_begun:
+            self.classroom.show_step(self._steps, self.active)
 
     def _start_detour(self, change: StartDetour, now: float) -> None:
         start, number = change.start, change.request.number

@@ -12,6 +12,7 @@ from raftviz.engine.core.clock import from_ms
 from raftviz.server.core.errors import serialize_error
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.branches import Branch
+from raftviz.server.room.lecture import DRAFT_PREFIX
 from raftviz.server.room.polls import step_poll
 from raftviz.server.room.programs import program_info, require_writable
 from raftviz.server.room.progress import LessonKey
@@ -50,6 +51,13 @@ def library_lesson_id(session: SessionInfo) -> str | None:
     return session["lesson"]["id"] if "lesson" in session and not is_draft else None
 
 
+def lecture_id(session: SessionInfo) -> str:
+    """Return the id under which a lecture lists a session. It is empty if there is no lesson."""
+    if "lesson" not in session:
+        return ""
+    return library_lesson_id(session) or DRAFT_PREFIX + session["lesson"]["id"]
+
+
 def lesson_key(session: SessionInfo) -> LessonKey | None:
     """Return what a class remembers a session's lesson by, or None if the session has no lesson.
 
@@ -60,7 +68,7 @@ def lesson_key(session: SessionInfo) -> LessonKey | None:
     lesson = session["lesson"]
     steps = [(each["end"], step_poll(each["index"], each)) for each in lesson["steps"]]
     digest = hashlib.sha256(json.dumps(steps, sort_keys=True).encode()).hexdigest()[:16]
-    return LessonKey(library_lesson_id(session) or f"draft:{lesson['id']}", digest)
+    return LessonKey(lecture_id(session), digest)
 
 
 def edition_id(session: SessionInfo) -> str:

@@ -28,7 +28,7 @@ from raftviz.server.http.opening import DEFAULT_SANDBOX, find_opening
 from raftviz.server.http.site import current_site, engine_template
 from raftviz.server.http.teacher_key import has_teacher_access, require_teacher_access
 from raftviz.server.manager.registry import RoomRegistry, room_gone_error
-from raftviz.server.room.start import library_lesson_id
+from raftviz.server.room.start import lecture_id, library_lesson_id
 
 #: Themes for an embedded lesson. The first follows the system setting.
 _THEMES = ("auto", "light", "dark")
@@ -226,7 +226,13 @@ def _add_room_pages(
         lesson = lesson_library.find(lesson_id) if lesson_id else None
         texts, detour = _texts_url(lesson), session.get("detour")
         return _render_room(
-            "room", title, room=room_id, lesson=lesson_id, texts=texts, detour=detour
+            "room",
+            title,
+            room=room_id,
+            lesson=lecture_id(session),
+            revision=session.get("revision"),
+            texts=texts,
+            detour=detour,
         )
 
     @pages.get("/run")

@@ -10,21 +10,25 @@ from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.room import Room
-from raftviz.server.room.start import edition_id, library_lesson_id
+from raftviz.server.room.start import library_lesson_id
 from raftviz.server.sockets.client import ConnectedClient
+from raftviz.server.sockets.lesson_match import translated_steps
 from raftviz.server.sockets.permissions import has_teacher_access_in
 from raftviz.server.wire.lessons import (
     Outcome,
     StepQuestion,
     StepTexts,
+    WireStep,
     outcome_of,
     without_answers,
 )
 from raftviz.server.wire.requests import Answer
 from raftviz.server.wire.responses import AnswerResponse, SessionInfo, public_session
 
-_latest_outcomes: weakref.WeakKeyDictionary[Room, tuple[int, Outcome]] = weakref.WeakKeyDictionary()
-"""The step and outcome of the latest prediction in each draft's room. A class asks for the same one."""
+_latest_outcomes: weakref.WeakKeyDictionary[Room, tuple[WireStep, Outcome]] = (
+    weakref.WeakKeyDictionary()
+)
+"""The step and outcome of the latest prediction in each room. A class asks for the same one."""
 
 
 def visible_session(room: Room, role: ClientRole, client: ConnectedClient) -> SessionInfo:
@@ -57,16 +61,10 @@ def feedback(
     if not room.classroom.has_revealed(request.step):
         check_choice(question, request.choice)
     response: AnswerResponse = {"ok": True, "question": question}
-    lesson_id = library_lesson_id(room.session)
-    if lesson_id is None:
-        if "after" in question:
-            response["outcome"] = _draft_outcome(room, request.step)
-        return response
-    if request.language in library.find(lesson_id).texts:
-        texts = library.texts(lesson_id, request.language)["steps"][request.step]
-        response["question"] = texts["ask"] or texts["predict"] or question
+    if translated := translated_steps(room, library, request.language):
+        response["question"] = question_at(translated, request.step)
     if "after" in question:
-        response["outcome"] = library.outcome(edition_id(room.session), request.step + 1)
+        response["outcome"] = _outcome(room, request.step)
     return response
 
 
@@ -91,15 +89,14 @@ def check_choice(question: StepQuestion, choice: int | None) -> None:
         )
 
 
-def _draft_outcome(room: Room, index: int) -> Outcome:
-    """Return the events that resolve the prediction in a step of the room's draft lesson."""
-    latest = _latest_outcomes.get(room)
-    if latest is None or latest[0] != index:
-        step = room.session["lesson"]["steps"][index]
+def _outcome(room: Room, index: int) -> Outcome:
+    """Return the events that resolve the prediction in a step of the room's lesson."""
+    step, latest = room.session["lesson"]["steps"][index], _latest_outcomes.get(room)
+    if latest is None or latest[0] is not step:
         assert step["predict"] is not None
         simulation = next(iter(room.branches)).simulation
         outcome = outcome_of(step["predict"]["after"], simulation, step["end"])
-        latest = _latest_outcomes[room] = index, outcome
+        latest = _latest_outcomes[room] = step, outcome
     return latest[1]
 
 

@@ -9,8 +9,10 @@ from dataclasses import replace
 from raftviz import challenges
 from raftviz.challenges.rules import as_solved
 from raftviz.practice.catalog import KINDS
+from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.library import LessonLibrary, lesson_title
 from raftviz.server.content.practice_polls import fresh_poll
+from raftviz.server.content.reload import edition_of_text
 from raftviz.server.core.errors import (
     ErrorCode,
     RequestError,
@@ -23,8 +25,9 @@ from raftviz.server.core.rate_limit import failed_attempt_limiter
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.programs import live_program
 from raftviz.server.room.room import Room, StartLesson
-from raftviz.server.room.start import edition_id, library_lesson_id
+from raftviz.server.room.start import RoomStart, lecture_id, library_lesson_id
 from raftviz.server.sockets.client import ConnectedClient
+from raftviz.server.sockets.lesson_match import translated_steps
 from raftviz.server.sockets.permissions import has_teacher_access_in
 from raftviz.server.wire.requests import (
     AUTHORS_SOLUTION,
@@ -45,6 +48,7 @@ from raftviz.server.wire.requests import (
     Submit,
     Teach,
 )
+from raftviz.server.wire.responses import SessionInfo
 from raftviz.server.wire.serialize import json_size
 
 
@@ -55,12 +59,14 @@ class ClassRequests:
         self,
         rooms: RoomRegistry,
         lesson_library: LessonLibrary,
+        drafts: DraftRunner,
         limits: Limits,
         clock: Callable[[], float],
         date: Callable[[], float] = time.time,
     ) -> None:
         self._rooms = rooms
         self._lesson_library = lesson_library
+        self._drafts = drafts
         self._limits = limits
         self._clock = clock
         self._date = date
@@ -73,7 +79,8 @@ class ClassRequests:
         if isinstance(request, Show):
             return replace(request, place={**request.place, "by": client.name})
         if isinstance(request, Press):
-            return self._translate(room, request)
+            steps = translated_steps(room, self._lesson_library, request.language)
+            return replace(request, translated=steps or ())
         if isinstance(request, Reply):
             return replace(request, voter=client.voter_id(room.id))
         if isinstance(request, Ask) and request.practice is not None:
@@ -109,37 +116,51 @@ class ClassRequests:
             return replace(request, authored=(moves, solution.to_json()))
         return request
 
-    def lesson_change(self, room: Room, request: NextLesson | GoToLesson) -> StartLesson:
-        """Return the change that moves a class to a lesson. Raises RequestError if it cannot move."""
-        lecture, name = room.classroom.lecture, request.lesson
+    def lesson_change(self, room: Room, request: NextLesson | GoToLesson, job: Job) -> StartLesson:
+        """Return the change that moves a class to a lesson. Raises Error if it cannot move."""
+        lecture, name = room.classroom.lecture, request.lesson or ""
         planned = (lecture.current, lecture.upcoming and lecture.upcoming["id"])
         if isinstance(request, NextLesson) and name not in planned:
             raise RequestError(ErrorCode.COMMAND, kind="lecture.next", where="next.lesson")
         if live_program(room.active.simulation):
             raise RequestError(ErrorCode.COMMAND, kind="lecture.fixed")
-        language = request.language if isinstance(request, GoToLesson) else "en"
         outlines = {each.id: each for each in self._lesson_library.outlines()}
-        if name not in outlines:
+        if isinstance(request, GoToLesson) and request.draft is not None:
+            start = self._draft_start(room, request.draft, job)
+        elif name in outlines:
+            start = self._lesson_library.start(name)
+        else:
             raise UnknownLessonError(name, outlines)
-        titles = {each.id: lesson_title(each, language) for each in outlines.values()}
-        shown = library_lesson_id(room.home) or ""
+        language = request.language if isinstance(request, GoToLesson) else "en"
+
+        def entry(session: SessionInfo) -> PlannedLesson:
+            outline = outlines.get(lecture_id(session))
+            title = lesson_title(outline, language) if outline else session["title"]
+            return PlannedLesson(id=lecture_id(session), title=title)
+
         return StartLesson(
-            self._lesson_library.start(name),
-            PlannedLesson(id=shown, title=titles.get(shown, room.home["title"])),
-            PlannedLesson(id=name, title=titles[name]),
+            start,
+            entry(room.home),
+            entry(start.session),
             returns=isinstance(request, GoToLesson),
             keep=request.keep,
         )
 
-    def _translate(self, room: Room, press: Press) -> Press:
-        """Fill in the lesson's steps in the teacher's language, if it has that translation."""
-        library = self._lesson_library
-        if not library.offers(library_lesson_id(room.session)):
-            return press
-        edition = edition_id(room.session)
-        if press.language not in library.find(edition).texts:
-            return press
-        return replace(press, translated=library.texts(edition, press.language)["steps"])
+    def _draft_start(self, room: Room, source: str, job: Job) -> RoomStart:
+        """Run a draft that a class is to move to. Raises Error unless it is a valid lesson."""
+        job.release_lock()  # The class continues during the run.
+        start = self._drafts.start(source)
+        if "lesson" not in start.session:
+            start.branch.release()
+            raise RequestError(ErrorCode.COMMAND, kind="lecture.challenge")
+        self._lock_again(room, job)
+        return replace(start, session={**start.session, "revision": edition_of_text(source)})
+
+    def _lock_again(self, room: Room, job: Job) -> None:
+        """Take the room's lock again. Raises RequestError if the room was reloaded meanwhile."""
+        job.hold(room.lock)
+        if self._rooms.find(room.id) is not room:
+            raise RequestError(ErrorCode.BUSY, kind="waiting", waiting=room.queued)
 
     def _remaining_lessons(self, room: Room, request: Plan) -> tuple[PlannedLesson, ...]:
         """Return a plan's lessons from the room's own on, each once.
@@ -175,7 +196,5 @@ class ClassRequests:
         verdict = challenges.verify(as_solved(lesson, solution), solution.commands)
         if not verdict.solved:
             raise verdict.error or RequestError(ErrorCode.COMMAND, kind="assignment.unsolved")
-        job.hold(room.lock)
-        if self._rooms.find(room.id) is not room:  # It was reloaded from storage meanwhile.
-            raise RequestError(ErrorCode.BUSY, kind="waiting", waiting=room.queued)
+        self._lock_again(room, job)
         return replace(request, solution=solution.to_json(), moves=verdict.moves)

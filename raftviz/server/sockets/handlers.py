@@ -33,6 +33,7 @@ from raftviz.server.room.worker import RoomTasks
 from raftviz.server.sockets import answer_keys
 from raftviz.server.sockets.class_requests import ClassRequests
 from raftviz.server.sockets.client import ConnectedClient
+from raftviz.server.sockets.lesson_match import matches_library
 from raftviz.server.sockets.permissions import has_teacher_access_in
 from raftviz.server.wire.broadcasts import RoleUpdate, Transport, notice
 from raftviz.server.wire.requests import (
@@ -109,7 +110,7 @@ class Handlers:
         self._variants = VariantCache(limits, clock, transport.sleep, self._make_event)
         self._waits = DiagnosisCache(clock, transport.sleep)
         self._searches = RuleSearches(limits, clock)
-        self._class_requests = ClassRequests(rooms, lesson_library, limits, clock)
+        self._class_requests = ClassRequests(rooms, lesson_library, self._drafts, limits, clock)
 
     def open(self, client: ConnectedClient, request: Open, job: Job) -> Welcome:
         """Add a client to the room that it names, or to a newly created one, and return the welcome response."""
@@ -137,6 +138,8 @@ class Handlers:
         if role is ClientRole.PRESENTER:
             room.classroom.has_teacher_key = client.teacher_access
         session = answer_keys.visible_session(room, role, client)
+        if library_lesson_id(session) and not matches_library(room, self._lesson_library):
+            session = {**session, "outdated": True}
         return {**room.welcome(role, request.have), "session": session, "self": client.name}
 
     def _create_room(self, start: RoomStart, client: ConnectedClient, key: str = "") -> Room:
@@ -175,8 +178,8 @@ class Handlers:
         if isinstance(request, Notes):
             if not has_teacher_access_in(room, client):
                 raise key_required_error()
-            lesson, library = room.session.get("lesson"), self._lesson_library
-            if lesson is None or not library.offers(lesson["id"]):  # A draft may have any id.
+            library = self._lesson_library
+            if not matches_library(room, library):
                 return NotesResponse(ok=True, steps=[])
             steps = library.notes(edition_id(room.session), request.language)
             return NotesResponse(ok=True, steps=steps)
@@ -202,7 +205,7 @@ class Handlers:
             self._io.close_room(room.id)
             return Ok(ok=True)
         if isinstance(request, NextLesson | GoToLesson):
-            return self._submit(room, self._class_requests.lesson_change(room, request), job)
+            return self._submit(room, self._class_requests.lesson_change(room, request, job), job)
         if isinstance(request, Detour):
             return self._submit(room, StartDetour(request, self._detour_start(room, request)), job)
         if isinstance(request, ClassRequest):

@@ -210,6 +210,8 @@ class ClassState(TypedDict):
     progress: NotRequired[ClassProgress]
     lesson: NotRequired[str]
     """The id of a lecture's current lesson. When it changes, a client must open the room again."""
+    revision: NotRequired[str]
+    """The revision of that lesson, if it is a draft. A change has the same effect."""
     detour: NotRequired[ClassDetour]
     """When it changes, a client must open the room again."""
     code: NotRequired[str | None]

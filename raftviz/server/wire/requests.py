@@ -166,7 +166,7 @@ class Position(TypedDict, total=False):
 class PlannedLesson(TypedDict):
     """A lesson of a lecture, with its title in the teacher's language.
 
-    The id is empty for a sandbox, challenge or file in which the class began.
+    The id is empty for a sandbox, challenge or file in which the class began. A draft's has a prefix.
     """
 
     id: str
@@ -464,15 +464,20 @@ class NextLesson(GroupRequest):
 
 @message("goto", "presenter", cost=4)
 class GoToLesson(GroupRequest):
-    """Request to move the class to any lesson of the library.
+    """Request to move the class to any lesson of the library, or to a draft, given as for `open`.
 
     With `keep`, the lesson that the class leaves waits with its step and polls, and one that it has
     visited resumes. Otherwise, all polls close, and the lesson starts over.
     """
 
-    lesson: Annotated[str, _LESSON]
+    lesson: Annotated[str | None, _LESSON] = None
     language: Annotated[str, _LANGUAGE] = "en"
     keep: Annotated[bool, _FLAG] = False
+    draft: Annotated[str | None, _DRAFT] = None
+
+    def __post_init__(self) -> None:
+        if (self.lesson is None) == (self.draft is None):
+            raise RequestError(ErrorCode.BAD_REQUEST, kind="message.goto", where="goto")
 
 
 @message("detour", "presenter", cost=4)

@@ -75,6 +75,10 @@ class SessionInfo(TypedDict):
     challengeKey: NotRequired[ChallengeKey]
     """Stored with the room, and removed by `public_session` before a client sees it."""
     draft: NotRequired[bool]
+    revision: NotRequired[str]
+    """A digest of the source of a draft that a class has moved to."""
+    outdated: NotRequired[bool]
+    """Whether the library's lesson has other steps by now, so that its texts do not apply."""
     detour: NotRequired[int]
     """The number of the class's detour that this session is."""
     program: NotRequired[ProgramInfo]

@@ -2,6 +2,7 @@
 
 import { returnLabel, startDetour } from '../lib/detour.js';
 import { createButton, firstClickOnly, html, text } from '../lib/dom.js';
+import { draftId, draftTitle, readDraft, readDraftLessons } from '../lib/draft.js';
 import { messageOf } from '../lib/error_text.js';
 import { fetchOrExplain } from '../lib/fetch_or_explain.js';
 import { language, t } from '../lib/i18n.js';
@@ -12,7 +13,7 @@ import { urlOf } from '../lib/urls.js';
 /** @typedef {{id: string, title: string, courseNumber: number|null, minutes: number|null}} LessonCard */
 
 /**
- * Creates the dialog, which lists the detours, the class's own lessons and then the whole course.
+ * Creates the dialog, which lists the detours, the editor's lessons, the class's own and then the whole course.
  * @param {Pick<import('../controllers/class/parts.js').ClassSource, 'model'|'ask'|'dispatch'>} source
  * @returns {{root: HTMLElement, show: () => void}}
  */
@@ -41,31 +42,56 @@ export function createLessonPicker({ model, ask, dispatch }) {
   /** @param {unknown} error */
   const showProblem = (error) => text(problem, messageOf(error));
 
-  /** Returns the id of the lesson that the class is in; null in a sandbox or a draft. */
-  function currentId() {
+  /** Returns the draft that the class is in, if this browser keeps it. */
+  function currentDraft() {
     const { lesson, draft } = model().session;
-    return lesson && !draft ? lesson.id : null;
+    return draft && lesson ? readDraftLessons().find((each) => draftId(each) === lesson.id) : undefined;
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} detail
+   * @param {{lesson: string}|{draft: string}} target
+   * @param {boolean} isCurrent
+   */
+  function item(name, detail, target, isCurrent) {
+    const move = () =>
+      ask('goto', { ...target, language: language(), keep: true }).then(
+        () => root.close(),
+        (error) => showProblem(t('class.goto.failed', { title: name, problem: messageOf(error) })),
+      );
+    return createButton([html('strong', { text: name }), html('span', { text: detail })], firstClickOnly(move), {
+      class: isCurrent ? 'multiline primary' : 'multiline',
+      'aria-current': isCurrent && 'true',
+    });
   }
 
   /** @param {LessonCard} card */
-  function item({ id, title: name, courseNumber: number, minutes }) {
+  function lessonItem({ id, title: name, courseNumber: number, minutes }) {
     const facts = [
       number ? t('header.number', { number }) : t('course.deeper'),
       ...(minutes ? [t('catalogue.minutes', { count: minutes })] : []),
     ];
-    const move = () =>
-      ask('goto', { lesson: id, language: language(), keep: true }).then(() => root.close(), showProblem);
-    const isCurrent = id === currentId();
-    return createButton(
-      [html('strong', { text: name }), html('span', { text: facts.join(' · ') })],
-      firstClickOnly(move),
-      { class: isCurrent ? 'multiline primary' : 'multiline', 'aria-current': isCurrent && 'true' },
-    );
+    const { lesson, draft } = model().session;
+    return item(name, facts.join(' · '), { lesson: id }, !draft && id === lesson?.id);
   }
 
-  /** @param {string} heading @param {LessonCard[]} cards */
-  const group = (heading, cards) =>
-    cards.length > 0 ? [html('section', { class: 'stack' }, [html('h3', { text: heading }), ...cards.map(item)])] : [];
+  /** @param {string} draft */
+  function draftItem(draft) {
+    const detail = t(draft === readDraft() ? 'class.goto.draft.open' : 'class.goto.draft.earlier');
+    return item(draftTitle(draft) ?? t('draft.title'), detail, { draft }, draft === currentDraft());
+  }
+
+  /** @param {string} heading @param {HTMLElement[]} items */
+  const group = (heading, items) =>
+    items.length > 0 ? [html('section', { class: 'stack' }, [html('h3', { text: heading }), ...items])] : [];
+
+  /** Returns the warning that this dialog cannot bring the class back to where it is, if that is so. */
+  function returnWarning() {
+    const { session, classroom } = model();
+    if (!session.lesson) return classroom.detour?.lesson ? '' : t('class.goto.own');
+    return session.draft && !currentDraft() ? t('class.goto.elsewhere') : '';
+  }
 
   function drawDetours() {
     const { classroom, session, protocol } = model();
@@ -90,7 +116,11 @@ export function createLessonPicker({ model, ask, dispatch }) {
     /** @type {{lessons: LessonCard[]}} */
     const { lessons } = await response.json();
     const planned = (model().classroom.plan ?? []).flatMap((id) => lessons.filter((each) => each.id === id));
-    list.replaceChildren(...group(t('class.goto.plan'), planned), ...group(t('header.home'), lessons));
+    list.replaceChildren(
+      ...group(t('class.goto.drafts'), readDraftLessons().map(draftItem)),
+      ...group(t('class.goto.plan'), planned.map(lessonItem)),
+      ...group(t('header.home'), lessons.map(lessonItem)),
+    );
     list.querySelector('.primary')?.scrollIntoView({ block: 'nearest' });
   }
 
@@ -98,7 +128,7 @@ export function createLessonPicker({ model, ask, dispatch }) {
     root,
     show() {
       drawDetours();
-      text(hint, [t('class.goto.hint'), ...(currentId() ? [] : [t('class.goto.own')])].join(' '));
+      text(hint, `${t('class.goto.hint')} ${returnWarning()}`.trim());
       text(problem, '');
       list.replaceChildren();
       if (!root.open) root.showModal();

@@ -29,7 +29,7 @@ import { urlOf } from '../lib/urls.js';
  *   page's language; null if the lesson has no matching question.
  */
 export function lessonQuestion({ session }, { kind, step, choices, lesson }) {
-  if (lesson && lesson.id !== session.lesson?.id) return null;
+  if (lesson && (session.draft || lesson.id !== session.lesson?.id)) return null;
   const found =
     step !== undefined && (kind === 'ask' || kind === 'predict') ? session.lesson?.steps[step]?.[kind] : null;
   return found && found.choices.length === choices.length ? found : null;

@@ -48,7 +48,10 @@ export function roundSummaries({ rounds, right }) {
 /** @param {Model} model @param {QuestionReport} question @param {QuestionReport[]} all */
 function questionItem(model, question, all) {
   const { number, rounds, right, step, lesson } = question;
-  const first = all.find((each) => step !== undefined && each.step === step && each.lesson?.id === lesson?.id);
+  const sameBy = lesson?.id.startsWith('draft:') ? 'text' : 'step'; // A draft's steps can change during a class.
+  const first = all.find(
+    (each) => step !== undefined && each[sameBy] === question[sameBy] && each.lesson?.id === lesson?.id,
+  );
   const repeats = first && first !== question ? t('report.repeat', { number: first.number }) : [];
   const bars = createBars({ unit: 'count' });
   bars.update(
@@ -109,9 +112,9 @@ const challengeItem = ({ title, solved, moves }) =>
  * @param {Report} report
  * @returns {string}
  */
-export function reportSubtitle({ session }, { lessons }) {
+export function reportSubtitle({ session, classroom }, { lessons }) {
   const titles = new Map(lessons.map(({ id, title }) => [id, title]));
-  titles.set(session.lesson?.id ?? '', session.lesson?.title ?? session.title);
+  titles.set((session.draft && classroom.lesson) || (session.lesson?.id ?? ''), session.lesson?.title ?? session.title);
   return [...titles.values()].join(' · ');
 }
 

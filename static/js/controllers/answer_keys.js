@@ -45,7 +45,8 @@ export function createAnswerKeys({ store, uiState, room, changed }) {
     withheld,
     load,
     /** @param {number} step @returns {boolean} Whether the step's answer and outcome come over the socket. */
-    handles: (step) => Boolean(store.session()?.draft) || withheld(step) || requests.has(step),
+    handles: (step) =>
+      Boolean(store.session()?.draft || store.session()?.outdated) || withheld(step) || requests.has(step),
     /** Loads the answers to questions from an earlier visit, and to a class question that has closed. */
     update() {
       if (uiState.connection !== 'open') attempted.when = '';

@@ -31,6 +31,16 @@ export function readEarlierDrafts() {
   return Array.isArray(stored) ? stored.filter((each) => typeof each === 'string') : [];
 }
 
+/** Reads a draft's id without parsing it, because it may have errors. @param {string} draft */
+export const draftId = (draft) => /^id:\s*["']?([a-z0-9-]+)/m.exec(draft)?.[1];
+
+/** Reads a draft's title in the same way. @param {string} draft */
+export const draftTitle = (draft) => /^title:[ "']*(.{1,60}?)["']?$/m.exec(draft)?.[1];
+
+/** @returns {string[]} The saved and the earlier drafts, newest first, without challenges. */
+export const readDraftLessons = () =>
+  [...new Set([readDraft(), ...readEarlierDrafts()])].filter((each) => each.trim() && !/^challenge:/m.test(each));
+
 /**
  * Adds the saved draft to the earlier drafts, before something else replaces it.
  * @param {string} replacement

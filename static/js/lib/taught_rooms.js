@@ -13,6 +13,9 @@ const MAX_ROOMS = 50;
 /** @returns {TaughtRoom[]} The recorded rooms, most recent first. */
 export const taughtRooms = () => readStoredValue(KEY, browserStorage) ?? [];
 
+/** @returns {TaughtRoom[]} The recorded rooms whose class is not known to have ended. */
+export const runningClasses = () => taughtRooms().filter(({ ended }) => !ended);
+
 /**
  * Records in browser storage that a class was taught in a room. Without a title, removes the room's record instead.
  * @param {string} room

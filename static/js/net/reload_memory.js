@@ -61,6 +61,7 @@ export function roomPageKey(page, now) {
   const compare = query.get('compare');
   return pageKey(page, [
     ...(compare ? [compare] : []),
+    ...(page.revision ? [page.revision] : []),
     ...(page.detour ? [page.detour] : []),
     ...(page.challenge ? [page.challenge, query.get('framed'), query.get('projector')] : []),
     ...(page.kind === 'sandbox' ? [historyEntryTime(history, now)] : []),

@@ -11,6 +11,8 @@ import { html, text } from '../lib/dom.js';
 import {
   MAX_DRAFT_BYTES,
   archiveDraft,
+  draftId,
+  draftTitle,
   readDraft,
   readEarlierDrafts,
   readExercise,
@@ -19,6 +21,7 @@ import {
 } from '../lib/draft.js';
 import { fetchComputed } from '../lib/engine.js';
 import { describeError, messageOf } from '../lib/error_text.js';
+import { onTaughtRoomsChanged, runningClasses } from '../lib/taught_rooms.js';
 import { readText } from '../lib/text_file.js';
 import { isSite, urlOf } from '../lib/urls.js';
 import { fetchTranslations, language, setLanguage, t } from '../lib/i18n.js';
@@ -112,7 +115,7 @@ const draftCheck = createDraftCheck({
       updatePreview();
       if (cursorStep() !== previousStep) previewCursorStep();
     }
-    for (const id of ['present', 'publish', 'download']) {
+    for (const id of ['present', 'to-class', 'publish', 'download']) {
       /** @type {HTMLButtonElement} */ (byId(id)).disabled =
         outcome.state === 'empty' || (id !== 'download' && !outcome.run);
     }
@@ -177,7 +180,7 @@ function listEarlierDrafts() {
   byId('earlier').hidden = earlierDrafts.length === 0;
   byId('earlier').replaceChildren(
     ...earlierDrafts.map((draft, index) => {
-      const title = /^title:[ "']*(.{1,60}?)["']?$/m.exec(draft)?.[1] ?? t('draft.title');
+      const title = draftTitle(draft) ?? t('draft.title');
       return html('option', { value: `earlier/${index}`, text: `${index + 1}. ${title}` });
     }),
   );
@@ -280,15 +283,21 @@ for (const button of document.querySelectorAll('[data-snippet]')) {
   button.addEventListener('click', () => code.addStep(button.getAttribute('data-snippet') ?? ''));
 }
 byId('download').addEventListener('click', () => {
-  const id = /^id:\s*["']?([a-z0-9-]+)/m.exec(code.text())?.[1] ?? 'lesson';
+  const id = draftId(code.text()) ?? 'lesson';
   download(new Blob([code.text()], { type: 'application/yaml' }), `${id}.yaml`);
 });
 for (const id of ['present', 'try']) {
   byId(id).addEventListener('click', () => {
     save(code.text()); // Another tab may have saved a different draft.
-    open(urlOf('/draft'), '_blank', 'noopener');
+    open(urlOf(id === 'present' ? '/draft?screen=projector' : '/draft'), '_blank', 'noopener');
   });
 }
+const offerClasses = () => (byId('to-class').hidden = isSite() || runningClasses().length === 0);
+offerClasses();
+onTaughtRoomsChanged(offerClasses);
+byId('to-class').addEventListener('click', () => {
+  import('../editor/class_dialog.js').then(({ showClassDialog }) => showClassDialog(code.text())).catch(showError);
+});
 byId('publish').addEventListener('click', () => {
   import('../publish/dialog.js').then(({ showPublishDialog }) => showPublishDialog(code.text())).catch(showError);
 });

@@ -30,7 +30,7 @@ function createLinkRow({ fragment }) {
   const url = publishedLink(sharedBaseUrl(), fragment);
   const row = createCopyRow('lesson', t('publish.link'), t('publish.link.hint'));
   row.fill(url);
-  row.button.classList.add('primary');
+  toggle(row.button, 'primary', !isLocalOnly());
   const cautions = [
     isLocalOnly() && t('publish.local', { origin: sharedBaseUrl() }),
     isTemporaryAddress() && t('publish.temporary', { origin: sharedBaseUrl() }),
@@ -40,7 +40,7 @@ function createLinkRow({ fragment }) {
     ...cautions.flatMap((caution) => (caution ? html('p', { class: 'publish-status', text: caution }) : [])),
     html('a', { href: publishedLink(urlOf(''), fragment), target: '_blank', rel: 'noopener', text: t('publish.open') }),
   );
-  return row;
+  return row.root;
 }
 
 /** Creates the row with the embed code. @param {Publication} publication */
@@ -55,7 +55,7 @@ function createEmbedRow(publication) {
 /** Creates the row that downloads the offline file. @param {string} draft @param {string} name The file's name. */
 function createFileRow(draft, name) {
   const status = createStatusLine();
-  const button = createButton(t('publish.file.save'), save);
+  const button = createButton(t('publish.file.save'), save, { class: isLocalOnly() && 'primary' });
 
   async function save() {
     if (button.hasAttribute('aria-disabled')) return;
@@ -107,7 +107,7 @@ function createChallengeRows(draft, { id, optional, problems }, linkRow) {
     text(warning, t(included.includes('solution') ? 'publish.warning.solution' : 'publish.warning.challenge'));
     link.inert = true; // The old link must not be copied, because it may still have the solution.
     const row = await createPublication(draft, included).then(
-      (publication) => createLinkRow(publication).root,
+      (publication) => createLinkRow(publication),
       (error) => html('p', { class: 'publish-status failed', role: 'alert', text: messageOf(error) }),
     );
     if (request !== requests) return;
@@ -127,6 +127,18 @@ function createChallengeRows(draft, { id, optional, problems }, linkRow) {
     html('p', { class: 'share-row share-hint', text: t('publish.challenge') }),
     warning,
   ];
+}
+
+/**
+ * Creates the rows for a lesson. The file comes first if the link would work only on this computer.
+ * @param {string} draft
+ * @param {Publication} publication
+ * @param {HTMLElement} linkRow
+ */
+function createLessonRows(draft, publication, linkRow) {
+  const online = [linkRow, createEmbedRow(publication)];
+  const file = createFileRow(draft, `${publication.id}.html`);
+  return [...(isLocalOnly() ? [file, ...online] : [...online, file]), createWarning(t('publish.warning'))];
 }
 
 /**
@@ -150,16 +162,8 @@ export function showPublishDialog(draft) {
   /** @param {Publication} publication */
   function show(publication) {
     const link = createLinkRow(publication);
-    const rows = publication.challenge
-      ? createChallengeRows(draft, publication, link.root)
-      : [
-          link.root,
-          createEmbedRow(publication),
-          createFileRow(draft, `${publication.id}.html`),
-          createWarning(t('publish.warning')),
-        ];
-    body.replaceChildren(...rows);
-    link.button.focus();
+    body.replaceChildren(...(publication.challenge ? createChallengeRows : createLessonRows)(draft, publication, link));
+    body.querySelector('button')?.focus();
   }
 
   function load() {

@@ -104,6 +104,7 @@
  * @property {string} [lesson] The id of a lecture's current lesson.
  * @property {ClassDetour} [detour]
  * @property {string|null} [code] The join code. Like the remaining fields, it is sent only to the teacher.
+ * @property {string} [revision] A digest of the current lesson's source, if it is a draft.
  * @property {import('./lesson_texts.js').LessonLink|null} [upcoming] A lecture's next lesson.
  * @property {number} [detours] The number of detours so far.
  * @property {string[]} [plan] The ids of a lecture's lessons, each once.

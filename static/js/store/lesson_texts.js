@@ -98,8 +98,9 @@ import { isPresenting } from '../lib/presenting.js';
  */
 export function withTranslation(session, texts) {
   const { lesson } = session;
-  if (!lesson || !texts || texts.steps.length !== lesson.steps.length) return session;
+  if (!lesson || !texts || session.outdated) return session;
   const { title, steps, editions: _, ...head } = texts.editions?.[lesson.edition ?? ''] ?? texts;
+  if (steps.length !== lesson.steps.length) return session;
   return {
     ...session,
     title,

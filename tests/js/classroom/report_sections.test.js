@@ -31,3 +31,14 @@ test('the report explains missing numbers only if there are any', () => {
   const explains = (number) => questionSection([1], [number]).textContent.includes(t('report.gaps'));
   assert.deepEqual([2, 3].map(explains), [false, true]);
 });
+
+test('a draft is named once, and another question at its step is not a repeat', () => {
+  useHappyDom();
+  const lesson = { id: 'draft:last', title: LAST.title };
+  const model = { ...MODEL, session: { lesson: LAST, draft: true }, classroom: { lesson: lesson.id } };
+  assert.equal(reportSubtitle(model, { lessons: [lesson] }), LAST.title);
+  const poll = { choices: ['a', 'b'], rounds: [[1, 0]], step: 2, lesson };
+  const questions = ['Who?', 'Why?'].map((text, index) => ({ ...poll, text, number: index + 1 }));
+  const [section] = reportSections(model, { questions, wrong: [], challenges: [] });
+  assert.ok(!section.textContent.includes(t('report.repeat', { number: 1 })));
+});

@@ -68,6 +68,8 @@ test("a translation replaces a lesson's text and preserves its other fields", ()
 test('ignores a translation that is missing, does not match the lesson, or is given for a sandbox', () => {
   assert.equal(withTranslation(session, texts(steps.slice(1))), session);
   assert.equal(withTranslation(session, null), session);
+  const outdated = { ...session, outdated: true };
+  assert.equal(withTranslation(outdated, texts()), outdated);
   const sandbox = recorded('sandbox').session;
   assert.equal(withTranslation(sandbox, texts()), sandbox);
 });

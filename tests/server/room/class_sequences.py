@@ -15,6 +15,7 @@ import random
 from collections import Counter, deque
 from contextlib import closing
 from dataclasses import dataclass, field, replace
+from unittest.mock import Mock
 
 from raftviz import lessons
 from raftviz.errors import Error
@@ -346,8 +347,8 @@ class ClassSequence:
         if isinstance(request, Detour):
             return StartDetour(request, start_sandbox(request.sandbox, LIMITS))
         if isinstance(request, GoToLesson):
-            requests = ClassRequests(self.rooms, LIBRARY, LIMITS, lambda: 0.0)
-            return requests.lesson_change(self.room, request)
+            requests = ClassRequests(self.rooms, LIBRARY, Mock(), LIMITS, lambda: 0.0)
+            return requests.lesson_change(self.room, request, Mock())  # Only a draft needs these.
         if isinstance(request, Ask) and request.practice:
             return replace(request, question=PRACTICE)
         return replace(request, voter=page.name) if isinstance(request, Reply) else request

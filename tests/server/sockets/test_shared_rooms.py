@@ -24,6 +24,7 @@ from tests.server.redis_helpers import (
     settle,
 )
 from tests.server.room_helpers import best_solution
+from tests.server.sockets.test_class_drafts import check_draft_survives
 from tests.server.sockets.test_lecture import start_lecture, wait_for_lesson
 
 pytestmark = pytest.mark.integration
@@ -307,3 +308,13 @@ def test_lecture_moves_on_and_ends_for_the_clients_of_another_process(
     lecture.student.wait_for(lambda: not lecture.student.connected, "the disconnection")
     assert join(there).error("open", {"protocol": 1, "room": lecture.room})["kind"] == "gone.class"
     assert lecture.remote.request_ok("report")["questions"]
+
+
+def test_draft_of_a_class_outlives_its_process(both: tuple[Server, Server], join: Join) -> None:
+    here, there = both
+
+    def restart() -> Client:
+        here.stop()
+        return join(there)
+
+    check_draft_survives(join(here), restart)

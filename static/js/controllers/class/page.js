@@ -9,14 +9,14 @@ const KEPT_PARAMETERS = ['lang', 'screen'];
 /**
  * Returns the URL that must replace this page, or null if the page still fits the class. A lecture's later lessons,
  * detours and an ended class are shown at the room's own URL, so that a lesson's URL opens that lesson again.
- * @param {{kind?: string, lesson?: string, detour?: string}} page What the server rendered the page for.
+ * @param {{kind?: string, lesson?: string, revision?: string, detour?: string}} page What the server rendered the page for.
  * @param {string} room
- * @param {Pick<import('../../store/classroom.js').ClassState, 'lesson'|'detour'|'ended'>} state
+ * @param {Pick<import('../../store/classroom.js').ClassState, 'lesson'|'revision'|'detour'|'ended'>} state
  * @param {string} search The page's query string.
  * @returns {string|null}
  */
-export function replacementUrl(page, room, { lesson, detour, ended }, search) {
-  const isOtherLesson = !detour && lesson !== undefined && lesson !== page.lesson;
+export function replacementUrl(page, room, { lesson, revision, detour, ended }, search) {
+  const isOtherLesson = !detour && lesson !== undefined && (lesson !== page.lesson || revision !== page.revision);
   const hasMovedOn = isOtherLesson || (detour?.number ?? 0) !== Number(page.detour ?? 0);
   if (!hasMovedOn && !(ended && page.kind !== 'room')) return null;
   const kept = [...new URLSearchParams(search)].filter(([name]) => KEPT_PARAMETERS.includes(name));

@@ -34,3 +34,11 @@ test('the new page keeps the screen and the language, but not the position', () 
   const url = replacementUrl({ lesson: 'a' }, 'r', { lesson: 'b' }, '?event=9&screen=remote&lang=zh');
   assert.equal(url, '/room/r?screen=remote&lang=zh');
 });
+
+test('a page is replaced when its draft is opened with another text, but not on a detour', () => {
+  const page = { kind: 'room', lesson: 'draft:a', revision: '1' };
+  const urls = ['1', '2'].map((revision) => replacementUrl(page, 'r', { lesson: 'draft:a', revision }, ''));
+  assert.deepEqual(urls, [null, '/room/r']);
+  const onDetour = { lesson: 'draft:a', revision: '1', detour: { number: 1 } };
+  assert.equal(replacementUrl({ kind: 'room', lesson: '', detour: '1' }, 'r', onDetour, ''), null);
+});

@@ -1,0 +1,78 @@
+/** The editor's dialog that opens the draft in one of this browser's running classes. */
+
+import { createButton, firstClickOnly, html, text, toggle } from '../lib/dom.js';
+import { messageOf } from '../lib/error_text.js';
+import { language, t } from '../lib/i18n.js';
+import { rememberEnded, rememberTaught, runningClasses } from '../lib/taught_rooms.js';
+import { PROTOCOL, REQUEST, RequestError } from '../net/protocol.js';
+import { createReloadStorage } from '../net/reload_memory.js';
+import { createLink } from '../net/socket.js';
+import { closeButton } from '../views/parts/icons.js';
+
+/**
+ * Joins a room as its teacher, moves the class to a draft, and leaves. Rejects with a user-facing message.
+ * @param {string} room
+ * @param {string} draft
+ */
+async function moveClass(room, draft) {
+  const link = createLink(() => {});
+  try {
+    await new Promise((resolve, reject) => {
+      link.onConnect(() => resolve(null));
+      link.onRejected((message) => reject(new Error(message)));
+      link.onUnreachable(() => reject(new Error(t('error.unreached'))));
+      link.start();
+    });
+    const token = createReloadStorage('edit').token(room);
+    const welcome = await link.request(REQUEST.open, { protocol: PROTOCOL, room, token });
+    if (welcome.class.ended) {
+      rememberEnded(room);
+      throw new Error(t('edit.class.ended'));
+    }
+    await link.request(REQUEST.goto, { draft, keep: true });
+  } catch (error) {
+    if (error instanceof RequestError && error.kind === 'gone') rememberTaught(room);
+    throw error;
+  } finally {
+    link.stop();
+  }
+}
+
+/** Opens the dialog. @param {string} draft The lesson as YAML. */
+export function showClassDialog(draft) {
+  if (document.querySelector('dialog.publish[open]')) return; // Clicks queue up while this module loads.
+  const status = html('p', { class: 'publish-status', role: 'status' });
+  const dates = new Intl.DateTimeFormat(language(), { dateStyle: 'medium', timeStyle: 'short' });
+
+  /** @param {string} room */
+  async function choose(room) {
+    text(status, t('edit.class.opening'));
+    const problem = await moveClass(room, draft).catch(messageOf);
+    text(status, problem ?? t('edit.class.opened'));
+    toggle(status, 'failed', Boolean(problem));
+  }
+
+  const classes = runningClasses().map(({ room, title, at }) =>
+    createButton(
+      [title, at && dates.format(at)].filter(Boolean).join(' · '),
+      firstClickOnly(() => choose(room)),
+      { class: 'multiline' },
+    ),
+  );
+  /** @type {HTMLDialogElement} */
+  const dialog = html('dialog', { class: 'publish overlay', 'aria-labelledby': 'class-dialog-title' }, [
+    html('header', { class: 'row' }, [
+      html('h2', { id: 'class-dialog-title', text: t('edit.class') }),
+      closeButton(() => dialog.close()),
+    ]),
+    html('div', { class: 'share-row stack' }, [
+      html('p', { class: 'hint', text: t('edit.class.hint') }),
+      status,
+      ...classes,
+    ]),
+  ]);
+  dialog.addEventListener('close', () => dialog.remove());
+  document.body.append(dialog);
+  dialog.showModal();
+  classes[0]?.focus();
+}

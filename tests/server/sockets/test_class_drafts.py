@@ -1,0 +1,222 @@
+"""A class whose lesson changes: a draft that is opened again, or a file that is edited."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, closing
+from itertools import count
+from pathlib import Path
+from typing import Any
+
+import pytest
+import requests
+
+from raftviz import lessons
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.core.limits import Limits, ServerQuota
+from raftviz.server.room.room import Room
+from raftviz.server.sockets.lesson_match import matches_library
+from tests.challenges.samples import LEADERS
+from tests.server.process import DEADLINE, Client, Server
+from tests.server.sockets.test_lecture import LESSONS, start_lecture
+
+Join = Callable[..., Client]
+Json = dict[str, Any]
+
+ELECT = {"title": "Elect", "do": [{"timeout": "node1"}, {"settle": True}], "notes": "Private."}
+_press_numbers = count(1)
+
+
+def asking(question: str, *choices: str, answer: int = 0) -> Json:
+    ask = {"question": question, "choices": choices, "answer": choices[answer], "why": "Look."}
+    return {"title": question, "ask": ask}
+
+
+def predicting(node: str) -> Json:
+    after = [{"timeout": node}, {"settle": True}]
+    return {"title": "Next", "predict": {"question": "Who?", "field": "leader", "after": after}}
+
+
+LEADER = asking("Who leads?", "node1", "node2")
+NODES = asking("How many nodes?", "Three", "Two", "Four")
+
+
+def source(*steps: Json, title: str = "Mine", name: str = "mine") -> str:
+    head = {"id": name, "title": title, "summary": "An election.", "level": "beginner"}
+    return json.dumps({**head, "cluster": {"nodes": 3, "timers": "manual"}, "steps": steps})
+
+
+def go(teacher: Client, welcome: Json, step: int, language: str = "en") -> Json:
+    """Move the class to a step, and return its state."""
+    version = rejoin(teacher, welcome)["class"].get("progress", {}).get("version", 0)
+    press = {"button": "go", "step": step, "version": version, "language": language}
+    number = next(_press_numbers)
+    return teacher.request_ok("press", {**press, "device": "laptop", "number": number})["class"]
+
+
+def rejoin(teacher: Client, welcome: Json) -> Json:
+    return teacher.open(room=welcome["room"], token=welcome["token"])
+
+
+def test_draft_resumes_after_a_fix_and_restarts_with_other_steps(join: Join, server: Server):
+    teacher, student = join(), join()
+    welcome = teacher.open(draft=source(ELECT, LEADER))
+    code = teacher.request_ok("teach", {"on": True})["code"]
+    student.open(room=welcome["room"])
+    poll = go(teacher, welcome, 1)["question"]["id"]
+    student.request_ok("reply", {"question": poll, "choice": 1})
+    teacher.request_ok("goto", {"lesson": "election", "keep": True})
+
+    revisions = []
+    for title in ("Mien", "Mine", "Mine"):
+        teacher.request_ok("goto", {"draft": source(ELECT, LEADER, title=title), "keep": True})
+        seen = student.open(room=welcome["room"])
+        state = seen["class"]
+        assert (seen["session"]["title"], state["question"]["id"]) == (title, poll)
+        assert "answer" not in seen["session"]["lesson"]["steps"][1]["ask"]
+        assert "Private" not in str(seen)
+        assert student.error("answer", {"step": 1, "choice": 0})["kind"] == "answer.withheld"
+        # A page that differs from the state in either would reload forever.
+        page = requests.get(f"{server.url}/room/{welcome['room']}", timeout=DEADLINE).text
+        assert all(f'data-{key}="{state[key]}"' in page for key in ("lesson", "revision"))
+        revisions.append(state["revision"])
+    assert revisions[0] != revisions[1] == revisions[2]
+
+    teacher.request_ok("goto", {"draft": source(ELECT, LEADER, NODES), "keep": True})
+    state = rejoin(teacher, welcome)["class"]
+    assert (state["code"], state["progress"]["step"], state["question"]) == (code, 0, None)
+    poll = go(teacher, welcome, 1)["question"]["id"]
+    student.request_ok("reply", {"question": poll, "choice": 0})
+    [question] = teacher.request_ok("report")["questions"]
+    assert question["rounds"] == [[0, 1], [1, 0]]
+
+
+def test_draft_is_never_the_next_lesson_and_a_bad_one_changes_nothing(join: Join) -> None:
+    lecture = start_lecture(join(), join(), join())
+    teacher, welcome = lecture.teacher, {"room": lecture.room, "token": lecture.token}
+    before = rejoin(teacher, welcome)["class"]
+    assert teacher.error("goto", {"draft": source({"titel": "Typo"})})["code"] == "lesson"
+    assert teacher.error("goto", {"draft": LEADERS})["kind"] == "lecture.challenge"
+    assert teacher.error("goto", {"draft": "a", "lesson": "election"})["kind"] == "message.goto"
+    assert lecture.student.error("goto", {"draft": source(ELECT)})["code"] == "forbidden"
+    assert rejoin(teacher, welcome)["class"] == before
+
+    draft = {"draft": source(ELECT, name=LESSONS[1])}
+    for target in (draft, {"lesson": LESSONS[0]}, draft):
+        teacher.request_ok("goto", {**target, "keep": True})
+        assert rejoin(teacher, welcome)["class"]["upcoming"]["id"] == LESSONS[1]
+    assert teacher.request_ok("notes", {"language": "en"})["steps"] == []
+    teacher.request_ok("next", {"lesson": LESSONS[1], "keep": True})
+    after = rejoin(teacher, welcome)
+    assert "draft" not in after["session"] and "revision" not in after["class"]
+
+
+def test_prediction_is_resolved_in_the_latest_revision(join: Join) -> None:
+    teacher, outcomes = join(), []
+    teacher.open(lesson="election")
+    for node in ("node2", "node3"):
+        teacher.request_ok("goto", {"draft": source(ELECT, predicting(node))})
+        outcomes.append(teacher.request_ok("answer", {"step": 1, "choice": 0})["outcome"])
+    assert outcomes[0] != outcomes[1]
+
+
+@pytest.mark.parametrize(
+    ("steps", "matches"),
+    [
+        ([{**ELECT, "say": "New."}, asking("Which one?", "a", "b"), predicting("node2")], True),
+        ([ELECT, LEADER], False),
+        ([ELECT, NODES, predicting("node2")], False),
+        ([ELECT, asking("Who leads?", "node1", "node2", answer=1), predicting("node2")], False),
+        ([ELECT, LEADER, predicting("node3")], False),
+        ([{"title": "Wait"}, {**ELECT, **LEADER}, predicting("node2")], False),
+        (
+            [
+                {**ELECT, "do": [{"timeout": "node3"}, {"settle": True}]},
+                LEADER,
+                predicting("node2"),
+            ],
+            False,
+        ),
+    ],
+    ids=["words", "count", "choices", "answer", "prediction", "ends", "events"],
+)
+def test_library_matches_a_room_only_if_no_more_than_words_changed(steps, matches):
+    def library(*steps: Json) -> LessonLibrary:
+        return LessonLibrary([lessons.loads(source(*steps), "mine.yaml")])
+
+    start = library(ELECT, LEADER, predicting("node2")).start("mine")
+    quota = ServerQuota(10_000)
+    room = Room(
+        "r", "t", start.session, start.branch, limits=Limits(), stopwatch=float, server_quota=quota
+    )
+    assert matches_library(room, library(*steps)) is matches
+
+
+@pytest.fixture
+def restart(tmp_path: Path) -> Iterator[Callable[..., Client]]:
+    """Yield a function that restarts a server with a translated lesson, and returns a client."""
+    file = tmp_path / "mine.yaml"
+    with ExitStack() as running:
+
+        def start(*steps: Json) -> Client:
+            running.close()
+            file.write_text(source(*steps), "utf-8")
+            texts = [
+                asking("谁？", *each["ask"]["choices"])
+                if "ask" in each
+                else {"title": "选举", "notes": "备注"}
+                for each in steps
+            ]
+            translation = {"title": "我的课", "summary": "一次选举。", "steps": texts}
+            file.with_suffix(".zh.yaml").write_text(
+                json.dumps(translation, ensure_ascii=False), "utf-8"
+            )
+            server = Server(port=0, RAFTVIZ_LESSONS=str(file), RAFTVIZ_DATA=str(tmp_path / "data"))
+            running.callback(server.stop)
+            return running.enter_context(closing(Client(server)))
+
+        yield start
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("steps", "asked"),
+    [([ELECT, NODES, LEADER], "Who leads?"), ([ELECT, {**LEADER, "title": "Reworded"}], "谁？")],
+    ids=["inserted", "reworded"],
+)
+def test_stored_class_is_translated_only_if_its_steps_are_unchanged(restart, steps, asked):
+    teacher, is_outdated = restart(ELECT, LEADER), asked == "Who leads?"
+    welcome = teacher.open(lesson="mine")
+    teacher.request_ok("teach", {"on": True})
+    teacher = restart(*steps)
+    assert rejoin(teacher, welcome)["session"].get("outdated", False) is is_outdated
+    assert go(teacher, welcome, 1, "zh")["question"]["text"] == asked
+    feedback = teacher.request_ok("answer", {"step": 1, "choice": 0, "language": "zh"})
+    assert feedback["question"]["question"] == asked
+    assert len(teacher.request_ok("notes", {"language": "zh"})["steps"]) == (
+        0 if is_outdated else 2
+    )
+    assert go(teacher, welcome, 2, "zh")["progress"]["ended"]
+
+
+def check_draft_survives(teacher: Client, restart: Callable[[], Client]) -> None:
+    """Check that a class is in its draft after `restart`, and resumes an earlier one."""
+    welcome = teacher.open(draft=source(ELECT, LEADER))
+    teacher.request_ok("teach", {"on": True})
+    poll = go(teacher, welcome, 1)["question"]
+    for title in ("Otehr", "Other"):
+        teacher.request_ok(
+            "goto", {"draft": source(NODES, title=title, name="other"), "keep": True}
+        )
+    before = rejoin(teacher, welcome)
+    teacher = restart()
+    after = rejoin(teacher, welcome)
+    assert all(after[key] == before[key] for key in ("class", "session", "events"))
+    teacher.request_ok("goto", {"draft": source(ELECT, LEADER), "keep": True})
+    assert rejoin(teacher, welcome)["class"]["question"] == poll
+
+
+@pytest.mark.slow
+def test_draft_survives_a_restart(restart: Callable[..., Client]) -> None:
+    check_draft_survives(restart(ELECT), lambda: restart(ELECT))
