@@ -617,7 +617,7 @@
  *   | {type: 'clearUndo'}
  *   | {type: 'tryIt'}
  *   | {type: 'replay'}
- *   | {type: 'slides'}
+ *   | {type: 'slides', start?: boolean}
  *   | {type: 'notes'}
  *   | {type: 'guess', guess: import('./store/prediction.js').Guess|null}
  *   | {type: 'draftGuess', guess: import('./store/prediction.js').Guess|null}

@@ -179,7 +179,7 @@ def test_keyboard_runs_the_class_from_the_projector(context: Context, server: Se
     press("PageDown")
     expect_class_bar(student, "You are following the teacher")
     projector.expect_step(1)
-    aids = ".glossary-term, [data-link], .skip, .sheet-handle, .projector-controls *"
+    aids = ".glossary-term, [data-link], .skip, .sheet-handle, .projector-controls *, .time *"
     tools = f":is(a, button):visible:not({aids})"
     expect(projector.page.locator(tools)).to_have_count(0)
     assert student.page.locator(tools).evaluate_all("all => all.map(e => e.id)") == ["more-button"]

@@ -137,6 +137,48 @@ def test_controls_cover_neither_the_foot_nor_a_focused_field(
         page.keyboard.press("Tab")
 
 
+def test_presented_sandbox_follows_its_buttons_and_a_clicker(open_room: Open) -> None:
+    room = open_room("/sandbox?play=yes", viewport=PROJECTOR)
+    page, press = room.page, room.page.keyboard.press
+    room.wait_for("model.playing")
+    for _ in range(2):  # Unlike F, a second F5 stays in full screen.
+        press("F5")
+        room.wait_for("model.classroom.projecting && document.fullscreenElement")
+    paused, sides = page.locator(".projector-paused"), page.locator(".partition-picker")
+    for tool in ("write", "partition", "crash-leader", "heal"):
+        expect(page.locator(f"[data-tool={tool}]")).to_be_in_viewport(ratio=1)
+    expect(paused).to_be_hidden()
+    press("PageDown")
+    expect(paused).to_be_visible()
+    expect(page.locator(".caption-last")).to_be_visible()
+    page.locator("[data-tool=sides]").click()
+    expect(sides).to_be_visible()
+    press("Escape")
+    expect(sides).to_be_hidden()
+    for key, covers in (("b", 1), (".", 0)):
+        press(key)
+        expect(page.locator(".talk-blank")).to_have_count(covers)
+    assert room.model("classroom.projecting")
+    assert not faults_of(room, "sandbox")
+    page.locator("#bar").get_by_role("button", name="Play").click()
+    expect(paused).to_be_hidden()
+
+
+def test_presented_lesson_offers_the_tools_to_the_pointer(open_room: Open) -> None:
+    room = open_room("/lesson/partition?step=5&screen=projector", viewport=PROJECTOR)
+    bar = room.page.locator("#bar")
+    room.expect_step(5)
+    expect(bar).to_have_css("opacity", "0")
+    room.page.mouse.move(200, 200)
+    expect(bar).to_have_css("opacity", "1")
+    bar.get_by_role("button", name="Step forward").click()
+    room.expect_step(6)
+    bar.locator("[data-tool=crash-leader]").click()
+    room.wait_for("!model.lesson && model.nodes.some((id) => model.view.nodes[id].crashed)")
+    room.wait_until_idle()
+    assert not faults_of(room, "branch")
+
+
 def test_long_experiment_keeps_its_text_large(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=7&screen=projector", viewport=PROJECTOR)
     for name in ("node1", "node2"):

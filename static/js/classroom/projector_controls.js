@@ -1,11 +1,11 @@
 /**
  * Controls the projector view without a remote: keyboard shortcuts, and a strip of the same commands that appears
- * only while the pointer moves, unless the screen is upright.
+ * only while the pointer moves, unless the screen is upright. A lesson's bottom bar appears with it.
  */
 
 import { attr, createButton, hide, html } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
-import { blankScreen } from '../ui/blank_screen.js';
+import { blankScreen, isBlankKey } from '../ui/blank_screen.js';
 import { TEXT_FIELDS } from '../ui/character_keys.js';
 import { actionFor } from '../ui/keys.js';
 
@@ -68,6 +68,8 @@ export function createProjectorControls(dispatch) {
     { class: 'plain projector-close', hidden: true },
   );
   document.getElementById('tabs')?.append(closeInspect);
+  const paused = html('strong', { class: 'projector-paused', hidden: true, text: t('class.projector.paused') });
+  document.getElementById('cluster')?.append(paused);
   /** @type {Model|null} */
   let latest = null;
   let timer = 0;
@@ -89,7 +91,7 @@ export function createProjectorControls(dispatch) {
   /** @param {KeyboardEvent} event */
   function onKeyDown(event) {
     if (!latest || event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey) return;
-    if (document.querySelector('dialog[open], .menu:not([hidden])')) return;
+    if (document.querySelector('dialog[open], .menu:not([hidden]), .dropdown[data-open]')) return;
     if (event.target instanceof Element && event.target.matches(TEXT_FIELDS)) return;
     const key = event.key.toLowerCase();
     // Escape first dismisses whatever is on top of the picture.
@@ -97,8 +99,9 @@ export function createProjectorControls(dispatch) {
     const type = actionFor(event)?.type;
     const isStep = type === 'forward' || type === 'back';
     const command = COMMANDS.find((each) => (isStep ? each.action.type === type : each.key === key));
-    if (key === '.') blankScreen();
-    else if (key === 'escape' && closeInspect.offsetParent) closeInspect.click();
+    if (isBlankKey(event)) {
+      if (!event.repeat) blankScreen();
+    } else if (key === 'escape' && closeInspect.offsetParent) closeInspect.click();
     else if (!command || command.when?.(latest) === false) return;
     else if (!event.repeat) run(command.action); // A held key would reveal an answer.
     event.preventDefault();
@@ -110,6 +113,7 @@ export function createProjectorControls(dispatch) {
     update(model) {
       latest = model;
       hide(root, !model);
+      hide(paused, !model || model.lesson !== null || model.playing);
       // A panel that the step itself shows is part of the slide.
       hide(closeInspect, !model || model.tab === model.screen.panel);
       if (model) COMMANDS.forEach(({ when }, i) => hide(buttons[i], when?.(model) === false));

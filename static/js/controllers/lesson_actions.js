@@ -185,7 +185,7 @@ export function withLessonActions(
   /** Created on first use. @type {import('./slideshow.js').Slideshow|null} */
   let slideshow = null;
 
-  /** @param {'slides'|'notes'} action */
+  /** @param {'slides'|'start'|'notes'} action */
   function withSlideshow(action) {
     const session = store.session();
     const isOffered = session && (action === 'notes' ? session.lesson : !session.challenge);
@@ -245,7 +245,7 @@ export function withLessonActions(
     back: (action) =>
       store.session()?.lesson ? handlers.back(action) : dispatch({ type: 'wholeStep', direction: -1 }),
     replay: () => lessonPlayer.replay(now()),
-    slides: () => withSlideshow('slides'),
+    slides: ({ start }) => withSlideshow(start ? 'start' : 'slides'),
     notes: () => withSlideshow('notes'),
   };
   return {

@@ -6,7 +6,7 @@
 import { attr, createButton, html, text } from '../lib/dom.js';
 import { minutesAndSeconds, timeLeft } from '../lib/slideshow_time.js';
 import { language, t } from '../lib/i18n.js';
-import { blankScreen } from '../ui/blank_screen.js';
+import { blankScreen, isBlankKey } from '../ui/blank_screen.js';
 import { guardCharacterKeys } from '../ui/character_keys.js';
 import { actionFor } from '../ui/keys.js';
 import { richText } from '../views/parts/rich_text.js';
@@ -23,7 +23,7 @@ import { richText } from '../views/parts/rich_text.js';
  * @property {(error: unknown) => void} failed
  */
 
-/** @typedef {{slides: () => void, notes: () => void, update: (model: Model) => void}} Slideshow */
+/** @typedef {Record<'slides'|'start'|'notes', () => void> & {update: (model: Model) => void}} Slideshow */
 
 /** The `window.open` features of the presenter window. */
 const WINDOW_FEATURES = 'popup,width=560,height=680';
@@ -66,12 +66,18 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
     blankScreen(false);
   }
 
+  const fillsScreen = () => Boolean(document.fullscreenElement) && presenting();
+
   /** Starts presenting in full screen. While presenting, switches full screen. */
   function slides() {
-    if (document.fullscreenElement && presenting()) {
-      document.exitFullscreen().catch(() => {});
-      return;
-    }
+    if (fillsScreen()) document.exitFullscreen().catch(() => {});
+    else start();
+  }
+
+  /** Presents in full screen, unless the page already does. */
+  function start() {
+    blankScreen(false);
+    if (fillsScreen()) return;
     begin();
     endsWithFullScreen = !presenting();
     if (endsWithFullScreen) dispatch({ type: 'project', on: true, greet: true });
@@ -80,8 +86,8 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
 
   document.addEventListener('fullscreenchange', () => {
     if (document.fullscreenElement) return;
-    // Browsers also end full screen when the notes open, and when Escape was meant for a dialog or a node's menu.
-    const isIncidental = open || model?.selection || document.querySelector('dialog[open]');
+    // Browsers also end full screen when the notes open, and when Escape was meant for a dialog or a menu.
+    const isIncidental = open || model?.selection || document.querySelector('dialog[open], .dropdown[data-open]');
     if (endsWithFullScreen && !isIncidental) {
       // The page never sees the Escape that ends full screen.
       const closeInspect = /** @type {HTMLElement|null} */ (document.querySelector('.projector-close'));
@@ -98,8 +104,10 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
     if (action?.type === 'forward' || action?.type === 'back') {
       blankScreen(false);
       dispatch(action);
-    } else if (event.key === '.') {
-      blankScreen();
+    } else if (isBlankKey(event)) {
+      if (!event.repeat) blankScreen();
+    } else if (action?.type === 'slides' && action.start) {
+      blankScreen(false); // Reloading would empty this window.
     } else if (event.key === 'Escape' && presenting()) {
       leave();
     } else {
@@ -170,6 +178,7 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
 
   return {
     slides,
+    start,
     notes: showNotes,
     update(next) {
       if (model?.classroom.projecting && !next.classroom.projecting && document.fullscreenElement)

@@ -50,6 +50,7 @@ export const BINDINGS = Object.freeze([
   { key: 'p', ctrl: true, shown: 'Ctrl P', label: 'keys.print', action: { type: 'print' } },
   { key: 'p', shift: false, shown: 'P', label: 'keys.predict', action: { type: 'predict' } },
   { key: 'f', shown: 'F', label: 'keys.slides', action: { type: 'slides' } },
+  { key: 'F5', shown: 'F5', label: 'keys.slides.start', action: { type: 'slides', start: true } },
   { key: 'v', shown: 'V', label: 'keys.notes', action: { type: 'notes' } },
   { key: 'b', shown: 'B', label: 'keys.followClass', action: { type: 'followClass' } },
   { key: 't', shown: 'T', label: 'keys.theme', action: { type: 'theme' } },
@@ -114,8 +115,9 @@ function isReservedBy(target, { key, shiftKey }) {
  * Installs the page-wide keyboard shortcuts.
  * @param {Dispatch} dispatch
  * @param {Document} [page]
+ * @param {() => boolean} [startsOnF5] Returns whether F5 presents the page. Otherwise the browser reloads it.
  */
-export function listenToKeys(dispatch, page = document) {
+export function listenToKeys(dispatch, page = document, startsOnF5 = () => false) {
   /**
    * The button last pressed with a pointer. It keeps the focus, but Space should toggle playback rather than press it
    * again.
@@ -135,12 +137,19 @@ export function listenToKeys(dispatch, page = document) {
   page.addEventListener('keyup', (event) => {
     if (event.key === ' ' && pressed && event.target === pressed) event.preventDefault();
   });
+
+  /** Returns whether a dialog, a menu or the focused element has the key. @param {KeyboardEvent} event */
+  function isTaken(event) {
+    if (page.querySelector('dialog[open], [popover]:popover-open')) return true;
+    const isRepeatPress = event.key === ' ' && pressed !== null && event.target === pressed;
+    return event.target instanceof Element && !isRepeatPress && isReservedBy(event.target, event);
+  }
+
   page.addEventListener('keydown', (event) => {
     if (event.defaultPrevented || event.isComposing) return;
-    if (page.querySelector('dialog[open], [popover]:popover-open')) return;
-    const action = actionFor(event);
-    const isRepeatPress = event.key === ' ' && pressed !== null && event.target === pressed;
-    if (!action || (event.target instanceof Element && !isRepeatPress && isReservedBy(event.target, event))) return;
+    const action = event.key && actionFor(event); // Autofill sends events without a key.
+    // A clicker must not reload the page, wherever the focus is.
+    if (!action || (event.key === 'F5' ? !startsOnF5() : isTaken(event))) return;
     event.preventDefault();
     dispatch(
       action.type === 'ask' ? { ...action, about: topicAt(event.target), fallback: captionTopic(page) } : action,

@@ -275,8 +275,12 @@ export function createToolbar(root, dispatch) {
     }
     const { challenge } = model.session;
     hide(sides, Boolean(partition.hidden) || !model.may('partition') || model.nodes.length < 2);
-    hide(more, !canInjectBugs(model) && (Boolean(challenge) || !CLASS_COMMANDS.some(model.may)));
-    hide(undo, model.role !== 'presenter' || challenge?.kind === 'node' || model.session.program?.source === 'trace');
+    const { projecting } = model.classroom;
+    const hasMore = canInjectBugs(model) || (!challenge && CLASS_COMMANDS.some(model.may));
+    const hasUndo =
+      model.role === 'presenter' && challenge?.kind !== 'node' && model.session.program?.source !== 'trace';
+    hide(more, projecting || !hasMore);
+    hide(undo, projecting || !hasUndo);
     attr(more, 'data-active', model.tool !== 'select');
     hide(scope, !model.compare);
     text(scope, t(model.parallelRun ? 'trouble.both' : 'trouble.left'));
@@ -290,7 +294,8 @@ export function createToolbar(root, dispatch) {
       if (previous && (model.seq < previous.seq || (model.error && model.error !== previous.error))) sentCount = 0;
       if (pending && (model.error || model.seq < (previous?.seq ?? 0) || pending.state !== faultState(model)))
         pending = null;
-      const isOffered = !isRecorded && model.nodes.length > 0 && (model.lesson === null || model.trying);
+      const isWanted = model.lesson === null || model.trying || model.classroom.projecting;
+      const isOffered = !isRecorded && model.nodes.length > 0 && isWanted;
       if (isOffered && (root.hidden || model.parallelRun || hasChanged(model, previous))) draw(model);
       hide(root, !isOffered || buttons.every(({ hidden }) => hidden));
       menus?.update(model);

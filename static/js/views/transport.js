@@ -35,11 +35,14 @@ export function createTransport(root, dispatch) {
     ]);
   const replay = button('replay', t('transport.replay'), t('transport.replay.hint'), { type: 'replay' }, 'replay');
   const play = createPlayButton(dispatch);
-  const step = iconButton(t('transport.forward'), 'end', () => dispatch({ type: 'wholeStep', direction: 1 }));
+  /** Steps a sandbox, or a presented lesson by one event. @param {{held?: boolean}} [press] */
+  const stepForward = (press) =>
+    dispatch('lesson' in root.dataset ? { type: 'step' } : { type: 'wholeStep', direction: 1, ...press });
+  const step = iconButton(t('transport.forward'), 'end', () => stepForward());
   step.addEventListener('keydown', (event) => {
     if (event.key !== 'Enter' || !event.repeat) return;
     event.preventDefault(); // A held key must not queue presses that would run after its release.
-    dispatch({ type: 'wholeStep', direction: 1, held: true });
+    stepForward({ held: true });
   });
   const speed = createSpeedButton('speed-button', dispatch);
   const tryIt = button('plain try-button wide-only', t('transport.try'), t('transport.try.hint'), { type: 'tryIt' });
@@ -89,18 +92,18 @@ export function createTransport(root, dispatch) {
   }).observe(stage);
 
   /** Shows the controls of a lesson or those of a free run. @param {boolean} inLesson */
-  function drawMode(inLesson) {
+  function drawMode(inLesson, isProjected = false) {
     for (const each of [root, viewTools]) attr(each, 'data-lesson', inLesson);
     hide(replay, !inLesson);
     hide(tryIt, !inLesson || recorded);
-    hide(playback, inLesson);
+    hide(playback, inLesson && !isProjected);
     hide(speed.element, inLesson);
   }
   drawMode(root.closest('[data-mode="lesson"]') !== null);
 
   return {
     update(model, previous) {
-      if (model.session.nodes.length > 0) drawMode(model.lesson !== null);
+      if (model.session.nodes.length > 0) drawMode(model.lesson !== null, model.classroom.projecting);
       play.update(model);
       speed.update(model);
       attr(replay, 'disabled', model.scrub.p1 <= model.scrub.p0);

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
+import { isPresentable } from '../../../static/js/lib/presenting.js';
+import { emptyClassroom } from '../../../static/js/store/classroom.js';
 import { BINDINGS, actionFor, listenToKeys } from '../../../static/js/ui/keys.js';
 
 /**
@@ -42,3 +44,31 @@ test('ignores keys while a dialog is open or during IME composition', () => {
   down(event);
   assert.deepEqual(seen, ['forward']);
 });
+
+for (const [name, presents, { keys, classroom, ...fields }] of [
+  ["F5 on a teacher's page", true, {}],
+  ['Shift+F5', true, { keys: { shiftKey: true } }],
+  ['F5 while presenting', true, { classroom: { projecting: true } }],
+  ['Ctrl+F5', false, { keys: { ctrlKey: true } }],
+  ['Ctrl+R', false, { keys: { key: 'r', ctrlKey: true } }],
+  ["a student's F5", false, { role: 'viewer' }],
+  ["F5 in a student's copy", false, { classroom: { from: 'class' } }],
+  ['F5 on a remote', false, { classroom: { remote: true } }],
+  ['F5 in a challenge', false, { session: { nodes: ['node1'], challenge: {} } }],
+  ['F5 before the room opens', false, { session: { nodes: [] } }],
+  ['F5 in a room that is gone', false, { connection: 'gone' }],
+]) {
+  test(`${name} ${presents ? 'presents, even under a dialog' : 'is left to the browser'}`, () => {
+    const model = { role: 'presenter', connection: 'open', session: { nodes: ['node1'] }, ...fields };
+    model.classroom = { ...emptyClassroom(), ...classroom };
+    const [listeners, seen] = [{}, []];
+    const page = { addEventListener: (type, listener) => (listeners[type] = listener), querySelector: () => ({}) };
+    listenToKeys(
+      (action) => seen.push(action),
+      page,
+      () => isPresentable(model),
+    );
+    listeners.keydown({ ...press({ key: 'F5' }), ...keys, preventDefault: () => seen.push('prevented') });
+    assert.deepEqual(seen, presents ? ['prevented', { type: 'slides', start: true }] : []);
+  });
+}
