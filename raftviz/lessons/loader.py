@@ -31,6 +31,7 @@ from raftviz.lessons.diagnostics.schema_errors import schema_error
 from raftviz.lessons.diagnostics.spelling import normalize_spelling
 from raftviz.lessons.execution import expect
 from raftviz.lessons.format import chosen, outlook, template
+from raftviz.lessons.format.choice_order import count_pinned
 from raftviz.lessons.format.document import (
     RESERVED_KEYS,
     Expect,
@@ -482,9 +483,9 @@ class _Reader(Checker):
         self.check_answer(answer, choices, (*path, "answer"))
         self.check_distinct(choices, (*path, "choices"))
         question, why = template.unwrap(ask["question"]), template.unwrap(ask.get("why", ""))
-        return Ask(
-            question, choices, answer, why, self.wrong_explanations(ask, choices, answer, path)
-        )
+        wrong = self.wrong_explanations(ask, choices, answer, path)
+        pinned = count_pinned(choices, ask.get("shuffle", True))
+        return Ask(question, choices, answer, why, wrong, pinned)
 
     def _predict(self, predict: QuestionDocument, path: Path) -> Predict:
         choices = tuple(template.format_value(choice) for choice in predict.get("choices", ()))
@@ -498,4 +499,5 @@ class _Reader(Checker):
         question = template.unwrap(predict.get("question", "")) or template.default_question(field)
         why = template.unwrap(predict.get("why", ""))
         wrong = self.wrong_explanations(predict, choices, None, path)
-        return Predict(question, field, after, choices, why, wrong)
+        pinned = count_pinned(choices, predict.get("shuffle", True))
+        return Predict(question, field, after, choices, why, wrong, pinned)

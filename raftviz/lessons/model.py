@@ -26,7 +26,7 @@ class Ask:
     """A multiple-choice question.
 
     `answer` is one of `choices`. `wrong` holds one explanation per choice (blank for the answer),
-    or is empty if the author gave none.
+    or is empty if the author gave none. The last `pinned` choices are never shuffled.
     """
 
     question: str
@@ -34,6 +34,7 @@ class Ask:
     answer: str
     why: str
     wrong: tuple[str, ...] = ()
+    pinned: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +47,7 @@ class Predict:
     choices: tuple[str, ...]
     why: str
     wrong: tuple[str, ...] = ()
+    pinned: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -320,6 +322,7 @@ class Prediction:
     why: str
     wrong: tuple[str, ...] = ()
     written: tuple[str, ...] = ()
+    pinned: int = 0
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,7 +13,7 @@ from raftviz.validation.synonyms import nearest_key
 
 _BLOCKS = ("ask", "predict")
 _PREDICTION_KEYS = ("field", "after")
-_KEYS = ("question", "choices", "answer", "why", "wrong", *_PREDICTION_KEYS)
+_KEYS = ("question", "choices", "answer", "why", "wrong", "shuffle", *_PREDICTION_KEYS)
 
 
 def flat_question_error(

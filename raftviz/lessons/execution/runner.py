@@ -325,6 +325,7 @@ def _predict(
         why=predict.why,
         wrong=predict.wrong,
         written=choices,
+        pinned=predict.pinned,
     )
 
 

@@ -70,6 +70,7 @@ class QuestionDocument(TypedDict, total=False):
     after: Command | list[Command]
     why: str
     wrong: dict[str, str]
+    shuffle: bool
 
 
 _Try = TypedDict("_Try", {"try": str}, total=False)  # `try` is a Python keyword.

@@ -44,6 +44,7 @@ _wrong = {
     "additionalProperties": TEXT,
     "description": Part("lesson.wrong"),
 }
+_shuffle = {"type": "boolean", "description": Part("lesson.shuffle")}
 _ask = {
     "type": "object",
     "title": Part("thing.question"),
@@ -58,6 +59,7 @@ _ask = {
         },
         "why": {**TEXT, "description": Part("lesson.ask.why")},
         "wrong": _wrong,
+        "shuffle": _shuffle,
     },
     "description": Part("lesson.ask"),
 }
@@ -80,6 +82,7 @@ _predict = {
         "choices": _choices,
         "why": {**TEXT, "description": Part("lesson.predict.why")},
         "wrong": _wrong,
+        "shuffle": _shuffle,
     },
     "description": Part("lesson.predict"),
 }

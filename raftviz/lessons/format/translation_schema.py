@@ -41,7 +41,7 @@ def translation_file_schema() -> Schema:
                         "title": step["properties"]["title"],
                         "say": step["properties"]["say"],
                         "differs": step["properties"]["differs"],
-                        "ask": step["properties"]["ask"],
+                        "ask": _without(step["properties"]["ask"], "shuffle"),
                         "sources": step["properties"]["sources"],
                         "try": step["properties"]["try"],
                         "notes": step["properties"]["notes"],
@@ -55,6 +55,12 @@ def translation_file_schema() -> Schema:
             },
         },
     }
+
+
+def _without(schema: Schema, key: str) -> Schema:
+    """Return a copy of an object schema that does not allow the optional `key`."""
+    properties = {name: each for name, each in schema["properties"].items() if name != key}
+    return {**schema, "properties": properties}
 
 
 def _only(schema: Schema, *keys: str) -> Schema:

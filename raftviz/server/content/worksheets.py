@@ -277,7 +277,7 @@ class Worksheet(Immutable):
 def build_worksheet(run: Run, language: str) -> Worksheet:
     """Build the worksheet for a lesson run, in `language`.
 
-    Choices are sorted alphabetically so that their order does not reveal the answer.
+    Choices that are not pinned are sorted alphabetically, so that their order does not reveal the answer.
     """
     translated = translate_run(run, language)
     items: list[Item] = []
@@ -287,12 +287,12 @@ def build_worksheet(run: Run, language: str) -> Worksheet:
         if question is None:
             continue
         reasons = question.wrong or ("",) * len(question.choices)
-        choices = (
+        choices = [
             Choice(
                 text, text == question.answer, question.why if text == question.answer else reason
             )
             for text, reason in zip(question.choices, reasons, strict=True)
-        )
+        ]
         simulation = run.simulation
         beside = step.screen.beside
         shown = other = None
@@ -303,14 +303,15 @@ def build_worksheet(run: Run, language: str) -> Worksheet:
             view = simulation.view_at(step.end_seq)
             shown = scene(view, simulation.description, step.title, language)
         drawn = step.end_seq
-        ordered = tuple(sorted(choices, key=lambda choice: (len(choice.text) > 3, choice.text)))
+        free = len(choices) - question.pinned
+        choices[:free] = sorted(choices[:free], key=lambda each: (len(each.text) > 3, each.text))
         items.append(
             Item(
                 step.index + 1,
                 step.title,
                 step.say_html,
                 question.question,
-                ordered,
+                tuple(choices),
                 shown,
                 beside,
                 other,

@@ -84,6 +84,8 @@ def step_poll(index: int, step: StepTexts) -> PollDefinition | None:
     poll["kind"] = "ask" if step["ask"] else "predict"
     if question.get("answer") in choices:
         poll["right"] = choices.index(question["answer"])
+    if "pinned" in question:
+        poll["pinned"] = question["pinned"]
     return poll
 
 

@@ -102,6 +102,8 @@ class StepQuestion(TypedDict):
     answer: NotRequired[str]
     why: NotRequired[str]
     wrong: NotRequired[list[str]]
+    pinned: NotRequired[int]
+    """The number of final choices that are not shuffled."""
 
 
 class StepPrediction(StepQuestion):
@@ -265,6 +267,8 @@ def step_texts(step: StepResult) -> StepTexts:
         )
         if ask.wrong:
             question["wrong"] = list(ask.wrong)
+        if ask.pinned:
+            question["pinned"] = ask.pinned
     if predict := step.predict:
         prediction = texts["predict"] = StepPrediction(
             question=predict.question,
@@ -276,6 +280,8 @@ def step_texts(step: StepResult) -> StepTexts:
         )
         if predict.wrong:
             prediction["wrong"] = list(predict.wrong)
+        if predict.pinned:
+            prediction["pinned"] = predict.pinned
     return texts
 
 

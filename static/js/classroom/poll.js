@@ -99,11 +99,11 @@ export const answerCount = ({ answers, counts = [] }) => answers ?? counts.reduc
 
 /**
  * @param {Pick<Model, 'room'>} model
- * @param {Pick<ClassQuestion, 'step'|'choices'>} question
+ * @param {Pick<ClassQuestion, 'step'|'choices'|'pinned'>} question
  * @returns {number[]} The indexes of the choices in the order of their letters, which is the same in every language.
  */
-export const letterOrder = ({ room }, { step, choices }) =>
-  step === undefined ? choices.map((_, index) => index) : choiceOrder(choices, room, step);
+export const letterOrder = ({ room }, { step, choices, pinned }) =>
+  step === undefined ? choices.map((_, index) => index) : choiceOrder({ choices, pinned }, room, step);
 
 /**
  * Returns the feedback for one choice. Once the answer is revealed, every choice shows its explanation, and the correct

@@ -17,14 +17,15 @@ function hashText(text) {
 
 /**
  * Shuffles the choices of a quiz question, in an order fixed by the room and step. Numeric choices keep their order.
- * @param {readonly string[]} choices
+ * @param {{choices: readonly string[], pinned?: number}} question The last `pinned` choices keep their places.
  * @param {string|null} room
  * @param {number} step The step with the question.
  * @returns {number[]} The indexes of the choices in the lesson, in display order.
  */
-export function choiceOrder(choices, room, step) {
+export function choiceOrder({ choices, pinned = 0 }, room, step) {
   const indexes = choices.map((_, index) => index);
-  if (choices.every((each) => ORDERED.test(each))) return indexes;
-  const sortKeys = indexes.map((index) => hashText(`${room ?? ''}/${step}/${index}`));
-  return indexes.sort((a, b) => sortKeys[a] - sortKeys[b] || a - b);
+  const free = indexes.slice(0, choices.length - pinned);
+  if (free.every((index) => ORDERED.test(choices[index]))) return indexes;
+  const sortKeys = free.map((index) => hashText(`${room ?? ''}/${step}/${index}`));
+  return [...free.sort((a, b) => sortKeys[a] - sortKeys[b] || a - b), ...indexes.slice(free.length)];
 }

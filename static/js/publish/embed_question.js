@@ -38,7 +38,7 @@ export function createEmbedQuestion(fetchAnswer, onAnswer) {
         given?.question ?? question,
         step.predict ? t('lesson.predict') : '',
         given?.choice ?? -1,
-        choiceOrder(question.choices, null, step.index),
+        choiceOrder(question, null, step.index),
         (choice) => void answer(step, question, choice),
       ),
     );

@@ -6,11 +6,14 @@ import { isWithheld } from '../lib/choice_verdict.js';
 import { fetchOptionalJson } from '../lib/fetching.js';
 import { isPresenting } from '../lib/presenting.js';
 
-/** @typedef {{question: string, choices: string[], answer?: string, why?: string, wrong?: string[]}} Ask */
+/**
+ * @typedef {{question: string, choices: string[], answer?: string, why?: string, wrong?: string[], pinned?: number}} Ask
+ *   The last `pinned` choices are not shuffled.
+ */
 
 /**
  * @typedef {{question: string, field?: string, answer?: string, choices: string[], after?: any, why?: string,
- * wrong?: string[]}}
+ * wrong?: string[], pinned?: number}}
  *   Predict
  */
 

@@ -187,7 +187,7 @@ export function createLesson(root, dispatch) {
       question,
       step.predict ? t('lesson.predict') : '',
       answer,
-      choiceOrder(question.choices, model.room, step.index),
+      choiceOrder(question, model.room, step.index),
       (choice) => dispatch({ type: 'answer', step: step.index, choice }),
       isRevealed(model, step),
       step.predict && answer >= 0 ? createOutcome(model, step.index, step.predict, dispatch) : null,

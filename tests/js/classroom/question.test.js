@@ -122,3 +122,10 @@ for (const { who, question = LESSON_QUESTION, role = 'presenter', step = 3, butt
     assert.equal(buttonsOf(model, /** @type {any} */ (question)).join(' '), buttons);
   });
 }
+
+test("a poll's letters follow its own definition, not the lesson's", () => {
+  const model = { ...classroomModel({}, { ask: { ...ASK, pinned: 3 } }), room: 'other' };
+  const order = (/** @type {any} */ question) => pollRows(model, question).map(({ index }) => index);
+  assert.deepEqual(order({ ...LESSON_QUESTION, pinned: 3 }), [0, 1, 2]);
+  assert.notDeepEqual(order(LESSON_QUESTION), [0, 1, 2]);
+});
