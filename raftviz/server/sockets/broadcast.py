@@ -112,15 +112,16 @@ class Broadcaster:
         packed_frame: Callable[[], bytes],
         frame: Callable[[], Frame],
     ) -> None:
-        """Send a room's frame to `recipients`, skipping slow clients.
+        """Send a room's frame to `recipients`, skipping slow clients and listeners.
 
         The frame is compressed for clients that support it.
         """
-        behind = self._find_slow_clients(room_id, recipients)
+        skipped = self._find_slow_clients(room_id, recipients)
+        skipped.update(sid for sid, client in recipients.items() if not client.wants_frames)
         packed = [
             client.connection
             for sid, client in recipients.items()
-            if client.packed_frames and sid not in behind
+            if client.packed_frames and sid not in skipped
         ]
         if packed:
             data = packed_frame()
@@ -129,7 +130,7 @@ class Broadcaster:
         plain = [
             sid
             for sid, client in recipients.items()
-            if not client.packed_frames and sid not in behind
+            if not client.packed_frames and sid not in skipped
         ]
         if plain:
             events = frame()["events"]

@@ -32,6 +32,8 @@ class ConnectedClient:
     """Whether the client accepts compressed responses."""
     packed_frames: bool = False
     """Whether the client accepts compressed frames."""
+    wants_frames: bool = True
+    """False for a client that only listens for a class's polls."""
     last_skipped: float = -1e9
     """Time when the client last skipped a frame because it was behind."""
     log_quiet_until: float = 0.0

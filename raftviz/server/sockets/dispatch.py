@@ -260,6 +260,7 @@ class Dispatcher:
             job.join_queue()
             job.raise_if_canceled()
             client.packed_responses, client.packed_frames = request.packed, request.frames
+            client.wants_frames = not request.listen
             return self._handlers.open(client, request, job)
         sid = client.sid
         job.hold(self._loader.find(self._rooms.require_room_id(sid)).lock)

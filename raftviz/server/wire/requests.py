@@ -197,8 +197,9 @@ class PollDefinition(TypedDict):
     """A poll question as the teacher sends it.
 
     `right` is the index of the correct choice, and `why` explains it. Only the server sets
-    `practice`, which is keyed by language, and `solution`. A page shows the choices of a `preset`,
-    and the generic text of a `spoken` question, in its own language.
+    `practice`, which is keyed by language, `solution`, and `pinned`, which is the number of final
+    choices that are not shuffled. A page shows the choices of a `preset`, and the generic text of a
+    `spoken` question, in its own language.
     """
 
     text: str
@@ -211,6 +212,7 @@ class PollDefinition(TypedDict):
     spoken: NotRequired[bool]
     practice: NotRequired[Mapping[str, PracticeTexts]]
     solution: NotRequired[PracticeSolution]
+    pinned: NotRequired[int]
 
 
 class HistoryPoint(Immutable):
@@ -279,6 +281,8 @@ class Open(Request):
     challenge: Annotated[str | None, WireField(text(Part("message.challenge"), 60))] = None
     solution: Annotated[str | None, _LINKED_SOLUTION] = None
     """A solution to play in the new room's challenge, as a link carries it."""
+    listen: Annotated[bool, _FLAG] = False
+    """Whether to join without receiving frames, as a student does from a private copy."""
 
     def __post_init__(self) -> None:
         sources = [self.lesson, self.challenge, self.sandbox, self.session, self.deflated]

@@ -3,12 +3,16 @@
  * what to do now, or how to resume following the teacher.
  */
 
+import { isCopyBlocked } from '../lib/class_activity.js';
 import { returnLabel } from '../lib/detour.js';
 import { attr, createButton, hide, html, text } from '../lib/dom.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 
 /** @import { Model } from '../types.js' */
+
+/** A student's status in a private copy, by the status of the class. */
+const COPY_STATUS = /** @type {const} */ ({ teaching: 'own', polling: 'own.poll', ended: 'own.ended' });
 
 /** @param {string} code @returns {string} The join code split into two groups, for reading aloud. */
 export const formatJoinCode = (code) => `${code.slice(0, 3)} ${code.slice(3)}`;
@@ -20,11 +24,11 @@ export const allowedText = (acts) =>
 /**
  * Returns the user's status in a class, such as teaching or following the teacher, for the classroom bar to display.
  * @param {Pick<Model, 'classroom'|'role'|'connection'>} model
- * @returns {'teacher'|'own'|'ended'|'gone'|'away'|'alone'|'solve'|'submitting'|'unsubmitted'|'solved'|'waiting'|'acts'
- *   |'with'}
+ * @returns {'teacher'|'own'|'own.poll'|'own.ended'|'ended'|'gone'|'away'|'alone'|'solve'|'submitting'|'unsubmitted'
+ *   |'solved'|'waiting'|'acts'|'with'}
  */
 export function classStatus({ classroom, role, connection }) {
-  if (classroom.from !== null && role === 'presenter' && !classroom.taught) return 'own';
+  if (classroom.from !== null && role === 'presenter' && !classroom.taught) return COPY_STATUS[classroom.fromStatus];
   if (connection === 'gone') return classroom.over ? 'ended' : 'gone';
   if (role === 'presenter') return 'teacher';
   const { challenge, following, pendingSolution, solutions } = classroom;
@@ -94,8 +98,11 @@ export function createClassBar(root, dispatch) {
       text(resume, t(returnLabel(classroom)));
       hide(resume, !isTeacher || !classroom.detour);
       hide(back, status !== 'alone');
-      hide(own, closed || model.role === 'presenter' || model.last === 0 || screen === 'student');
-      hide(home, status !== 'own');
+      hide(
+        own,
+        closed || model.role === 'presenter' || model.last === 0 || screen === 'student' || isCopyBlocked(model),
+      );
+      hide(home, status !== 'own' && status !== 'own.poll');
       if (classroom.from) attr(home, 'href', urlOf(`/room/${encodeURIComponent(classroom.from)}`));
     },
   };

@@ -94,7 +94,12 @@ export function createQuestionCard({ dispatch, richText, saveAnswers, showError,
     next: createButton([], () => dispatch({ type: isOpen ? 'next' : 'forward' }), { class: 'class-onward' }),
   };
   const { back, close, table, away, next } = buttons;
+  const more = createButton(t('class.more.choices'), () => root.scrollBy(0, hiddenHeight()), {
+    class: 'class-more primary',
+    hidden: true,
+  });
   const ends = html('div', { class: 'class-question-ends wrap-row' }, [
+    more,
     status,
     peekLabel,
     back,
@@ -131,6 +136,13 @@ export function createQuestionCard({ dispatch, richText, saveAnswers, showError,
     },
     { capture: true },
   );
+
+  /** Returns how far the choices reach under the status line, px. */
+  const hiddenHeight = () => choices.getBoundingClientRect().bottom - ends.getBoundingClientRect().top;
+  const drawMore = () => hide(more, !root.hasAttribute('data-ballot') || hiddenHeight() < 2);
+  const resizes = new ResizeObserver(drawMore);
+  for (const part of [root, ...root.children]) resizes.observe(part);
+  root.addEventListener('scroll', drawMore);
 
   /** @param {Model} model @param {ClassQuestion} question @param {PollRow[]} rows */
   function drawEnds(model, question, rows) {
@@ -196,6 +208,7 @@ export function createQuestionCard({ dispatch, richText, saveAnswers, showError,
       shownExplanations = explanations;
       shownId = question.id;
       attr(root, 'data-reasoned', hasExplanations);
+      attr(root, 'data-ballot', isViewer && question.open);
       const bars = isViewer ? voting : watching;
       if (!bars.root.isConnected) choices.replaceChildren(bars.root);
       bars.update(rows);

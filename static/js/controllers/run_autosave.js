@@ -163,7 +163,9 @@ export function createRunAutosave({ store, player, lessonPlayer, uiState, change
         const { dataset } = document.body;
         if (dataset.kind === 'room') {
           dataset.room = answer.room;
-          history.replaceState(null, '', urlOf(`/room/${encodeURIComponent(answer.room)}`));
+          const { from: classRoom } = uiState.classroom; // A private copy stays linked to its class.
+          const query = classRoom ? `?class=${encodeURIComponent(classRoom)}` : '';
+          history.replaceState(null, '', urlOf(`/room/${encodeURIComponent(answer.room)}${query}`));
         }
         return { ...from, room: answer.room, branch: answer.branch };
       }

@@ -43,5 +43,12 @@ export function stepLimit({ classroom, role }) {
   return waiting ?? null;
 }
 
+/**
+ * Returns whether a poll keeps a student from making a private copy, in which they could try out the answer.
+ * @param {{classroom?: Classroom, role: string}} model
+ */
+export const isCopyBlocked = (model) =>
+  model.role === 'viewer' && (Boolean(model.classroom?.poll?.open) || stepLimit(model) !== null);
+
 /** The number that stands for the author's solution to the class's challenge. */
 export const AUTHORS_SOLUTION = 0;

@@ -394,6 +394,7 @@ const classroom = withClassActions(
     saveToken: (id, token) => memory.saveToken(id, token),
     compareWith: (what) => (what ? dialogs.compareWith(what) : dialogs.handlers.leaveCompare()),
     showDialog: classView.showDialog,
+    createLink: () => createLink(() => {}),
     openNextLesson: () => openNextLesson(uiState.classroom.projecting),
     wantsRemote: classParam('screen') === 'remote',
     wantsReport: classParam('screen') === 'report',

@@ -15,6 +15,7 @@
  * @property {'yesNo'|'letters'} [preset] The kind of choices, if the teacher tapped a preset.
  * @property {boolean} [spoken] Whether the teacher asked aloud, so that `text` only labels the question in the report.
  * @property {number} [step] The lesson step that the question belongs to.
+ * @property {number} [pinned] The number of final choices that are not shuffled.
  * @property {number[]} [counts] The number of votes for each choice.
  * @property {number} [right]
  * @property {string} [why] The explanation of a question that the teacher typed.
@@ -132,12 +133,14 @@
  *   selecting: boolean,
  *   dismissed: number,
  *   from: string|null,
+ *   fromStatus: import('../net/class_listener.js').ClassStatus,
  *   over: boolean,
  * }} Classroom
  *   The page's classroom state. `following` is true while the page follows the teacher. `votes` holds the user's
  *   acknowledged answers by question id, and `pendingVote` one that the server has not acknowledged yet. `dismissed` is
- *   the last dismissed question, and `from` is the class room that this room was copied from. `over` is true once the
- *   teacher has ended the class. `solutions` holds the user's fewest moves by assignment, and `pendingSolution` is the
+ *   the last dismissed question, and `from` is the class room that this room was copied from, whose state is
+ *   `fromStatus`. `over` is true once the teacher has ended the class.
+ *   `solutions` holds the user's fewest moves by assignment, and `pendingSolution` is the
  *   counterpart of `pendingVote`. `remote` and `projecting` select the teacher's screen. `selecting` is true while the
  *   selection on the stage is the student's own. `poll` is the room's question, which becomes `question` once its step has
  *   played. While the page presents, `answers` holds the revealed answers, which are shown instead of the teacher's own.
@@ -164,6 +167,7 @@ export const emptyClassroom = () => ({
   selecting: false,
   dismissed: 0,
   from: null,
+  fromStatus: 'teaching',
   over: false,
 });
 

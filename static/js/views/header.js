@@ -1,5 +1,6 @@
 /** The page header: the site's navigation, the lesson or cluster menu, connection problems, and the page's buttons. */
 
+import { isCopyBlocked } from '../lib/class_activity.js';
 import { attr, createButton, hide, html, text, toggle } from '../lib/dom.js';
 import { sandboxTitle } from '../lib/protocol.js';
 import { isProjectorMode, restoreProjectorMode, toggleProjector } from '../lib/projector_mode.js';
@@ -106,14 +107,15 @@ export function createHeader(root, dispatch) {
   attachDropdown(more, t('header.more'), () => {
     if (!latest) return [];
     const page = { isPhone: phone.matches, isProjecting: isProjectorMode(), hasNav: !nav.hidden, toggleProjector };
-    return [isInClass(latest) ? studentMenu() : null, ...overflowMenu(latest, dispatch, page)];
+    const isStudent = latest.role === 'viewer' && latest.classroom.taught;
+    return [isStudent ? studentMenu(latest) : null, ...overflowMenu(latest, dispatch, page)];
   });
 
-  /** Builds the menu items with which a student leaves the teacher's view. */
-  const studentMenu = () =>
+  /** Builds the menu items with which a student leaves the teacher's view. @param {Model} model */
+  const studentMenu = (model) =>
     dropdownGroup([
-      dropdownItem(t('class.look'), () => dispatch({ type: 'lookAround' })),
-      dropdownItem(t('class.try'), () => dispatch({ type: 'tryHere' })),
+      isInClass(model) && dropdownItem(t('class.look'), () => dispatch({ type: 'lookAround' })),
+      !isCopyBlocked(model) && dropdownItem(t('class.try'), () => dispatch({ type: 'tryHere' })),
     ]);
 
   /** Shows the site's navigation. Its Teach starts a class for what is on screen. @param {Model} model */

@@ -254,6 +254,22 @@ def test_log_contains_no_tokens_or_join_codes(
     assert key not in log and room["token"] not in log and room["code"] not in log
 
 
+def test_listener_is_counted_and_hears_polls_but_gets_no_frames(
+    lecture: tuple[Client, dict[str, Any]], join: Join
+) -> None:
+    teacher, room = lecture
+    listener = join()
+    listener.open(room=room["room"], listen=True)
+    teacher.request_ok("do", {"command": {"advance": 500}})
+    teacher.wait_for(lambda: teacher.received("frame"))
+    teacher.request_ok("ask", {"question": QUESTION})
+    listener.wait_for(lambda: any(each["question"] for each in listener.received("class")))
+    assert listener.received("frame") == []
+    teacher.wait_for(lambda: any(each["people"] == 1 for each in teacher.received("class")))
+    listener.close()
+    teacher.wait_for(lambda: teacher.received("class")[-1]["people"] == 0)
+
+
 def test_class_survives_many_abrupt_reconnects(
     server: Server, lecture: tuple[Client, dict[str, Any]], join: Join
 ) -> None:

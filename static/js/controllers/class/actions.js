@@ -25,6 +25,7 @@ import { createVoteSender } from './votes.js';
  *   saveToken: (room: string, token: string) => void,
  *   compareWith: (what: string|null) => void,
  *   showDialog: (name: import('./parts.js').ClassDialog) => void,
+ *   createLink?: () => import('../../net/socket.js').Link,
  *   openNextLesson?: () => void,
  *   wantsRemote?: boolean,
  *   wantsReport?: boolean,
@@ -218,7 +219,9 @@ export function withClassActions(page, handlers) {
         projecting: classroom().projecting || wasProjecting(answer.room), // Applying a rule opens another room.
         following: !isTeacher() && (rejoined ? before.following : !urlHasMoment),
         from,
+        fromStatus: classroom().fromStatus,
       });
+      student.stayInClass();
       storeClass(answer.class ?? {});
       if (page.wantsReport && !rejoined && isTeacher()) page.showDialog('report');
       voteSender.resend();

@@ -1,8 +1,9 @@
 /** Handles a student's actions: voting, leaving and rejoining the class's position, and copying the room. */
 
-import { stepLimit } from '../../lib/class_activity.js';
+import { isCopyBlocked, stepLimit } from '../../lib/class_activity.js';
 import { t } from '../../lib/i18n.js';
 import { urlOf } from '../../lib/urls.js';
+import { listenToClass } from '../../net/class_listener.js';
 
 /** @import { Handlers } from '../../lib/dispatch.js' */
 
@@ -21,6 +22,7 @@ export function createStudent(context, voteSender, follow) {
   let onlyInspecting = false;
   /** Whether the student's tools were shown because the teacher let the class act. */
   let mayAct = false;
+  let isListening = false;
 
   function stopFollowing(inspecting = false) {
     const { following } = classroom();
@@ -40,6 +42,10 @@ export function createStudent(context, voteSender, follow) {
   }
 
   function tryHere() {
+    if (isCopyBlocked({ classroom: classroom(), role: store.role() })) {
+      uiState.notice = t('class.try.later');
+      return;
+    }
     const seq = lessonPlayer.aside()?.from ?? player.seq();
     room
       .ask('copy', { at: { branch: store.active(), seq: Math.max(1, seq) } })
@@ -63,6 +69,13 @@ export function createStudent(context, voteSender, follow) {
 
   return {
     stopFollowing,
+    /** Keeps the student in the class that this room was copied from, if any. */
+    stayInClass() {
+      const { from } = classroom();
+      if (!from || isListening || !context.createLink) return;
+      isListening = true;
+      listenToClass(context.createLink(), from, (fromStatus) => update({ fromStatus }), context.schedule);
+    },
     /** Brings a student who is ahead of an open poll back to the class, whichever way they got there. */
     confine() {
       const step = store.session()?.lesson?.steps[limit() ?? -1];

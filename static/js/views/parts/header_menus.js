@@ -123,11 +123,12 @@ export function overflowMenu(model, dispatch, { isPhone, isProjecting, hasNav, t
   const isOpen = Boolean(model.room);
   const isLive = isOpen && !isRecorded();
   const presents = model.role === 'presenter';
+  const hasTools = Boolean(model.lesson) && (presents || !model.classroom.taught); // A student gets a copy instead.
   const changeRule = changeRuleAction(model);
   const { gradual, hidden } = model.screen;
   return [
     dropdownGroup([
-      isPhone && isLive && Boolean(model.lesson) && item('transport.try', { type: 'tryIt' }, '', model.trying),
+      isPhone && isLive && hasTools && item('transport.try', { type: 'tryIt' }, '', model.trying),
       isPhone && isLive && item('header.share', { type: 'share' }),
       isOpen && item('header.takeaway', { type: 'openExport' }, 'S'),
       isPhone && canTeach(model) && item('teach.button', { type: 'teach' }),

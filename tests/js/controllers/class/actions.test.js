@@ -189,6 +189,20 @@ test('a viewer who tries something out gets a copy of the room', async () => {
   assert.deepEqual(done, ['token own secret', '/room/own?class=r']);
 });
 
+test('a student gets no copy during a poll', async () => {
+  for (const kind of /** @type {const} */ (['lesson', 'sandbox'])) {
+    const { classroom, dispatch, asked, settle } = page(kind, 'viewer');
+    const question = { id: 1, open: true, text: '?', choices: ['a', 'b'] };
+    for (const open of [true, false]) {
+      classroom.onClassChanged({ taught: true, away: false, acts: [], question: { ...question, open } });
+      dispatch({ type: 'tryHere' });
+      dispatch({ type: 'tryOut' });
+      await settle();
+      assert.equal(asked.length, open ? 0 : 2);
+    }
+  }
+});
+
 test('dismisses an open question when the room is gone, but not while reconnecting', () => {
   const { classroom, uiState } = page('lesson', 'viewer');
   const question = { id: 5, open: true, text: '?', choices: ['a', 'b'] };

@@ -1,0 +1,49 @@
+/**
+ * Keeps a student in the class while the page shows their private copy. A connection belongs to one room, so this takes
+ * a second one. The room counts it as a student, and sends it no frames.
+ */
+
+import { PROTOCOL, PUSH, REQUEST } from './protocol.js';
+
+/** @import { ClassState } from '../store/classroom.js' */
+/** @typedef {'teaching'|'polling'|'ended'} ClassStatus */
+
+/** The delay before a refused connection is tried again, ms. */
+const RETRY_DELAY = 10_000;
+
+/**
+ * Joins a class's room and reports its status, until the class ends.
+ * @param {import('./socket.js').Link} link
+ * @param {string} room
+ * @param {(status: ClassStatus) => void} report
+ * @param {(callback: () => void, ms: number) => void} schedule
+ */
+export function listenToClass(link, room, report, schedule) {
+  /** @param {ClassState} state */
+  const onState = ({ question }) => report(question?.open ? 'polling' : 'teaching');
+
+  function end() {
+    link.stop();
+    report('ended');
+  }
+
+  function retry() {
+    link.stop();
+    schedule(link.start, RETRY_DELAY);
+  }
+
+  link.onConnect(() => {
+    link.request(REQUEST.open, { protocol: PROTOCOL, room, listen: true }).then(
+      (response) => onState(response.class),
+      (error) => {
+        if (error.code === 'gone') end();
+        else if (error.code !== 'offline') retry(); // The link reconnects by itself.
+      },
+    );
+  });
+  link.onRejected(retry);
+  link.onDisconnect(() => {}); // Makes the link reconnect when the room moves to another server process.
+  link.on(PUSH.class, onState);
+  link.on(PUSH.gone, end);
+  link.start();
+}

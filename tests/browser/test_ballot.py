@@ -1,0 +1,55 @@
+"""A student's phone during a poll."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from playwright.sync_api import BrowserContext, expect
+
+from tests.browser.ballot import SMALL_PHONE, open_ballot
+from tests.server.process import Server
+
+Context = Callable[..., BrowserContext]
+
+
+def test_choices_are_in_view_or_announced(context: Context, server: Server) -> None:
+    with open_ballot(context(**SMALL_PHONE), server, lesson="course-quiz") as ballot:
+        more = ballot.student.page.locator(".class-more")
+        ballot.ask_step(8)
+        assert ballot.hidden_choices() == []
+        expect(more).to_be_hidden()
+
+        ballot.ask(question={"text": "Which?", "choices": [f"{n} long" * 25 for n in range(6)]})
+        assert "F" in ballot.hidden_choices()
+        more.click()
+        expect(more).to_be_hidden()
+        assert "F" not in ballot.hidden_choices()
+
+
+def test_private_copy_stays_in_the_class(context: Context, server: Server) -> None:
+    with open_ballot(context(**SMALL_PHONE), server, lesson="election") as ballot:
+        teacher, student, page = ballot.teacher, ballot.student, ballot.student.page
+        bar, back = page.locator(".class-bar"), page.get_by_role("link", name="Back to class")
+        question = {"text": "Which?", "choices": ["this", "that"]}
+        student.overflow("Try it yourself")
+        page.wait_for_url("**/room/*class=*")
+        copy = page.url
+
+        teacher.request_ok("goto", {"lesson": "partition"})
+        teacher.request_ok("ask", {"question": question})
+        expect(bar).to_have_attribute("data-standing", "own.poll")
+        page.reload()
+        expect(bar).to_have_attribute("data-standing", "own.poll")
+        teacher.wait_for(lambda: teacher.received("class")[-1]["people"] == 1)
+
+        back.click()
+        expect(page.locator("button.class-choice")).to_have_count(2)
+        student.press("More options")
+        expect(page.get_by_text("Look around on your own")).to_be_visible()
+        expect(page.get_by_text("Try it").locator("visible=true")).to_have_count(0)
+
+        page.goto(copy)
+        expect(bar).to_have_attribute("data-standing", "own.poll")
+        teacher.request_ok("end", {})
+        expect(bar).to_have_attribute("data-standing", "own.ended")
+        expect(back).to_be_hidden()
