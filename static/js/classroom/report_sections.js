@@ -6,6 +6,9 @@ import { createBars } from './bars.js';
 import { createPracticeFigure } from './practice_figure.js';
 import { choiceTexts, letterAt, letterOrder, questionText } from './poll.js';
 
+/** Starts a draft's id in a lecture (raftviz/server/room/lecture.py). */
+const DRAFT_PREFIX = 'draft:';
+
 /** @typedef {Pick<import('../types.js').Model, 'room'|'session'>} Model */
 
 /**
@@ -48,7 +51,7 @@ export function roundSummaries({ rounds, right }) {
 /** @param {Model} model @param {QuestionReport} question @param {QuestionReport[]} all */
 function questionItem(model, question, all) {
   const { number, rounds, right, step, lesson } = question;
-  const sameBy = lesson?.id.startsWith('draft:') ? 'text' : 'step'; // A draft's steps can change during a class.
+  const sameBy = lesson?.id.startsWith(DRAFT_PREFIX) ? 'text' : 'step'; // A draft's steps can change during a class.
   const first = all.find(
     (each) => step !== undefined && each[sameBy] === question[sameBy] && each.lesson?.id === lesson?.id,
   );
@@ -112,9 +115,10 @@ const challengeItem = ({ title, solved, moves }) =>
  * @param {Report} report
  * @returns {string}
  */
-export function reportSubtitle({ session, classroom }, { lessons }) {
+export function reportSubtitle({ session }, { lessons }) {
   const titles = new Map(lessons.map(({ id, title }) => [id, title]));
-  titles.set((session.draft && classroom.lesson) || (session.lesson?.id ?? ''), session.lesson?.title ?? session.title);
+  const { lesson, draft, title } = session;
+  titles.set(lesson ? `${draft ? DRAFT_PREFIX : ''}${lesson.id}` : '', lesson?.title ?? title);
   return [...titles.values()].join(' · ');
 }
 

@@ -296,7 +296,9 @@ const offerClasses = () => (byId('to-class').hidden = isSite() || runningClasses
 offerClasses();
 onTaughtRoomsChanged(offerClasses);
 byId('to-class').addEventListener('click', () => {
-  import('../editor/class_dialog.js').then(({ showClassDialog }) => showClassDialog(code.text())).catch(showError);
+  import('../controllers/open_in_class.js')
+    .then(({ showClassDialog }) => showClassDialog(code.text()))
+    .catch(showError);
 });
 byId('publish').addEventListener('click', () => {
   import('../publish/dialog.js').then(({ showPublishDialog }) => showPublishDialog(code.text())).catch(showError);

@@ -35,7 +35,7 @@ test('the report explains missing numbers only if there are any', () => {
 test('a draft is named once, and another question at its step is not a repeat', () => {
   useHappyDom();
   const lesson = { id: 'draft:last', title: LAST.title };
-  const model = { ...MODEL, session: { lesson: LAST, draft: true }, classroom: { lesson: lesson.id } };
+  const model = { ...MODEL, session: { lesson: LAST, draft: true } };
   assert.equal(reportSubtitle(model, { lessons: [lesson] }), LAST.title);
   const poll = { choices: ['a', 'b'], rounds: [[1, 0]], step: 2, lesson };
   const questions = ['Who?', 'Why?'].map((text, index) => ({ ...poll, text, number: index + 1 }));

@@ -13,10 +13,13 @@ import pytest
 import requests
 
 from raftviz import lessons
+from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits, ServerQuota
-from raftviz.server.room.room import Room
+from raftviz.server.room.lecture import MAX_VISITS, Lecture
+from raftviz.server.room.room import Room, StartLesson
 from raftviz.server.sockets.lesson_match import matches_library
+from raftviz.server.wire.requests import PlannedLesson
 from tests.challenges.samples import LEADERS
 from tests.server.process import DEADLINE, Client, Server
 from tests.server.sockets.test_lecture import LESSONS, start_lecture
@@ -45,6 +48,17 @@ NODES = asking("How many nodes?", "Three", "Two", "Four")
 def source(*steps: Json, title: str = "Mine", name: str = "mine") -> str:
     head = {"id": name, "title": title, "summary": "An election.", "level": "beginner"}
     return json.dumps({**head, "cluster": {"nodes": 3, "timers": "manual"}, "steps": steps})
+
+
+def library_of(*steps: Json) -> LessonLibrary:
+    return LessonLibrary([lessons.loads(source(*steps), "mine.yaml")])
+
+
+def room_in(*steps: Json) -> Room:
+    start, quota = library_of(*steps).start("mine"), ServerQuota(10_000)
+    return Room(
+        "r", "t", start.session, start.branch, limits=Limits(), stopwatch=float, server_quota=quota
+    )
 
 
 def go(teacher: Client, welcome: Json, step: int, language: str = "en") -> Json:
@@ -142,15 +156,17 @@ def test_prediction_is_resolved_in_the_latest_revision(join: Join) -> None:
     ids=["words", "count", "choices", "answer", "prediction", "ends", "events"],
 )
 def test_library_matches_a_room_only_if_no_more_than_words_changed(steps, matches):
-    def library(*steps: Json) -> LessonLibrary:
-        return LessonLibrary([lessons.loads(source(*steps), "mine.yaml")])
+    room = room_in(ELECT, LEADER, predicting("node2"))
+    assert matches_library(room, library_of(*steps)) is matches
 
-    start = library(ELECT, LEADER, predicting("node2")).start("mine")
-    quota = ServerQuota(10_000)
-    room = Room(
-        "r", "t", start.session, start.branch, limits=Limits(), stopwatch=float, server_quota=quota
-    )
-    assert matches_library(room, library(*steps)) is matches
+
+def test_refused_move_lets_go_of_the_draft() -> None:
+    room, entry = room_in(ELECT), PlannedLesson(id="draft:mine", title="Mine")
+    room.classroom.lecture = Lecture([entry] * (MAX_VISITS + 1), [0] * MAX_VISITS)
+    start, results = DraftRunner(Limits(), float, float).start(source(ELECT)), []
+    room.submit(StartLesson(start, entry, entry), results.append)
+    room.update(0.0)
+    assert (results[0].kind, start.branch.owner, room.quota.events) == ("lecture.long", None, 0)
 
 
 @pytest.fixture
