@@ -153,7 +153,10 @@ class Progress:
         """Return whether a press is new, and its device has missed no change but its own.
 
         Only the latest device is remembered: a press that another one repeats has an old version.
+        With `keep`, a press is also refused if it would move a lesson that is out of sight.
         """
+        if press.keep and self._is_covered and (press.button == "back" or press.step is not None):
+            return False
         streak = self._streak
         if streak is None or streak["device"] != press.device:
             return press.version == self.version
@@ -175,8 +178,7 @@ class Progress:
         screen, button, poll = self.screen, press.button, self._questions.shown
         if steps:  # A position from `show` may have no step, or one that the lesson lacks.
             screen["step"] = min(screen["step"] or 0, len(steps) - 1)
-        may_move = not (press.keep and self._is_covered)
-        if button in ("go", "join") and press.step is not None and may_move:
+        if button in ("go", "join") and press.step is not None:
             self._move(press.step, steps)
         if button == "join":
             screen["joining"] = True
@@ -184,7 +186,7 @@ class Progress:
             screen["joining"] = False
         elif button == "forward":
             self._forward(press.question, steps)
-        elif button == "back" and may_move and not self.shows_challenge:
+        elif button == "back" and not self.shows_challenge:
             self._move(self._index - 1, steps)
         elif poll and press.question in (None, poll.id):
             self._press_on_poll(press, poll, steps)

@@ -309,14 +309,14 @@ test("the teacher's own poll waits under a question and a challenge, and no key 
   const { teacher, student } = await startClass(1);
   await teacher.act('askClass', SIDE_QUESTION);
   await student.act('replyClass', { choice: 1 });
-  await teacher.act('project', { on: true });
   const { id } = shownPoll(teacher);
-  assert.equal(await teacher.act('back'), '1 vote');
+  for (const type of ['back', 'toStart', 'toEnd']) assert.equal(await teacher.act(type), '1 vote');
+  await teacher.act('project', { on: true });
   await teacher.act('askClass', SIDE_QUESTION);
   assert.equal(await teacher.act('setChallenge', { id: 'two-leaders' }), '1 challenge');
   assert.equal(teacher.uiState.classroom.progress.waiting, 2);
   const seq = teacher.player.seq();
-  for (const type of ['back', 'toStart', 'toEnd']) await teacher.act(type);
+  for (const type of ['back', 'toStart', 'toEnd', 'stepBack']) await teacher.act(type);
   assert.equal(teacher.player.seq(), seq);
   await teacher.act('setChallenge', { id: null });
   assert.equal(await teacher.act('forward'), '1 results');
