@@ -165,14 +165,14 @@ def test_presented_sandbox_follows_its_buttons_and_a_clicker(open_room: Open) ->
 
 
 def test_presented_lesson_offers_the_tools_to_the_pointer(open_room: Open) -> None:
-    room = open_room("/lesson/partition?step=5&screen=projector", viewport=PROJECTOR)
+    room = open_room("/lesson/partition?step=19&screen=projector", viewport=PROJECTOR)
     bar = room.page.locator("#bar")
-    room.expect_step(5)
+    room.expect_step(19)
     expect(bar).to_have_css("opacity", "0")
     room.page.mouse.move(200, 200)
     expect(bar).to_have_css("opacity", "1")
     bar.get_by_role("button", name="Step forward").click()
-    room.expect_step(6)
+    room.expect_step(20)
     bar.locator("[data-tool=crash-leader]").click()
     room.wait_for("!model.lesson && model.nodes.some((id) => model.view.nodes[id].crashed)")
     room.wait_until_idle()

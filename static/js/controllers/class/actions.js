@@ -130,7 +130,10 @@ export function withClassActions(page, handlers) {
   const voteSender = createVoteSender(context);
   const presses = createPressSender(context, (applied, state) => {
     if (state && (state.progress?.version ?? 0) > version()) onClassChanged(state);
-    if (!applied) followRoom();
+    if (!applied) {
+      update({ joining: classroom().progress?.joining ?? false });
+      followRoom();
+    }
     changed();
   });
   const sharing = createViewSharing(context, presses);
@@ -148,6 +151,7 @@ export function withClassActions(page, handlers) {
   function press(button, step) {
     uiState.notice = null;
     sharing.setOwn(false);
+    if (button === 'join') update({ joining: true }); // Otherwise the slide would show until the room answers.
     presses.press(button, step);
   }
 

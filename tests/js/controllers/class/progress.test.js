@@ -184,6 +184,22 @@ test("the join screen is shown once, covers the step's question, and is left wit
   await teacher.act('project', { on: false });
 });
 
+test('Present opens on the join screen before the room answers, and a key in that time closes it', async () => {
+  for (const action of [['forward'], ['project', { on: false }]]) {
+    const { teacher } = await startClass(1);
+    teacher.dispatch('project', { on: true, greet: true });
+    assert.equal(teacher.screen(), '1 join');
+    assert.equal(await teacher.act(...action), '1 watch');
+  }
+});
+
+test('the join screen closes again if the room refuses it', async () => {
+  const { teacher, settle } = await startClass(1);
+  teacher.dispatch('showJoin');
+  teacher.outbox.shift().resolve({ applied: false });
+  assert.equal(await settle(), '1 watch');
+});
+
 test('the timeline takes the class partway into another step, and forward finishes that step', async () => {
   const { teacher, student } = await startClass();
   const { start, end } = teacher.model().lesson.steps[4];
