@@ -266,4 +266,4 @@ def test_plan_is_presented_without_a_class(server: Server, context: Context) -> 
     page.keyboard.press("PageDown")
     page.wait_for_url(f"**/lesson/{third}?*")
     page.wait_for_selector("[data-screen=projector]")
-    assert room.model("lesson.title") in announced
+    assert announced.endswith(room.model("lesson.title"))

@@ -1,7 +1,5 @@
 /** Finds the lesson that follows this one in a presentation without a class. */
 
-import { fetchOptionalJson } from './fetching.js';
-import { language } from './i18n.js';
 import { urlOf } from './urls.js';
 
 /** @returns {{plan: string[], next?: string}|null} The URL's `lessons` and the next one, if they include this page's. */
@@ -20,5 +18,9 @@ export async function nextLessonTitle({ course }) {
   const planned = plannedLessons();
   if (!planned || planned.next === course?.next?.id) return course?.next?.title;
   if (!planned.next) return undefined;
-  return (await fetchOptionalJson(urlOf(`/api/lessons/${encodeURIComponent(planned.next)}.${language()}.json`)))?.title;
+  // A static site has no list of titles, so read the page that will open next.
+  const markup = await fetch(urlOf(`/lesson/${encodeURIComponent(planned.next)}`))
+    .then((response) => (response.ok ? response.text() : ''))
+    .catch(() => '');
+  return new DOMParser().parseFromString(markup, 'text/html').getElementById('header')?.dataset.title;
 }

@@ -40,7 +40,7 @@ test('the partition walkthrough offers lesson 5, challenge 4 until it is solved,
 test('a presentation without a class names the lesson that follows, in the course or in the plan', async (context) => {
   const { lesson, model, show } = await finish('partition');
   document.body.dataset.lesson = 'partition';
-  context.mock.method(globalThis, 'fetch', async (url) => Response.json({ title: url }));
+  context.mock.method(globalThis, 'fetch', async (url) => new Response(`<header id="header" data-title="${url}">`));
   async function upcoming(search, taught = false) {
     globalThis.location = new URL(`http://localhost/lesson/partition${search}`);
     show({ answers: {}, classroom: { ...model.classroom, projecting: true, taught } });
@@ -50,7 +50,7 @@ test('a presentation without a class names the lesson that follows, in the cours
   assert.equal(await upcoming(''), t('lesson.onward', { lesson: lesson.course.next.title }));
   assert.equal(await upcoming('?lessons=election,partition'), '');
   assert.equal(await upcoming('', true), '');
-  assert.match(await upcoming('?lessons=partition,election'), /lessons\/election/);
+  assert.match(await upcoming('?lessons=partition,election'), /lesson\/election/);
 });
 
 test('a lesson offers practice in its first kind of question that is not mastered', async () => {
