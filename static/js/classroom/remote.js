@@ -189,9 +189,11 @@ export function createRemote(source) {
   }
   document.addEventListener('keydown', onKeyDown, { capture: true });
 
-  /** Keeps a double tap in a tool's form off the main button, which the form covers. @param {MouseEvent} event */
+  /** Keeps a double tap in a tool's form off the buttons that the form covers. @param {MouseEvent} event */
   function guardAfterForm({ target }) {
-    if (/** @type {Element} */ (target).closest('.dropdown')) guardedUntil = now() + GUARD_TIME;
+    if (!(/** @type {Element} */ (target).closest('.dropdown'))) return;
+    guardedUntil = now() + GUARD_TIME;
+    pressedLabel = '';
   }
   document.addEventListener('click', guardAfterForm, { capture: true });
 

@@ -82,11 +82,13 @@ test('the main button ignores presses for 400 ms after acting, however often it 
   assert.deepEqual(actions.slice(1), [{ type: 'forward' }]);
 });
 
-test("a double tap in a tool's form does not press the main button underneath", () => {
-  const { actions, main, tapInForm } = setUp({}, { lesson: null });
+test("a double tap in a tool's form does not press a button underneath", () => {
+  const { actions, button, main, tapInForm } = setUp({}, { lesson: null });
+  button('Ask').click();
   tapInForm();
   main.click();
-  assert.deepEqual(actions, []);
+  button('Ask').click(2);
+  assert.deepEqual(actions, [{ type: 'composeQuestion' }]);
 });
 
 test('the Right arrow and Page Down press the main button, unless they are held or it is disabled', () => {
