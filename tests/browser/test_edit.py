@@ -73,8 +73,8 @@ def test_draft_is_edited_validated_saved_and_opened(
         page.get_by_role("button", name="Present", exact=True).click()
     room = Room(opened.value)
     room.wait_until_open()
-    expect(room.page.get_by_role("heading", name="My lesson", level=1)).to_be_visible()
-    room.expect_step(1)
+    expect(room.page.locator("[data-screen=projector]")).to_be_visible()
+    assert (room.model("session.title"), room.model("step")) == ("My lesson", 0)
 
     page.goto(f"{server.url}/edit?exercise=elect-node3")
     expect(page.get_by_role("button", name="leader: expected node3, got none")).to_be_visible()
