@@ -19,6 +19,9 @@ const RETRY_DELAY = 10_000;
  * @param {(callback: () => void, ms: number) => void} schedule
  */
 export function listenToClass(link, room, report, schedule) {
+  /** Whether this connection has had an update. It may overtake the response to `open`, which is older. */
+  let hasUpdate = false;
+
   /** @param {ClassState} state */
   const onState = ({ question }) => report(question?.open ? 'polling' : 'teaching');
 
@@ -33,8 +36,9 @@ export function listenToClass(link, room, report, schedule) {
   }
 
   link.onConnect(() => {
+    hasUpdate = false;
     link.request(REQUEST.open, { protocol: PROTOCOL, room, listen: true }).then(
-      (response) => onState(response.class),
+      (response) => hasUpdate || onState(response.class),
       (error) => {
         if (error.code === 'gone') end();
         else if (error.code !== 'offline') retry(); // The link reconnects by itself.
@@ -43,7 +47,10 @@ export function listenToClass(link, room, report, schedule) {
   });
   link.onRejected(retry);
   link.onDisconnect(() => {}); // Makes the link reconnect when the room moves to another server process.
-  link.on(PUSH.class, onState);
+  link.on(PUSH.class, (state) => {
+    hasUpdate = true;
+    onState(state);
+  });
   link.on(PUSH.gone, end);
   link.start();
 }
