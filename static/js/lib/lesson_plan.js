@@ -22,5 +22,7 @@ export async function nextLessonTitle({ course }) {
   const markup = await fetch(urlOf(`/lesson/${encodeURIComponent(planned.next)}`))
     .then((response) => (response.ok ? response.text() : ''))
     .catch(() => '');
-  return new DOMParser().parseFromString(markup, 'text/html').getElementById('header')?.dataset.title;
+  // Parsing the page's inline styles would violate this page's content security policy.
+  const [header = ''] = markup.match(/<header id="header"[^>]*>/) ?? [];
+  return new DOMParser().parseFromString(header, 'text/html').getElementById('header')?.dataset.title;
 }
