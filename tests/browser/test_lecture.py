@@ -148,6 +148,7 @@ def test_editor_opens_its_lesson_in_the_running_class(
     editor.page.get_by_role("button", name="Leader election").click()
     for screen in (teacher, student):
         expect(screen.page.get_by_role("heading", name="Mien", level=1)).to_be_attached()
+        screen.wait_until_open()
 
     editor.page.keyboard.press("Escape")
     text.fill("id: mine\ntitle: Mine\nsummary: No typo.\nlevel: beginner\nsteps:\n- title: One\n")
@@ -158,3 +159,4 @@ def test_editor_opens_its_lesson_in_the_running_class(
     ).click()
     for screen in (teacher, student):
         expect(screen.page.get_by_role("heading", name="Mine", level=1)).to_be_attached()
+        screen.wait_until_open()
