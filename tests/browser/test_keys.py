@@ -97,10 +97,12 @@ def test_every_listed_shortcut_works(open_room: Open) -> None:
     expect(page.locator(".talk-panel")).to_be_visible()
     page.keyboard.press("v")
     expect(page.locator(".talk-panel")).to_have_count(0)
-    page.keyboard.press("f")
-    expect(page.locator("html[data-screen=projector]")).to_be_attached()
-    page.keyboard.press("Escape")
-    expect(page.locator("html[data-screen=projector]")).to_have_count(0)
+    for key in ("f", "F5"):
+        page.keyboard.press(key)
+        expect(page.locator("html[data-screen=projector]")).to_be_attached()
+        page.keyboard.press("Escape")
+        expect(page.locator("html[data-screen=projector]")).to_have_count(0)
+        room.wait_for("!document.fullscreenElement")
     page.emulate_media(reduced_motion="no-preference")  # Otherwise a replay ends at once.
     room.speed(0)
     page.keyboard.press("r")
@@ -115,7 +117,7 @@ def test_every_listed_shortcut_works(open_room: Open) -> None:
     expect(room.menu()).to_be_visible()
     page.keyboard.press("Escape")
     room.wait_for("model.selection === null")
-    done |= {"O", "Shift O", "X", "Ctrl P", "V", "F", "R", "B", "Esc"}
+    done |= {"O", "Shift O", "X", "Ctrl P", "V", "F", "F5", "R", "B", "Esc"}
 
     # On a focused tab, an arrow selects the next tab, and Shift+arrow still steps by event.
     page.keyboard.press("Home")
