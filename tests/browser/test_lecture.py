@@ -141,9 +141,14 @@ def test_editor_opens_its_lesson_in_the_running_class(
     editor = Room(laptop.new_page())
     editor.page.goto(f"{server.url}/edit")
     expect(editor.button("Open in class")).to_be_enabled()
-    text = editor.page.get_by_role("textbox", name="Lesson source (YAML)")
 
-    text.fill("id: mine\ntitle: Mien\nsummary: A typo.\nlevel: beginner\nsteps:\n- title: One\n")
+    def write(title: str) -> None:
+        text = f"id: mine\ntitle: {title}\nsummary: Short.\nlevel: beginner\nsteps:\n- title: One\n"
+        file = {"name": "mine.yaml", "mimeType": "text/yaml", "buffer": text.encode()}
+        editor.page.locator("#file").set_input_files(file)
+        teacher.page.wait_for_function("text => localStorage['raftviz:draft'] === text", arg=text)
+
+    write("Mien")
     editor.press("Open in class")
     editor.page.get_by_role("button", name="Leader election").click()
     for screen in (teacher, student):
@@ -151,8 +156,7 @@ def test_editor_opens_its_lesson_in_the_running_class(
         screen.wait_until_open()
 
     editor.page.keyboard.press("Escape")
-    text.fill("id: mine\ntitle: Mine\nsummary: No typo.\nlevel: beginner\nsteps:\n- title: One\n")
-    teacher.page.wait_for_function("() => localStorage['raftviz:draft'].includes('No typo')")
+    write("Mine")
     dispatch(teacher, type="chooseLesson")
     teacher.page.get_by_role("button", name="Mine").and_(
         teacher.page.locator("[aria-current]")
