@@ -358,7 +358,7 @@ class _Reader(Checker):
             raise self.error("lesson.beside.given", (*path, "beside"))
         return Screen(
             shows=_as_tuple(step["shows"]) if "shows" in step else None,
-            hides=_as_tuple(self.document.get("hides", [])),
+            hides=_as_tuple(self.document.get("hides", [])) + _as_tuple(step.get("hides", [])),
             focus=None if focus == "cluster" else focus,
             panel=step.get("panel", self.document.get("panel")),
             mark=marked,

@@ -55,7 +55,7 @@ class Screen:
     """Display settings for a step.
 
     - `shows`: the UI elements that the step introduces, or None if unspecified.
-    - `hides`: the elements that the lesson hides because a later lesson explains them.
+    - `hides`: the elements that the whole lesson or this step hides.
     - `focus`: like `panel`, but "logs" also selects rows.
     - `panel`: the panel to pin under the stage or open in Inspect.
     - `mark`: the nodes or log entries to highlight.

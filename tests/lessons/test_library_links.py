@@ -63,7 +63,7 @@ def test_linked_objects_exist_at_the_end_of_their_step(lesson: Lesson) -> None:
 
 @EACH
 def test_linked_fields_are_not_hidden(lesson: Lesson) -> None:
-    gradual = any(step.screen.shows is not None for step in lesson.steps)
+    gradual = any(step.screen.shows not in (None, ("verdicts",)) for step in lesson.steps)
     shown = set() if gradual else {"everything"}
     for step in lesson.steps:
         shown.update(step.screen.shows or ())

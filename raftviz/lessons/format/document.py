@@ -89,6 +89,7 @@ class StepDocument(_Try, total=False):
     ask: QuestionDocument
     predict: QuestionDocument
     shows: str | list[str]
+    hides: str | list[str]
     layout: str
     focus: str
     panel: str

@@ -92,9 +92,13 @@ PANELS = ("logs", "key-value", "events", "why", "safety", "state", "diagram")
 LABELS = ("term", "votedFor", "commitIndex", "nextIndex", "messages", "signs", "quorum")
 """The labels that are drawn on nodes, messages, logs and the sides of a partition."""
 
-_elements = [*PANELS, *LABELS, "time", "tools"]
+_elements = [*PANELS, *LABELS, "time", "tools", "verdicts"]
 _shown = {"enum": [*_elements, "everything"]}
 _hidden = {"enum": _elements}
+_hides = {
+    "anyOf": [_hidden, {"type": "array", "items": _hidden, "maxItems": len(_elements)}],
+    "description": Part("lesson.hides"),
+}
 _panel = {"enum": [*PANELS, "clients"]}
 _focus = {"enum": [*PANELS, "cluster"], "description": Part("lesson.focus")}
 _layout = {"enum": ["ring", "rows"], "description": Part("lesson.layout")}
@@ -141,6 +145,7 @@ def _step(expect: Schema) -> Schema:
                 "anyOf": [_shown, {"type": "array", "items": _shown, "maxItems": 16}],
                 "description": Part("lesson.shows"),
             },
+            "hides": _hides,
             "layout": _layout,
             "focus": _focus,
             "panel": {**_panel, "description": Part("lesson.panel")},
@@ -204,10 +209,7 @@ def lesson_schema(protocol: str | None = None) -> Schema:
             "layout": _layout,
             "focus": _focus,
             "panel": {**_panel, "description": Part("lesson.panel")},
-            "hides": {
-                "anyOf": [_hidden, {"type": "array", "items": _hidden, "maxItems": 15}],
-                "description": Part("lesson.hides"),
-            },
+            "hides": _hides,
             "sources": SOURCES,
             "cluster": {
                 **CLUSTER,

@@ -99,6 +99,7 @@ steps:
     seconds: 30
 
   - title: node2 accepts
+    hides: verdicts
     mark: [node1 1, node2 1]
     say: |
       node2 has not promised a ballot higher than 11, so it [accepts tea](@node2.accepted). Two of the three nodes have

@@ -43,6 +43,7 @@ steps:
     seconds: 25
 
   - title: The network splits
+    hides: verdicts
     mark: [node1, node2]
     say: |
       The network partitions, with node1 and node2 on one side and node3, node4 and node5 on the other. No node has

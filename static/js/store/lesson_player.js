@@ -44,6 +44,7 @@ export function readingTime(step) {
  * @property {() => boolean} ended Returns whether the lesson summary is shown.
  * @property {() => boolean} partway Returns whether the cursor is stopped, or will stop, before the end of the step or
  *   of the prediction outcome. A step's text describes its end, so it may not be true of the picture yet.
+ * @property {(step: number) => boolean} hasOpenQuestion Returns whether a step has an unanswered question.
  * @property {() => boolean} needsReader Returns whether the step is the last one or has an unanswered question.
  * @property {() => boolean} playing Returns whether autoplay is on.
  * @property {() => 'reading'|'question'|null} waiting Returns what autoplay is waiting for: reading time or an answer.
@@ -300,6 +301,7 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     lastStep: () => lastStep,
     ended: () => ended,
     partway,
+    hasOpenQuestion,
     needsReader: () => step >= 0 && (step === steps().length - 1 || hasOpenQuestion(step)),
     aside: () => outcome?.aside ?? null,
     show,

@@ -32,7 +32,7 @@ const ALL_FEATURES = [...Object.keys(PANELS), ...OTHER_FEATURES];
 /**
  * @typedef {object} Screen
  * @property {string[]} hidden The features that are not introduced yet, are left to a later lesson or have no data,
- *   by the name used in lessons.
+ *   by the name used in lessons. It includes `verdicts` while they wait for an answer.
  * @property {string[]} absent The ids of the hidden tabs.
  * @property {boolean} gradual Whether the lesson has features left to introduce.
  * @property {boolean} guided Whether the reader's experiments are guided; see `isGuided`.
@@ -68,6 +68,7 @@ const ALL_FEATURES = [...Object.keys(PANELS), ...OTHER_FEATURES];
  * @property {boolean} [branched] Whether the user has left the step for another branch. The stage then stays as it was,
  *   but nothing is highlighted, and only a guided or presented lesson keeps its features hidden.
  * @property {string[]} [lacks] The features that the run has no data for. They are always hidden.
+ * @property {boolean} [withholds] Whether the verdicts are hidden; see store/verdicts.js.
  */
 
 /** @type {string[]} */
@@ -81,7 +82,8 @@ const NONE = [];
  * @returns {string[]}
  */
 export function hiddenFeatures(steps, at) {
-  if (steps.every(({ shows }) => !shows)) return NONE;
+  // Showing the verdicts at a question introduces nothing.
+  if (steps.every(({ shows }) => !shows || shows.join() === 'verdicts')) return NONE;
   const shown = steps.slice(0, at + 1).flatMap(({ shows }) => shows ?? []);
   return shown.includes('everything') ? NONE : ALL_FEATURES.filter((each) => !shown.includes(each));
 }
@@ -113,7 +115,7 @@ const showsState = ({ panel, focus }) => panel === 'state' || focus === 'state';
  * @param {Situation} situation
  * @returns {Screen}
  */
-function screenAt(steps, at, reader, { violated = false, branched = false, lacks = NONE }) {
+function screenAt(steps, at, reader, { violated = false, branched = false, lacks = NONE, withholds = false }) {
   const { phone, everything, override } = reader;
   const origin = steps.at(Math.max(0, at));
   const step = branched ? undefined : origin;
@@ -121,7 +123,9 @@ function screenAt(steps, at, reader, { violated = false, branched = false, lacks
   const responds = respondsByItself(origin && { steps }, reader);
   const hiding = responds ? origin : step;
   const upcoming = hiding ? hiddenFeatures(steps, Math.max(0, at)) : NONE;
-  const hidden = everything || !hiding ? lacks : [...new Set([...upcoming, ...(hiding.hides ?? NONE), ...lacks])];
+  const later = hiding?.hides?.filter((each) => each !== 'verdicts') ?? NONE;
+  const features = everything || !hiding ? lacks : [...new Set([...upcoming, ...later, ...lacks])];
+  const hidden = withholds ? [...features, 'verdicts'] : features;
   const own = override?.step === at ? override : null;
   const panel = [step?.focus, step?.panel].find((each) => each && each in PANELS && !ON_STAGE.includes(each));
   // If most steps show the raw state, all of them do, so that the stage keeps its size.
@@ -152,8 +156,9 @@ export function createScreenCache() {
   let cached = null;
   return (lesson, at, reader, situation = {}) => {
     const { phone, everything, override } = reader;
-    const { violated, branched, lacks } = situation;
-    const inputs = [lesson?.steps, at, phone, everything, isPresenting(reader), override, violated, branched, lacks];
+    const { violated, branched, lacks, withholds } = situation;
+    const preferences = [phone, everything, isPresenting(reader), override];
+    const inputs = [lesson?.steps, at, ...preferences, violated, branched, lacks, withholds];
     if (!cached?.inputs.every((each, i) => each === inputs[i])) {
       cached = { inputs, screen: screenAt(lesson?.steps ?? [], at, reader, situation) };
     }

@@ -38,7 +38,7 @@ import { isPresenting } from '../lib/presenting.js';
  * @property {Predict|null} [predict]
  * @property {string} [experiment] What to try at this step, as safe HTML.
  * @property {string[]} [shows] The features that the step introduces; see store/lesson_screen.js.
- * @property {string[]} [hides] The features left to a later lesson.
+ * @property {string[]} [hides] The features that the lesson or the step hides.
  * @property {import('./lesson_screen.js').Arrangement} [layout] The arrangement of the cards.
  * @property {string} [focus] The panel that the step is about.
  * @property {string} [panel] The panel that is open beside the cluster.

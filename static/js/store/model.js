@@ -13,6 +13,7 @@ import { shownRound } from './prediction_round.js';
 import { flightsAt, nodesAt } from './queries.js';
 import { PANELS, createScreenCache } from './lesson_screen.js';
 import { situationAt } from './situations.js';
+import { withholdsVerdicts } from './verdicts.js';
 import { violationAt } from './violations.js';
 import { createTimeWindows } from './time_window.js';
 
@@ -184,12 +185,13 @@ export function layoutAt(store, player, lessonPlayer, uiState) {
   const lacks = lacksLogs ? LOG_FEATURES : protocolNamed(store.session()?.cluster?.protocol).lacks;
   // A failure's replay starts in rows, so that the cards stay in place when the harm appears.
   const violated = Boolean(violation ?? uiState.stops) && !lesson && !store.session()?.challenge;
-  const screen = screenOf(lesson, step, uiState, { violated, branched, lacks });
+  const withholds = withholdsVerdicts(store.lesson(), lessonPlayer, uiState, player.seq());
+  const screen = screenOf(lesson, step, uiState, { violated, branched, lacks, withholds });
   const { override, tab } = uiState;
   const chosen = tab !== null && TABS.includes(tab) ? tab : (TABS.find((id) => !screen.absent.includes(id)) ?? null);
   return {
     screen,
-    violation,
+    violation: withholds ? null : violation,
     inspect: uiState.inspect || screen.panel !== null,
     tab: override?.step === step && override.tab ? chosen : (screen.panel ?? chosen),
     trying: uiState.trying || branched,

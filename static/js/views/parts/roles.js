@@ -36,12 +36,13 @@ export function leaderOf({ nodes: ids, view: { nodes } }) {
 }
 
 /**
- * @param {Pick<Model, 'view'|'protocol'> & Partial<Pick<Model, 'roles'|'seq'>>} model
+ * @param {Pick<Model, 'view'|'protocol'> & Partial<Pick<Model, 'roles'|'seq'|'screen'>>} model
  * @param {NodeId} id
  * @returns {boolean} Whether the node still considers itself leader although a later term has had another leader.
- *   Without quorums, neither of two leaders has replaced the other.
+ *   Without quorums, neither of two leaders has replaced the other. False while verdicts are hidden.
  */
-export function isStaleLeader({ view: { nodes }, protocol, roles = {}, seq = 0 }, id) {
+export function isStaleLeader({ view: { nodes }, protocol, roles = {}, seq = 0, screen }, id) {
+  if (screen?.hidden.includes('verdicts')) return false;
   const node = nodes[id];
   if (!isElected(protocol, node?.state) || node.crashed) return false;
   const isLater = (/** @type {number} */ term) => term > node.term;

@@ -75,20 +75,21 @@ function describe({ value, ballot, acceptors, rival }, isLearned, form, model) {
  */
 export function createChosen(layer) {
   const chosenAt = createChosenValue();
-  /** @type {{layout: Layout|null, seq: number, nodes: object|null, key: string, boxes: Box[]}} */
-  const last = { layout: null, seq: -1, nodes: null, key: '', boxes: [] };
+  /** @type {{layout: Layout|null, seq: number, nodes: object|null, isShown: boolean, key: string, boxes: Box[]}} */
+  const last = { layout: null, seq: -1, nodes: null, isShown: false, key: '', boxes: [] };
 
   return (model, layout) => {
     const { chosenArea: area, scale } = layout;
     const isSameLayout = layout === last.layout;
-    if (isSameLayout && (!area || (model.seq === last.seq && model.view.nodes === last.nodes))) return last.boxes;
     // A single node's view of the cluster does not include what is chosen.
-    const isShown = area !== null && !model.observer;
+    const isShown = area !== null && !model.observer && !model.screen.hidden.includes('verdicts');
+    const isSameState = model.seq === last.seq && model.view.nodes === last.nodes && isShown === last.isShown;
+    if (isSameLayout && (!area || isSameState)) return last.boxes;
     const chosen = isShown ? chosenAt(model) : null;
     const isLearned = Object.values(model.view.nodes).some(({ commitIndex }) => commitIndex > 0);
     const key = JSON.stringify([isShown, chosen, isLearned]);
     const isCurrent = isSameLayout && key === last.key;
-    Object.assign(last, { layout, seq: model.seq, nodes: model.view.nodes, key });
+    Object.assign(last, { layout, seq: model.seq, nodes: model.view.nodes, isShown, key });
     if (isCurrent) return last.boxes;
     layer.replaceChildren();
     last.boxes = [];

@@ -53,17 +53,19 @@ export function lastMessageText(client, brief = false) {
 const briefText = (client) => lastMessageText(client, true).replace(/^\s+|[\s:：]+$/g, '');
 
 /**
- * Shows requests with an unknown outcome as still open, because "unknown" may be the answer to a lesson's question.
- * @param {Record<string, ClientView>} clients
+ * Returns the clients as the stage shows them. While verdicts are hidden, a request with an unknown outcome is open.
+ * @param {Pick<Model, 'view'|'screen'>} model
  * @returns {Record<string, ClientView>}
  */
-const withoutVerdicts = (clients) =>
-  Object.fromEntries(
+export function shownClients({ view: { clients }, screen }) {
+  if (!screen.hidden.includes('verdicts')) return clients;
+  return Object.fromEntries(
     Object.entries(clients).map(([id, each]) => [
       id,
       each.outcome === 'unknown' ? { ...each, outcome: 'waiting', attempt: 1 } : each,
     ]),
   );
+}
 
 /** @param {Layout} layout */
 const fontSizeOf = ({ scale, minFontSize }) => Math.max(minFontSize, FONT_SIZE * scale);
@@ -147,12 +149,10 @@ export function createClients(lines, boxes, onSelect) {
         .filter(({ done }) => done === null || model.lesson || model.time - done < RESPONSE_DURATION)
         .map(({ id }) => id);
       const hidesIdle = Boolean(model.lesson) && !model.trying;
-      const step = model.lesson?.steps[model.step] ?? model.besideStep;
-      const isAsking = step?.ask ? !(step.index in model.answers) : false;
-      const state = `${hidesIdle} ${isAsking} ${connected}`;
+      const state = `${hidesIdle} ${model.screen.hidden.includes('verdicts')} ${connected}`;
       if (last?.clients === clients && last.layout === layout && last.state === state) return;
       last = { clients, layout, state };
-      list = placeClients(isAsking ? withoutVerdicts(clients) : clients, layout);
+      list = placeClients(shownClients(model), layout);
       /** @param {PlacedClient} item @param {string} [node] The node to name in the label. */
       const labelOf = (item, node) => {
         const texts = item.client ? [lastMessageText(item.client), briefText(item.client)] : [];

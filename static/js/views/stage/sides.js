@@ -140,7 +140,7 @@ export function createSides({ walls, names, wallLabels }) {
   const drawWall = createWall(walls, wallLabels);
   /** @type {Partition} */
   let partition = { wall: null, button: null, boxes: [], wallAreas: [] };
-  /** @type {Pick<Model, 'view'|'situation'> & {layout: Layout, canHeal: boolean, enough: Enough, key: string}|null} */
+  /** @type {Pick<Model, 'view'|'situation'> & {layout: Layout, mode: string, key: string}|null} */
   let last = null;
 
   /**
@@ -184,12 +184,10 @@ export function createSides({ walls, names, wallLabels }) {
     // Under a changed rule, a majority need not be a quorum.
     const isPlain = model.screen.hidden.includes('quorum') || changesRule(view.options, 'wins', 'commit');
     const enough = isPlain && !hasQuorumSizes(view.options) ? 'majority' : 'quorum';
+    const hasVerdicts = Boolean(model.protocol.hasQuorums) && !model.screen.hidden.includes('verdicts');
+    const mode = `${canHeal} ${enough} ${hasVerdicts}`;
     const isSame =
-      last?.layout === layout &&
-      last.view.links === view.links &&
-      last.canHeal === canHeal &&
-      last.enough === enough &&
-      last.situation === situation;
+      last?.layout === layout && last.view.links === view.links && last.mode === mode && last.situation === situation;
     if (isSame && last?.view.nodes === view.nodes && last.view.clients === view.clients) return partition;
     const hasClients = Object.keys(view.clients).length > 0;
     const voters = votersOf(model);
@@ -197,7 +195,7 @@ export function createSides({ walls, names, wallLabels }) {
     const stopped = layout.ids.filter((id) => view.nodes[id]?.crashed || view.nodes[id]?.paused);
     const key = `${configuration.members}/${configuration.old}/${stopped}/${hasClients}`;
     const isCurrent = isSame && key === last?.key;
-    last = { view, situation, layout, canHeal, enough, key };
+    last = { view, situation, layout, mode, key };
     if (isCurrent) return partition;
 
     const sides = withOutlook(partitionSides(layout.ids, view.links, configuration, stopped, view.options), situation);
@@ -213,16 +211,15 @@ export function createSides({ walls, names, wallLabels }) {
     const cards = obstacles.map((box) => ({ ...box, y: box.y - overhang, height: box.height + overhang }));
     const taken = [...cards, clientArea, ...(chosenArea ? [chosenArea] : [])];
     const wallAreas = wallBoxes(wall?.arms ?? [], 4 * scale);
-    const { hasQuorums = false } = model.protocol;
     const isTight =
       layout.arrangement === 'rows' &&
       obstacles.slice(1).every((card, i) => card.y - obstacles[i].y - card.height < (ROW_GAP.labeledWall - 1) * scale);
     const captionsOf = (/** @type {Side} */ side) => sideCaptions(side, stopped, counted, enough);
-    const labels = drawLabels(!hasQuorums || (wall && isTight) ? [] : sides, captionsOf, layout, [
+    const labels = drawLabels(!hasVerdicts || (wall && isTight) ? [] : sides, captionsOf, layout, [
       ...taken,
       ...wallAreas,
     ]);
-    const captions = wall ? wallNames(wall, sides, hasQuorums && isTight, hasClients, enough) : [];
+    const captions = wall ? wallNames(wall, sides, hasVerdicts && isTight, hasClients, enough) : [];
     const { labelBox, button } = drawWall(wall, captions, layout, [...taken, ...labels], canHeal);
     partition = { wall, button, boxes: labelBox ? [...labels, labelBox] : labels, wallAreas };
     return partition;
