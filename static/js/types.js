@@ -478,6 +478,8 @@
  * @property {boolean} everything Whether the user chose to show features that a lesson has not introduced yet.
  * @property {TimeWindow} scrub The time range of the scrubber.
  * @property {number} step The 0-based step at the cursor; -1 if there is none.
+ * @property {import('./lib/step_move.js').Move|null} move The next step's move, if the Next button may name it.
+ * @property {boolean} marksMove Whether the Next button is pointed at or focused, so that the stage marks `move`.
  * @property {boolean} ended Whether the lesson summary is shown.
  * @property {import('./store/prediction_round.js').ShownRound|null} guess The state of free prediction while it is on.
  * @property {boolean} partway Whether the cursor stops before the end of the lesson step or of the prediction outcome.
@@ -575,6 +577,7 @@
  *   | {type: 'pan', share: number}
  *   | {type: 'timeWindow', timeWindow: TimeWindow}
  *   | {type: 'point', message: number|null}
+ *   | {type: 'markMove', on: boolean}
  *   | {type: 'moment', direction: 1|-1}
  *   | {type: 'moments', moments: Moment[]}
  *   | {type: 'lessonStep', index: number}

@@ -6,7 +6,7 @@ import re
 
 from playwright.sync_api import BrowserContext, Locator, Page, expect
 
-from tests.browser.room import Room
+from tests.browser.room import Room, with_any_move
 from tests.server.process import Server
 
 PHONE = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True}
@@ -78,6 +78,6 @@ def forward_button(remote: Room) -> Locator:
 
 def press_forward(remote: Room, label: str) -> None:
     """Press the remote's main button once it has `label`, skipping the guard after the last press."""
-    expect(forward_button(remote).locator("strong")).to_have_text(label)
+    expect(forward_button(remote).locator("strong")).to_have_text(with_any_move(label))
     remote.page.clock.fast_forward(400)
     forward_button(remote).click()

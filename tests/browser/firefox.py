@@ -36,7 +36,7 @@ BUTTON = """
 (name) => {
   const label = (each) => each.getAttribute('aria-label') ?? [...each.childNodes]
     .filter((part) => !part.ariaHidden).map((part) => part.textContent).join('');
-  const called = (each) => label(each).trim() === name;
+  const called = (each) => label(each).trim().replace(/^(Next step): .+/, '$1') === name;
   const enabled = (each) => !each.disabled && each.ariaDisabled !== 'true';
   const all = [...document.querySelectorAll('button, label')];
   const button = all.find((each) => called(each) && each.checkVisibility() && enabled(each));
@@ -154,7 +154,7 @@ class Firefox:
             assert time.monotonic() < deadline, f"{script} is {found!r}, not {value!r}"
 
     def press(self, name: str) -> None:
-        """Click the button with this exact name."""
+        """Click the button with this exact name. "Next step" may be followed by a move."""
         x, y = self.wait_for(f"({BUTTON})({json.dumps(name)})")
         mouse = [
             {"type": "pointerMove", "x": x, "y": y},

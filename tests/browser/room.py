@@ -91,6 +91,11 @@ DRAWN = (
 """JavaScript condition: the stage is hidden or drawn at its current size."""
 
 
+def with_any_move(label: str) -> str | re.Pattern[str]:
+    """Return what matches a button's label, whichever move "Next step" names."""
+    return re.compile(r"^Next step(: .+)?$") if label == "Next step" else label
+
+
 class Room:
     """A browser page that shows a room."""
 
@@ -196,8 +201,8 @@ class Room:
     # Actions
 
     def button(self, name: str) -> Locator:
-        """Return a button by its exact name."""
-        return self.page.get_by_role("button", name=name, exact=True)
+        """Return a button by its exact name. "Next step" may be followed by a move."""
+        return self.page.get_by_role("button", name=with_any_move(name), exact=True)
 
     def press(self, name: str) -> None:
         """Press a button, first opening the menu or the tab that contains it."""

@@ -33,6 +33,24 @@ def test_every_control_goes_one_step_and_a_paused_step_withholds_its_text(open_r
     expect_shown(room, STEPS[2])
 
 
+def test_the_button_marks_its_target_for_a_pointer_or_the_keyboard(open_room: Open) -> None:
+    room = open_room("/lesson/leader-crash?step=1")
+    button, marked = room.page.locator(".lesson-next"), room.page.locator(".node.targeted")
+    button.hover()
+    expect(marked).to_have_attribute("data-node", "node1")
+    button.click()
+    room.expect_step(2)
+    expect(button).to_have_accessible_name("Next step: crash node1")
+    room.wait_for("model.seq === model.lesson.steps[1].end && !model.marksMove")
+    expect(marked).to_have_count(0)
+
+    room.page.keyboard.press("Shift+Tab")
+    room.page.keyboard.press("Tab")
+    expect(marked).to_have_attribute("data-node", "node1")
+    room.page.keyboard.press("Shift+Tab")
+    expect(marked).to_have_count(0)
+
+
 def test_healing_in_the_first_lesson_commits_the_write_on_simple_cards(open_room: Open) -> None:
     room = open_room("/lesson/what-is-consensus?step=6")
     button, title = room.page.locator(".lesson-next"), room.page.locator(".lesson-title")

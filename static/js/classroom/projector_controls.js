@@ -3,8 +3,9 @@
  * only while the pointer moves, unless the screen is upright. A lesson's bottom bar appears with it.
  */
 
-import { attr, createButton, hide, html } from '../lib/dom.js';
+import { attr, createButton, hide, html, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
+import { forwardLabel } from '../lib/next_button.js';
 import { blankScreen, isBlankKey } from '../ui/blank_screen.js';
 import { TEXT_FIELDS } from '../ui/character_keys.js';
 import { actionFor } from '../ui/keys.js';
@@ -26,10 +27,13 @@ const VISIBLE_TIME = 3000;
 /** @param {Model} model */
 const inClass = ({ classroom }) => classroom.taught;
 
+/** @type {Command} */
+const FORWARD = { key: 'pagedown', shown: 'Pg↓', label: 'class.projector.next', action: { type: 'forward' } };
+
 /** @type {Command[]} */
 const COMMANDS = [
   { key: 'pageup', shown: 'Pg↑', label: 'lesson.back', action: { type: 'back' } },
-  { key: 'pagedown', shown: 'Pg↓', label: 'class.projector.next', action: { type: 'forward' } },
+  FORWARD,
   {
     key: 'a',
     shown: 'A',
@@ -52,9 +56,10 @@ const COMMANDS = [
  * @returns {{root: HTMLElement, update: (model: Model|null) => void}} Pass null outside the projector view.
  */
 export function createProjectorControls(dispatch) {
+  const forward = html('span', { class: 'projector-forward', text: t(FORWARD.label) });
   const buttons = COMMANDS.map((command) =>
     createButton(
-      [t(command.label), html('kbd', { 'aria-hidden': 'true', text: command.shown })],
+      [command === FORWARD ? forward : t(command.label), html('kbd', { 'aria-hidden': 'true', text: command.shown })],
       () => run(command.action),
       { class: 'plain' },
     ),
@@ -116,7 +121,11 @@ export function createProjectorControls(dispatch) {
       hide(paused, !model || model.lesson !== null || model.playing);
       // A panel that the step itself shows is part of the slide.
       hide(closeInspect, !model || model.tab === model.screen.panel);
-      if (model) COMMANDS.forEach(({ when }, i) => hide(buttons[i], when?.(model) === false));
+      if (!model) return;
+      COMMANDS.forEach(({ when }, i) => hide(buttons[i], when?.(model) === false));
+      const { joining, challenge } = model.classroom;
+      const move = joining || challenge ? null : model.move;
+      text(forward, forwardLabel(move ? 'lesson.next' : FORWARD.label, move));
     },
   };
 }

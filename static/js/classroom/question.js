@@ -4,7 +4,7 @@
  */
 
 import { attr, createButton, firstClickOnly, hide, html, text, toggle } from '../lib/dom.js';
-import { nextButton } from '../lib/next_button.js';
+import { forwardLabel, nextButton } from '../lib/next_button.js';
 import { t } from '../lib/i18n.js';
 import { REASON_START } from '../views/parts/answer_scroll.js';
 import { createBars } from './bars.js';
@@ -83,6 +83,7 @@ export function createQuestionCard({ dispatch, richText, saveAnswers, showError,
   );
   /** While the question is open, going forward reveals its answer, so the last button skips it instead. */
   let isOpen = false;
+  const nextLabel = html('span', { class: 'move-label' });
   const buttons = {
     back: createButton(t('lesson.back'), () => dispatch({ type: 'back' }), { class: 'class-onward' }),
     close: createButton([], () => dispatch({ type: 'closeQuestion' }), { class: 'primary' }),
@@ -91,7 +92,9 @@ export function createQuestionCard({ dispatch, richText, saveAnswers, showError,
       firstClickOnly(() => void saveAnswers().catch(showError)),
     ),
     away: createButton(t('class.dismiss'), () => dispatch({ type: 'dismissQuestion' })),
-    next: createButton([], () => dispatch({ type: isOpen ? 'next' : 'forward' }), { class: 'class-onward' }),
+    next: createButton([nextLabel], () => dispatch({ type: isOpen ? 'next' : 'forward' }), {
+      class: 'class-onward class-next',
+    }),
   };
   const { back, close, table, away, next } = buttons;
   const more = createButton(t('class.more.choices'), () => root.scrollBy(0, hiddenHeight()), {
@@ -161,7 +164,7 @@ export function createQuestionCard({ dispatch, richText, saveAnswers, showError,
     hide(peekLabel, isViewer || !question.open);
     hide(again, isViewer || !question.open || count === 0);
     isOpen = question.open;
-    text(next, t(isOpen ? 'lesson.skip' : nextButton(model)));
+    text(nextLabel, forwardLabel(isOpen ? 'lesson.skip' : nextButton(model), model.move));
     next.classList.toggle('primary', !question.open);
   }
 

@@ -5,6 +5,7 @@
 
 import { attr, createButton, hide, html, keyed, text } from '../lib/dom.js';
 import { language, t } from '../lib/i18n.js';
+import { forwardLabel } from '../lib/next_button.js';
 import { urlOf } from '../lib/urls.js';
 import { actionFor } from '../ui/keys.js';
 import { iconButton } from '../views/parts/icons.js';
@@ -147,7 +148,7 @@ export function createRemote(source) {
   ]);
   const progress = html('div', { class: 'lesson-progress', 'aria-hidden': 'true' });
   const buttons = html('div', { class: 'remote-buttons' });
-  const label = html('strong');
+  const label = html('strong', { class: 'move-label' });
   const detail = html('span');
   const forward = createButton([label, ' ', detail], pressMain, { class: 'remote-forward primary multiline' });
   const root = html('main', { class: 'remote', 'aria-label': t('remote.title') }, [
@@ -287,7 +288,7 @@ export function createRemote(source) {
       hide(acting, classroom.acts.length === 0);
       controls = remoteControls(model);
       const [main, ...others] = controls;
-      text(label, t(main.label));
+      text(label, forwardLabel(main.label, model.move));
       text(detail, mainDetail(model, main));
       attr(forward, 'aria-disabled', main.disabled ? 'true' : null); // A disabled button would lose the focus.
       drawButtons(others);

@@ -26,6 +26,7 @@ const IMMEDIATE_ACTIONS = [
   'escape',
   'help',
   'inspect',
+  'markMove',
   'pan',
   'point',
   'resumeRun',

@@ -21,7 +21,11 @@ const findSkeleton = () => /** @type {Skeleton|null} */ (document.getElementById
 
 /** @param {Element} control */
 const nameOf = (control) =>
-  control.getAttribute('data-ask') ?? control.getAttribute('aria-label') ?? control.textContent ?? '';
+  control.getAttribute('data-name') ??
+  control.getAttribute('data-ask') ??
+  control.getAttribute('aria-label') ??
+  control.textContent ??
+  '';
 
 /** @param {string} name @returns {HTMLElement|undefined} The visible control with this name. */
 const findControl = (name) =>

@@ -4,6 +4,7 @@
  */
 
 import { ALL_MOMENTS } from '../lib/moment_kinds.js';
+import { upcomingMove } from '../lib/next_button.js';
 import { isRefused, protocolNamed, protocolOf } from '../lib/protocol.js';
 import { readStored } from '../lib/storage.js';
 import { positionAt } from './bisect.js';
@@ -30,7 +31,7 @@ import { createTimeWindows } from './time_window.js';
  *   (
  *     | 'selection' | 'question' | 'waits' | 'observer' | 'tool' | 'connection' | 'reason' | 'savedRunKind' | 'room'
  *     | 'error' | 'notice' | 'warning' | 'compare' | 'toOtherModel' | 'answers' | 'theme' | 'pointed' | 'moments'
- *     | 'classroom' | 'tab' | 'parallelRun' | 'inspect' | 'trying' | 'editing'
+ *     | 'classroom' | 'tab' | 'parallelRun' | 'inspect' | 'trying' | 'editing' | 'marksMove'
  *   )
  * > & import('./lesson_screen.js').Reader & {
  *   timeWindows: import('./time_window.js').TimeWindows,
@@ -86,6 +87,7 @@ export function createUiState() {
     answers: {},
     theme: 'light',
     pointed: null,
+    marksMove: false,
     moments: ALL_MOMENTS,
     classroom: emptyClassroom(),
     tab: null,
@@ -287,9 +289,17 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
   const follows = !store.lesson() && (store.playing().on || isViewer) && !isFollowingTeacher;
   const { timeWindows, round, phone, override, ...chosen } = uiState;
   const playing = lessonPlayer.playing() || (player.moving() && !(player.following() && !store.playing().on));
+  const progress = {
+    lesson: store.lesson(),
+    step: lessonPlayer.step(),
+    partway: lessonPlayer.partway(),
+    answers: shownAnswers(uiState),
+    classroom: uiState.classroom,
+  };
   return {
     ...chosen,
-    answers: shownAnswers(uiState),
+    ...progress,
+    move: upcomingMove(progress, store.journal().event),
     ...timeFields(store, player, lessonPlayer, timeWindows, { view, session, playing }),
     protocol,
     coverage,
@@ -306,11 +316,8 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     marks: journal.marks,
     session,
     nodes: nodesAt(view, session),
-    lesson: store.lesson(),
     ...layoutAt(store, player, lessonPlayer, uiState),
-    step: lessonPlayer.step(),
     ended: lessonPlayer.ended(),
-    partway: lessonPlayer.partway(),
     aside: lessonPlayer.aside(),
     origin: session.challenge
       ? { seq: session.challenge.start, step: null }

@@ -704,7 +704,7 @@ test('a failed expectation is listed at its step, and counted at every step', ()
     'broken.yaml:11 node1 state: expected leader, got candidate',
   ];
   assert.deepEqual(texts.map(shows), [true, true, true]);
-  button('Next step').click();
+  button('Next step: time out node1').click();
   assert.deepEqual(texts.map(shows), [true, false, false]);
 });
 

@@ -27,6 +27,14 @@ const LESSONS = readdirSync(new URL('../../../raftviz/lessons/library', import.m
   (name) => /^([\w-]+)\.yaml$/.exec(name)?.[1] ?? [],
 );
 
+const openings = new Map();
+
+/** Returns the response that opens a lesson. Each lesson runs only once. */
+async function openLesson(lesson) {
+  if (!openings.has(lesson)) openings.set(lesson, await request({ lesson }));
+  return openings.get(lesson);
+}
+
 /** Returns a page's controllers and lesson buttons, on the first step. */
 function page(opened, role = 'presenter') {
   const store = createStore();
@@ -96,7 +104,7 @@ test('in every lesson, each control reaches every step in order, with the pictur
   useHappyDom();
   assert.ok(LESSONS.length > 40);
   for (const lesson of LESSONS) {
-    const { controls, key, rest, model } = page(await request({ lesson }));
+    const { controls, key, rest, model } = page(await openLesson(lesson));
     const indexes = model().lesson.steps.map(({ index }) => index);
     const expected = [indexes.slice(1), indexes.slice(0, -1).reverse()];
     const byEvent = ['ArrowRight', 'ArrowLeft'].map((name) => () => key(name, { shiftKey: true }));
@@ -113,6 +121,51 @@ test('in every lesson, each control reaches every step in order, with the pictur
       });
     }
   }
+});
+
+test('in every lesson, the button names only a move that the next step makes, and none beside a question', async () => {
+  useHappyDom();
+  /** The commands whose label has other words. */
+  const commands = { reconnect: 'heal', add: 'add_node', remove: 'remove_node' };
+  let named = 0;
+  for (const lesson of LESSONS) {
+    const { lessonPlayer, uiState, model, buttons } = page(await openLesson(lesson));
+    const { steps } = model().lesson;
+    for (const { index, ask, predict } of steps) {
+      const where = `${lesson}, step ${index + 1}`;
+      lessonPlayer.go(index);
+      if (ask || predict) assert.equal(model().move, null, where);
+      uiState.answers = { [index]: 0 };
+      const { move, events } = model();
+      if (!move) continue;
+      named += 1;
+      const next = steps[index + 1];
+      const verb = move.key.split('.')[2];
+      const made = events.slice(next.start - 1, next.end).filter(({ data }) => data.command?.[commands[verb] ?? verb]);
+      assert.ok(made.length > 0 && !next.ask, where);
+      const words = JSON.stringify([made[0].data, events[made[0].seq].node]);
+      assert.ok(
+        move.nodes.every((node) => words.includes(`"${node}"`)),
+        where,
+      );
+      buttons.update(model(), false);
+      assert.match(buttons.root.lastChild.textContent, /^Next step: (?!.*(undefined|lesson\.|\{))/, where);
+    }
+  }
+  assert.ok(named > 200);
+});
+
+test("the button names a step's move while a prediction's outcome is shown, but not while the step is paused", () => {
+  useHappyDom();
+  const { lessonPlayer, dispatch, model, rest } = page(recorded('partition'));
+  const { move, time, seq } = model();
+  assert.deepEqual([move.key, move.nodes], ['lesson.move.timeout', ['node1']]);
+  lessonPlayer.show(0, [event(seq + 1, { time: time + 12_000 })], time + 12_000, 0);
+  dispatch({ type: 'pause' });
+  assert.equal(model().move, null);
+  dispatch({ type: 'forward' });
+  rest();
+  assert.deepEqual(model().move, move);
 });
 
 test('a step that is paused or rewound withholds its text, and going forward finishes it', () => {

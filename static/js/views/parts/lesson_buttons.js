@@ -2,13 +2,34 @@
 
 import { attr, createButton, hide, html, text, toggle } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { nextButton } from '../../lib/next_button.js';
+import { forwardLabel, nextButton } from '../../lib/next_button.js';
 import { iconButton } from './icons.js';
 
 /** @import { Model } from '../../types.js' */
 
 /** How long the button ignores clicks after a question appears, so that a double-click does not skip it, ms. */
 const GUARD_TIME = 400;
+
+/**
+ * Makes the stage mark the next move's target while a mouse points at `button` or it has the keyboard's focus. A click
+ * or a tap leaves the button focused and under the pointer, but does not ask for the mark of the move after that.
+ * @param {HTMLElement} button
+ * @param {import('../../types.js').Dispatch} dispatch
+ */
+function markMoveFrom(button, dispatch) {
+  let [isPointed, isFocused] = [false, false];
+  /** @param {boolean} pointed @param {boolean} focused */
+  function set(pointed, focused) {
+    const was = isPointed || isFocused;
+    [isPointed, isFocused] = [pointed, focused];
+    if (was !== (pointed || focused)) dispatch({ type: 'markMove', on: !was });
+  }
+  button.addEventListener('pointermove', ({ pointerType }) => set(pointerType !== 'touch', isFocused));
+  button.addEventListener('pointerleave', () => set(false, isFocused));
+  button.addEventListener('pointerup', () => set(false, false));
+  button.addEventListener('focus', () => set(isPointed, button.matches(':focus-visible')));
+  button.addEventListener('blur', () => set(isPointed, false));
+}
 
 /**
  * Creates the lesson's navigation buttons.
@@ -23,7 +44,9 @@ export function createLessonButtons(dispatch) {
   const replay = iconButton(t('transport.replay'), 'replay', () => dispatch({ type: 'replay' }), {
     class: 'lesson-replay',
   });
-  const next = createButton('', () => guard || dispatch({ type: 'forward' }), { class: 'primary lesson-next' });
+  const label = html('span', { class: 'move-label' });
+  const next = createButton([label], () => guard || dispatch({ type: 'forward' }), { class: 'primary lesson-next' });
+  markMoveFrom(next, dispatch);
   const root = html('div', { class: 'lesson-actions', hidden: true }, [back, replay, next]);
 
   /** The step whose question is unanswered; -1 if there is none. */
@@ -49,7 +72,9 @@ export function createLessonButtons(dispatch) {
       attr(replay, 'disabled', !lesson);
       toggle(next, 'primary', !asking);
       toggle(next, 'lesson-skip', asking);
-      text(next, t(!lesson ? 'lesson.home' : asking ? 'lesson.skip' : nextButton(model)));
+      const key = !lesson ? 'lesson.home' : asking ? 'lesson.skip' : nextButton(model);
+      text(label, forwardLabel(key, model.move));
+      attr(next, 'data-name', key); // Clicks on a prerendered page are replayed by name, and each changes the move.
     },
   };
 }

@@ -98,6 +98,15 @@ function headroomOf(id, { boxes, order, scale }) {
 }
 
 /**
+ * Returns the nodes that the next lesson step acts on, while its button is pointed at and the current step has played.
+ * @param {Model} model
+ * @returns {string[]}
+ */
+function moveTargets({ move, marksMove, lesson, step, seq }) {
+  return marksMove && move && seq >= (lesson?.steps[step]?.end ?? 0) ? move.nodes : [];
+}
+
+/**
  * Shows a card's new state.
  * @param {Parts} parts
  * @param {Card} card
@@ -274,6 +283,8 @@ export function createNodes(layer, dials, onSelect, nameOf = (card) => card.id) 
     update(model, layout) {
       const scene = sceneOf(model);
       const selected = model.selection?.kind === 'node' ? model.selection.id : null;
+      const targets = moveTargets(model);
+      for (const [id, { group }] of cards) toggle(group, 'targeted', targets.includes(id));
       const { nodes, clients } = model.view;
       const before = last?.model.view;
       const same = layout === last?.layout && scene === last.scene && selected === last.selected;
