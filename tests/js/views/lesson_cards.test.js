@@ -1,9 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import { svg } from '../../../static/js/lib/dom.js';
-import { createClients } from '../../../static/js/views/stage/clients.js';
-import { computeLayout } from '../../../static/js/views/stage/layout.js';
+import { createStaticStage } from '../../../static/js/export/offscreen_stage.js';
 import { useHappyDom } from '../happy_dom.js';
 import { cardFaults, modelsOf } from './lesson_cards.js';
 
@@ -11,19 +9,19 @@ test('the cards show their fields at each step, and a crashed card shows only it
   assert.deepEqual(await cardFaults('leader-crash'), []);
 });
 
-test('a client shows an unknown outcome only after the question is answered, also in a compared run', async () => {
+test('a ZAB node counts votes only during the election, and shows the vote that the step links to', async () => {
   const models = [];
-  for await (const model of modelsOf('leader-crash')) models.push(model);
-  const asking = models.find(({ step }) => step === 3);
-  useHappyDom();
-  const layer = svg('g');
-  const clients = createClients(svg('g'), layer, () => {});
-  const layout = computeLayout(asking.nodes, { width: 900, height: 500 });
-  for (const model of [asking, { ...asking, lesson: null, step: -1, besideStep: asking.lesson.steps[3] }]) {
-    const counts = [{}, { 3: 0 }].map((answers) => {
-      clients.update({ ...model, answers }, layout);
-      return layer.querySelectorAll('[data-outcome=unknown]').length;
-    });
-    assert.deepEqual(counts, [0, 2]);
-  }
+  for await (const model of modelsOf('four-phases')) models.push(model);
+  const [voting, elected] = [1, 2].map((index) => {
+    useHappyDom();
+    const root = document.createElement('div');
+    createStaticStage(root).draw(
+      models.find(({ step }) => step === index),
+      { width: 900, height: 500 },
+    );
+    return (selector) => [...root.querySelectorAll(`[data-node="node1"] ${selector}`)].map((each) => each.textContent);
+  });
+  assert.equal(voting('.card-votes').length, 1);
+  assert.deepEqual(elected('.card-votes'), []);
+  assert.deepEqual(elected('.card-vote .card-value'), ['node1']);
 });

@@ -24,7 +24,14 @@ const LOW_OBJECT = 26;
 const MARGIN = 15;
 
 /** The parts of a card that show a field under another name. @type {Record<string, string>} */
-const CARD_PARTS = { ballot: 'term', epoch: 'term', acceptedEpoch: 'votedFor', snapshot: 'log', phase: 'state' };
+const CARD_PARTS = {
+  ballot: 'term',
+  epoch: 'term',
+  acceptedEpoch: 'votedFor',
+  vote: 'votedFor',
+  snapshot: 'log',
+  phase: 'state',
+};
 
 /** The raw state fields that correspond to other names. @type {Record<string, string>} */
 const STATE_FIELDS = { ballot: 'term', epoch: 'term', promised: 'term', accepted: 'log' };

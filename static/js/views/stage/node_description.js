@@ -128,12 +128,20 @@ export const joinParts = (...parts) => parts.join(t('comma.part'));
 export const joinClauses = (...clauses) => clauses.filter(Boolean).join(t('comma.clause'));
 
 /**
+ * Returns whether a node is collecting votes or promises. After its election, a ZAB node counts other replies in the
+ * same field.
+ * @param {string} status
+ * @param {NodeView} node
+ */
+export const isCountingVotes = (status, node) => isAsking(status) && !phaseLabel(node);
+
+/**
  * @param {string} status
  * @param {NodeView} node
  * @returns {string} Text for the number of votes or replies the node has collected; empty if it is not collecting any.
  */
 export function voteCountText(status, node) {
-  return isAsking(status)
+  return isCountingVotes(status, node)
     ? t(`node.counts.${/** @type {Asking} */ (status)}`, { count: supportersOf(node).length })
     : '';
 }

@@ -3,7 +3,7 @@
 import { t } from '../../../lib/i18n.js';
 import { hasLog, isAsking, isElected } from '../../../lib/protocol.js';
 import { canLead, hasRole } from '../../../lib/quorums.js';
-import { showsTerm } from '../node_description.js';
+import { isCountingVotes, showsTerm } from '../node_description.js';
 import { drawBadges, placeBadges } from '../node_icons.js';
 import { drawAlarm, drawOverwrite } from './alarm.js';
 import { drawLastApplied, drawPhases, drawStore, drawStoreRegion, drawVote, drawVotes } from './fields.js';
@@ -56,7 +56,7 @@ const endOf = (line, width) => ({ ...line, x: line.x + line.width - width, width
 
 /** @param {Card} card @returns {boolean} Whether the card shows the votes it has collected. A program reports none. */
 const showsVotes = ({ id, node, status, scene: { protocol, options } }) =>
-  isAsking(status) &&
+  isCountingVotes(status, node) &&
   hasLog(protocol) &&
   node.heard === undefined &&
   !protocol.program &&

@@ -74,7 +74,8 @@ export function drawVotes(card, line, granted = supportersOf(card.node).length) 
 
 /**
  * Draws what the node has committed itself to: votedFor in Raft, the promise in Multi-Paxos, and acceptedEpoch in ZAB,
- * or its vote while it is looking for a leader. Of the nodes that do not vote, only a ZAB observer has any of these.
+ * or its vote during the election and in a step that links to it. Of the nodes that do not vote, only a ZAB observer
+ * has any of these.
  * @param {Card} card
  * @param {Line} line
  * @returns {(Mark & {width: number})|null}
@@ -86,9 +87,10 @@ export function drawVote({ id, node, scene, regions }, line) {
   const votes = isVoter(scene.protocol, scene.options, id);
   if (!votes && vote?.name !== 'vote') return null;
   const whom = typeof vote?.whom === 'number' ? `node${vote.whom}` : (vote?.whom ?? '–');
+  const isVoteRelevant = node.phase === 'election' || scene.links.some((link) => link.field === 'vote');
   const [name, shown] = !vote
     ? ['promised', node.term]
-    : vote.name === 'vote' && (!votes || node.crashed || node.phase !== 'election')
+    : vote.name === 'vote' && (!votes || node.crashed || !isVoteRelevant)
       ? ['acceptedEpoch', node.acceptedEpoch]
       : [vote.name, whom];
   const attributes = {
