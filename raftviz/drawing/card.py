@@ -51,11 +51,12 @@ def card(
     protocol: Description | None = None,
     *,
     rows: bool = False,
+    verdicts: bool = True,
 ) -> str:
     """Render `frames` as one SVG thumbnail in which only the frame for step `shown` is visible.
 
     `protocol` is the description of the protocol that the cluster runs. The cards form a ring,
-    unless `rows` is true or there are too many.
+    unless `rows` is true or there are too many. Without `verdicts`, an old leader looks like any other.
     """
     pen = Pen(theme)
     rows = rows or any(len(frame.view["nodes"]) > arrangement.MAX_RING for frame in frames)
@@ -68,13 +69,15 @@ def card(
     ]
     for frame in frames:
         visibility = "" if frame.step == shown else ' visibility="hidden"'
-        drawn = "".join(_frame(pen, frame.view, rows, protocol)) if frame.view["nodes"] else ""
+        drawn = "".join(
+            _frame(pen, frame.view, rows, protocol, verdicts) if frame.view["nodes"] else ()
+        )
         parts.append(f'<g class="frame" data-step="{frame.step}"{visibility}>{drawn}</g>')
     return "".join([*parts, "</svg>"])
 
 
 def _frame(
-    pen: Pen, view: Mapping[str, Any], rows: bool, protocol: Description | None
+    pen: Pen, view: Mapping[str, Any], rows: bool, protocol: Description | None, verdicts: bool
 ) -> Iterator[str]:
     if rows:
         layout = arrangement.rows(view, _AREA, 40, 34)
@@ -90,7 +93,7 @@ def _frame(
     for each in messages:
         yield draw_message(pen, each, message_position(view, layout, each), protocol)
     for name, box in layout.boxes.items():
-        role = card_role(view, name, protocol)
+        role = card_role(view, name, protocol, verdicts)
         yield f'<g class="picture-{role}">'
         yield from _node(pen, view, name, role, box, indexes, rows, protocol)
         yield "</g>"

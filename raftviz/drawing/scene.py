@@ -61,14 +61,17 @@ def color_name(node: Mapping[str, Any], protocol: Description | None) -> str:
     return _TENTATIVE if role.tentative else _COLOR_BY_ROLE_KIND[role.kind]
 
 
-def card_role(view: Mapping[str, Any], name: str, protocol: Description | None) -> str:
+def card_role(
+    view: Mapping[str, Any], name: str, protocol: Description | None, verdicts: bool = True
+) -> str:
     """Return a node's `color_name`, or "old-leader" if a later term is known to have a leader.
 
-    Without quorums, neither of two leaders has replaced the other.
+    Without quorums, neither of two leaders has replaced the other. Without `verdicts`, the role is
+    only what the node itself knows.
     """
     node = view["nodes"][name]
     role = color_name(node, protocol)
-    if role != "leader" or (protocol and not protocol.has_quorums):
+    if role != "leader" or not verdicts or (protocol and not protocol.has_quorums):
         return role
     later = (each for each in view["nodes"].values() if each.get("term", 0) > node.get("term", 0))
     if any(each.get("leader") or each["state"] in leading_roles() for each in later):

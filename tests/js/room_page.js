@@ -137,6 +137,7 @@ export async function openRoom(what) {
   await run();
   return {
     store,
+    uiState,
     model,
     run,
     press,

@@ -65,6 +65,7 @@ steps:
     seconds: 35
 
   - title: Two leaders in one term
+    shows: verdicts
     say: |
       node1 is the leader for [term {node1.term}](@node1.term), and node3 is also the leader for [term
       {node3.term}](@node3.term). Both followed every rule.
@@ -166,6 +167,7 @@ steps:
     seconds: 35
 
   - title: The stores diverge
+    shows: verdicts
     say: |
       node2 applies [x={node2.stateMachine.x}](@node2.stateMachine) and tells Ann that her write succeeded. node3 applies
       [x={node3.stateMachine.x}](@node3.stateMachine) at the same index, which violates State Machine Safety. node1 applies

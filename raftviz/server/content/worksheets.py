@@ -86,8 +86,10 @@ class Scene(Immutable):
     single_decree: bool
 
 
-def scene(view: Mapping[str, Any], protocol: Description, title: str, language: str) -> Scene:
-    """Build the printable scene for a cluster view, in `language`."""
+def scene(
+    view: Mapping[str, Any], protocol: Description, title: str, language: str, verdicts: bool = True
+) -> Scene:
+    """Build the printable scene for a cluster view, in `language`. `verdicts` marks old leaders."""
     fields = [
         field
         for field in protocol.fields
@@ -98,12 +100,15 @@ def scene(view: Mapping[str, Any], protocol: Description, title: str, language: 
     ]
     indexes = _columns(view["nodes"].values())
     return Scene(
-        card([Frame(1, view)], 1, title, protocol=protocol),
+        card([Frame(1, view)], 1, title, protocol=protocol, verdicts=verdicts),
         tuple(_rules(view["options"], language)),
         tuple(_in_flight(view, language)),
         tuple(field.display_name for field in fields),
         indexes,
-        tuple(_row(view, name, fields, indexes, protocol, language) for name in view["nodes"]),
+        tuple(
+            _row(view, name, fields, indexes, protocol, language, verdicts)
+            for name in view["nodes"]
+        ),
         tuple(_members(view, indexes, language)),
         protocol.owned_terms,
         protocol.single_decree,
@@ -126,10 +131,11 @@ def _row(
     indexes: tuple[int, ...],
     protocol: Description,
     language: str,
+    verdicts: bool,
 ) -> Row:
     node = view["nodes"][name]
     term = node.get("term", 0)
-    style, fixed = card_role(view, name, protocol), fixed_roles(view, name, protocol)
+    style, fixed = card_role(view, name, protocol, verdicts), fixed_roles(view, name, protocol)
     status = "crashed" if node["crashed"] else node["state"]
     names = fixed.names if fixed.names and style == "follower" else (status, *fixed.names)
     role = translate("comma.clause", language).join(
@@ -274,10 +280,11 @@ class Worksheet(Immutable):
     suggestions: str
 
 
-def build_worksheet(run: Run, language: str) -> Worksheet:
+def build_worksheet(run: Run, language: str, *, answers: bool = False) -> Worksheet:
     """Build the worksheet for a lesson run, in `language`.
 
     Choices that are not pinned are sorted alphabetically, so that their order does not reveal the answer.
+    For the same reason, the scenes show verdicts only with the `answers`, unless the step asks for them.
     """
     translated = translate_run(run, language)
     items: list[Item] = []
@@ -295,13 +302,14 @@ def build_worksheet(run: Run, language: str) -> Worksheet:
         ]
         simulation = run.simulation
         beside = step.screen.beside
+        verdicts = answers or "verdicts" in (step.screen.shows or ())
         shown = other = None
         if beside:
             variant = under(simulation.fork(at=step.end_seq), protocol=beside).simulation
-            other = scene(variant.view(), variant.description, step.title, language)
+            other = scene(variant.view(), variant.description, step.title, language, verdicts)
         if beside or step.end_seq != drawn:
             view = simulation.view_at(step.end_seq)
-            shown = scene(view, simulation.description, step.title, language)
+            shown = scene(view, simulation.description, step.title, language, verdicts)
         drawn = step.end_seq
         free = len(choices) - question.pinned
         choices[:free] = sorted(choices[:free], key=lambda each: (len(each.text) > 3, each.text))

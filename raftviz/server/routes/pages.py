@@ -156,9 +156,10 @@ def _add_lesson_pages(pages: flask.Blueprint, lesson_library: LessonLibrary) -> 
     def paper(lesson_id: str) -> str:
         from raftviz.server.content.worksheets import build_worksheet
 
-        found = build_worksheet(lesson_library.run(lesson_id), locale.request_language())
+        run, answers = lesson_library.run(lesson_id), _wants_answers()
+        found = build_worksheet(run, locale.request_language(), answers=answers)
         return flask.render_template(
-            "sheet.html", title=found.lesson.title, sheet=found, answers=_wants_answers()
+            "sheet.html", title=found.lesson.title, sheet=found, answers=answers
         )
 
     @pages.get(EMBED)

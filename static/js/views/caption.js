@@ -22,7 +22,17 @@ import { currentConfiguration } from './parts/roles.js';
 const MAX_NODES_IN_TWO_LINES = 5;
 
 /** The fields of a model on which the words depend. */
-const INPUTS = /** @type {const} */ (['seq', 'branch', 'lesson', 'role', 'session', 'explain', 'playing', 'situation']);
+const INPUTS = /** @type {const} */ ([
+  'seq',
+  'branch',
+  'lesson',
+  'role',
+  'session',
+  'explain',
+  'playing',
+  'situation',
+  'screen',
+]);
 
 /**
  * @param {Model} model
@@ -157,15 +167,14 @@ export function createCaption(root, dispatch) {
     const isFree = model.lesson === null && nodes.length > 0;
     // The strip keeps its layout while the room has yet to describe the situation.
     const hasNow = isFree && !session.challenge && !session.program;
-    const hasSituation = model.situation !== null;
+    const situation = model.screen.hidden.includes('verdicts') ? null : model.situation;
+    const hasSituation = situation !== null;
     const last = isFree ? latest(model) : null;
     const hintText = t(openingHint(model));
     attr(root, 'data-now', hasNow);
     attr(root, 'data-step', last === stop?.words && nodes.length <= MAX_NODES_IN_TWO_LINES);
     nowLine.draw(
-      model.situation
-        ? (model.explain(/** @type {WireEvent} */ ({ say: model.situation.say, kind: '' }))?.text ?? '')
-        : '',
+      situation ? (model.explain(/** @type {WireEvent} */ ({ say: situation.say, kind: '' }))?.text ?? '') : '',
       nodes,
       true,
     );

@@ -133,10 +133,12 @@ export function createClientTimeline(root) {
         const event = model.event(scanned + 1);
         if (event && history.observe(event)) changes.push(event.seq);
       }
-      const key = `${changes.length} ${changes.findLast((seq) => seq <= model.seq)}`;
+      const hidesVerdicts = model.screen.hidden.includes('verdicts');
+      const key = `${hidesVerdicts} ${changes.length} ${changes.findLast((seq) => seq <= model.seq)}`;
       if (key === drawn) return;
       drawn = key;
-      const { rows, width, omitted } = layOutHistory(history.operations, model.seq);
+      const operations = history.operations.map((each) => (hidesVerdicts ? { ...each, violation: null } : each));
+      const { rows, width, omitted } = layOutHistory(operations, model.seq);
       text(note, omitted > 0 ? t('history.latest', { count: MAX_OPERATIONS }) : t('history.axis'));
       style(list, '--width', String(width));
       drawRows(rows);

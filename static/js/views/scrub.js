@@ -206,7 +206,10 @@ export function createScrub(root, dispatch) {
   /** Draws the marks whose labels fit. @param {Model} model @param {number} count The number of marks reached. */
   function placeMarks(model, count) {
     const weights = hasLeaders(model.protocol) ? WEIGHT : LEADERLESS_WEIGHT;
-    const all = model.marks.slice(0, count).filter(({ kind, p }) => kind in weights && p >= bar.p0);
+    const withheld = model.screen.hidden.includes('verdicts') ? 'violation' : null;
+    const all = model.marks
+      .slice(0, count)
+      .filter(({ kind, p }) => kind in weights && kind !== withheld && p >= bar.p0);
     const stride = Math.ceil(all.length / MAX_CANDIDATES);
     const candidates = all.filter(({ kind }, i) => i % stride === 0 || kind === 'violation');
     const overhang = now.hidden ? LABEL_OVERHANG : -textWidth(t('time.now'), 11 * fontScale());
@@ -243,7 +246,9 @@ export function createScrub(root, dispatch) {
     const limit = Math.max(model.reveal, model.seq);
     const count = model.lesson || length <= 0 ? 0 : firstAtLeast(model.marks, limit + 1, (each) => each.seq);
     // While the run grows, the marks are placed again only when they have moved by about a pixel.
-    const key = count ? [model.branch, bar.p0, Math.round(Math.log(length) * width), count, isPast].join() : '';
+    const key = count
+      ? [model.branch, bar.p0, Math.round(Math.log(length) * width), count, isPast, model.screen.hidden].join()
+      : '';
     if (all || key !== layoutKey) {
       layoutKey = key;
       placeMarks(model, count);

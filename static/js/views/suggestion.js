@@ -129,7 +129,7 @@ export function createSuggestion(root, dispatch) {
   return {
     update(model, previous) {
       const appears = root.hidden;
-      hide(root, isDismissed || !isExploring(model) || showsRules(model));
+      hide(root, isDismissed || !isExploring(model) || showsRules(model) || model.screen.hidden.includes('verdicts'));
       if (root.hidden) return;
       const isRewound = model.seq < (previous?.seq ?? 0);
       if (model.error || isRewound) isSent = false;

@@ -55,6 +55,17 @@ def test_step_text_is_included_without_revealing_the_previous_answer(
         before = answer
 
 
+def test_only_the_answer_key_marks_an_old_leader(server: Server) -> None:
+    blank, answered = (
+        requests.get(
+            f"{server.url}/lesson/two-sides/sheet?answers={answers}", timeout=DEADLINE
+        ).text
+        for answers in ("no", "yes")
+    )
+    assert "old-leader" not in blank
+    assert "picture-old-leader" in answered and 'data-role="old-leader"' in answered
+
+
 def test_worksheet_shows_the_compared_protocol() -> None:
     lesson = lessons.loads(BESIDE, "beside.yaml")
     (item,) = build_worksheet(lessons.run(lesson), "en").items
