@@ -178,12 +178,11 @@ steps:
       answer: because the entry is from an older term
       why: |
         A leader counts replicas only for entries from its own term. S1 is the leader for term 4, and this entry is from
-        term 2. For an older entry, a majority is not enough. Another node could have an entry from a later term at that
-        index and still win an election.
+        term 2. For an older entry, a majority is not enough. The next step shows why.
       wrong:
         because four of the five must store it first: |
-          One more replica sounds safer. But S5's log would still end in a later term than the other four logs, so any
-          of those nodes could vote for S5. This entry can be overwritten even with four replicas.
+          One more replica sounds safer. But S1 could not commit this entry by counting even if all five nodes stored
+          it. The number of replicas is not the problem.
         because S5 has not acknowledged it yet: |
           You are right to worry about S5, which has a different entry at index 2. But S5 is down, and a leader never
           waits for one particular node. It never needs more than a majority.
@@ -254,9 +253,9 @@ steps:
 
   - title: S5 can no longer win
     say: |
-      Let's test that. S1 crashes and S5 restarts. S5 cannot win term 4, because those votes went to S1. In term
-      {S5.term}, S2 and S3 deny their votes, because their logs end in [term 4](@S2.log.3) and S5's ends in [term
-      3](@S5.log.2). Only S4 votes for it.
+      Let's test that. S1 crashes, S5 restarts, and the network heals. S5 cannot win term 4, because those votes went to
+      S1. In term {S5.term}, S2 and S3 deny their votes, because their logs end in [term 4](@S2.log.3) and S5's ends in
+      [term 3](@S5.log.2). Only S4 votes for it.
 
       The entry from term 4 is on a majority, and no log contains a later term yet. So a node without that entry cannot
       win, and only a winner can create entries in a later term. Now index 2 is safe.
@@ -290,7 +289,7 @@ steps:
   - title: The logs converge
     say: |
       S1 restarts. S2 wins term {S2.term} and brings [every log](@S5.log) into line with its own. The entry x=3 is gone,
-      which is fine because it was never acknowledged to a client.
+      which is fine because it was never committed.
 
       That is how the commit rule works. Next, we replay the same scenario without it.
     sources: ["Raft §5.3"]
@@ -362,9 +361,9 @@ steps:
 
   - title: S1 counts replicas and commits
     say: |
-      Now we repeat (c). S1 restarts, wins term {S1.term}, and replicates its [entry](@S3.log.5) from term 7 to S3. The
-      entry is now on three of the five nodes. Because of the bug, S1 commits the entry and applies it, so [x is
-      {S1.stateMachine.x}](@S1.stateMachine) on S1.
+      Now we repeat (c). S5 crashes, S1 restarts, and the network heals. S1 wins term {S1.term}. After another
+      partition, it replicates its [entry](@S3.log.5) from term 7 to S3. The entry is now on three of the five nodes.
+      Because of the bug, S1 commits the entry and applies it, so [x is {S1.stateMachine.x}](@S1.stateMachine) on S1.
 
       raftviz checks the guarantees that Raft must never break, called safety properties. It reports a violation,
       although no data has been lost yet.
@@ -401,8 +400,8 @@ steps:
 
   - title: (d) S5 wins without the entry
     say: |
-      S1 crashes and S5 restarts. S5's log ends in [term 8](@S5.log.5), which is later than term 7, so S2, S3 and S4
-      vote for it. It becomes the leader for term {S5.term}.
+      S1 crashes, S5 restarts, and the network heals. S5's log ends in [term 8](@S5.log.5), which is later than term 7,
+      so S2, S3 and S4 vote for it. It becomes the leader for term {S5.term}.
 
       But S1 committed an [entry](@S1.log.5) that S5 does not have. Raft guarantees that a committed entry is in the log
       of every leader of a later term. This property is called **Leader Completeness**, and the bug has violated it.

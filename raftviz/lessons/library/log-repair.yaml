@@ -26,7 +26,7 @@ steps:
   - title: Seven logs
     say: |
       These seven nodes have the logs shown in Figure 7 of the Raft paper. They have just started, and there is no
-      leader yet. The entries are no-ops, shown as ∅, because their commands do not matter here. Only their terms do.
+      leader yet. The entries are no-ops, because their commands do not matter here. Only their terms do.
 
       Compare each log with [L's](@L.log). Nodes a and b are missing entries, and c and d have extra ones. Nodes e and f
       lack some of L's entries and have others instead.

@@ -247,8 +247,8 @@ steps:
       node2 receives the AppendEntries, appends [the entry](@node2.log.1) and acknowledges it. The message to node3 is
       lost.
 
-      Two of the three logs now contain the entry, so it is committed. But node1 will not know that until [the
-      reply](@message.AppendEntries.node2.node1) arrives.
+      Two of the three logs now contain the entry, so it is committed. But no node knows that yet. [The
+      reply](@message.AppendEntries.node2.node1) is still in flight.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 4"]
     do:
       - advance: 12

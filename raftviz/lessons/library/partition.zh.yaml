@@ -87,7 +87,7 @@ steps:
     say: |
       AppendEntries 到达 node2，它追加[该条目](@node2.log.1)并回复成功。发给 node3 的消息丢失了。
 
-      三份日志中，现在有两份含有该条目，所以它已提交。但在[回复](@message.AppendEntries.node2.node1)到达之前，node1 并不知道。
+      三份日志中，现在有两份含有该条目，所以它已提交。但还没有节点知道这一点。[回复](@message.AppendEntries.node2.node1)仍在途中。
     differs:
       document: 领导者发来什么条目，跟随者就追加什么。
       paper: |

@@ -267,8 +267,8 @@ steps:
   - title: The stale leader steps down
     mark: [node1 2, node1 3]
     say: |
-      node1 sees [term {node1.term}](@node1.term) and becomes a follower. It still has its [two uncommitted
-      entries](@node1.log), because stepping down does not delete anything.
+      The partition heals. node1 sees [term {node1.term}](@node1.term) and becomes a follower. It still has its [two
+      uncommitted entries](@node1.log), because stepping down does not delete anything.
 
       node1 does not know what is in the new leader's log, so it tells Ann and Dan that the outcome of their writes is
       unknown. It rejects Carol's read. She can safely retry, because a read changes nothing.

@@ -116,7 +116,7 @@ steps:
 
   - title: 过期领导者卸任
     say: |
-      node1 得知[任期 {node1.term}](@node1.term)，成为跟随者。[那两个条目](@node1.log)它仍然保留着：卸任并不删除任何东西。
+      分区恢复了。node1 得知[任期 {node1.term}](@node1.term)，成为跟随者。[那两个条目](@node1.log)它仍然保留着：卸任并不删除任何东西。
 
       node1 告诉 Ann 和 Dan 结果未知，因为它不知道新领导者的日志里有什么。它拒绝了 Carol 的请求。她再问一次就行了，因为读取不会改变什么。
     notes: |

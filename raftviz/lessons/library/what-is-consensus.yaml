@@ -144,13 +144,13 @@ steps:
       an explanation.
     seconds: 45
 
-  - title: Only one copy
+  - title: node1 is cut off
     mark: node1 2
     say: |
       Now node1 is cut off from its followers, but it does not know that. Ann asks it to set x to 2. As usual, node1
       adds the change to its log and tries to replicate it, that is, copy it to the followers. Both messages are lost.
 
-      [The entry](@node1.log.2) is in only one log, so it is still **uncommitted**, with a dashed outline. Ann waits.
+      [The entry](@node1.log.2) has a dashed outline, because it is still **uncommitted**.
     try: |
       Press *Heal* to reconnect node1. What has to happen before Ann gets her reply?
     sources: ["Raft §5.3"]
@@ -258,8 +258,8 @@ steps:
   - title: The logs disagree
     mark: [node1 2, node2 2, node3 2]
     say: |
-      node1 restarts and reads its log from disk. It has forgotten what was committed, so both entries are dashed. Its
-      second entry is [x=2](@node1.log.2), while the other nodes have [x=3](@node2.log.2).
+      The network heals, and node1 restarts and reads its log from disk. It has forgotten what was committed, so both
+      entries are dashed. Its second entry is [x=2](@node1.log.2), while the other nodes have [x=3](@node2.log.2).
 
       Every node followed the rules, yet the logs disagree. This is the problem of **consensus**: getting all nodes to
       agree on one log, even when nodes fail and messages are lost.
