@@ -286,6 +286,7 @@ window.layoutChecks = (() => {
   return {
     visible,
     fits,
+    intersects,
     inkOf,
     paneFaults,
     settle,

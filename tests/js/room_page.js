@@ -146,6 +146,10 @@ export async function openRoom(what) {
       player.seek(p);
       draw();
     },
+    showStep(index) {
+      lessonPlayer.go(index);
+      draw();
+    },
     /** Moves the cursor to an event, and draws it with its situation, which the room may have to describe first. */
     async seekSeq(seq) {
       player.seekSeq(seq);

@@ -14,7 +14,7 @@ import { routePoint } from './routes.js';
  *   starts to the right of its sender's row, instead of further along, where the route has moved clear of the rows.
  */
 /** @typedef {{width: number, height: number}} Size */
-/** @typedef {{width: number, height: number, scale: number, obstacles: Box[]}} Stage `obstacles` are the cards. */
+/** @typedef {{width: number, height: number, scale: number, obstacles: Box[]}} Stage `obstacles` are cards and labels. */
 
 /**
  * @typedef {object} Traveler A message to be placed.

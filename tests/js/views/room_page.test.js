@@ -274,3 +274,21 @@ test('a lesson that does not ask for the client history has none', async () => {
   await openRoom({ lesson: 'election' });
   assert.equal(document.getElementById('history').hidden, true);
 });
+
+test('the arrow of a reply ends with its step', async () => {
+  const room = await openRoom({ lesson: 'what-is-consensus' });
+  const replies = room.model().lesson.steps.map(({ index }) => {
+    room.showStep(index);
+    return all('.client-arrow[data-outcome=ok]').length;
+  });
+  assert.deepEqual(replies, [0, 0, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0]);
+});
+
+test('a crashed node does not seem to reply', async () => {
+  const room = await elected();
+  const leader = leaderOf(room.model());
+  await room.run({ write: { key: 'x', value: 1, to: leader } }, { advance: 60 });
+  assert.equal(all('.client-arrow[data-outcome=ok]').length, 1);
+  await room.run({ crash: leader });
+  assert.equal(all('.client-arrow').length, 0);
+});

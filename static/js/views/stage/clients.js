@@ -14,7 +14,7 @@ import { headPath } from './message_arrows.js';
 /** @import { Box } from '../../geometry/labels.js' */
 /** @import { PlacedClient } from '../../geometry/client_positions.js' */
 
-/** How long the arrow of a response stays in a sandbox, µs of virtual time. In a lesson, it does not expire. */
+/** How long the arrow of a response stays in a sandbox, µs of virtual time. In a lesson, it ends with its step. */
 const RESPONSE_DURATION = 150_000;
 
 /** The font size, px before scaling. */
@@ -65,6 +65,24 @@ export function shownClients({ view: { clients }, screen }) {
       each.outcome === 'unknown' ? { ...each, outcome: 'waiting', attempt: 1 } : each,
     ]),
   );
+}
+
+/**
+ * Returns whether a client has an arrow: while it waits, and just after. A crashed node must not seem to reply.
+ * @param {Model} model
+ * @param {ClientView} client
+ */
+function hasArrow(model, { id, to, done, outcome }) {
+  if (done === null) return true;
+  if (outcome !== 'unknown' && model.view.nodes[to]?.crashed) return false;
+  const step = model.lesson?.steps[model.step];
+  if (!step) return model.time - done < RESPONSE_DURATION;
+  if (model.step === 0) return true; // A prerendered first step has no events.
+  // A step starts at the time at which the previous one ended, so only the events tell the two apart.
+  for (let seq = model.seq; seq >= step.start; seq -= 1) {
+    if (model.event(seq)?.changes?.some(([path]) => path[0] === 'clients' && path[1] === id)) return true;
+  }
+  return false;
 }
 
 /** @param {Layout} layout */
@@ -146,7 +164,7 @@ export function createClients(lines, boxes, onSelect) {
     update(model, layout) {
       const { clients } = model.view;
       const connected = Object.values(clients)
-        .filter(({ done }) => done === null || model.lesson || model.time - done < RESPONSE_DURATION)
+        .filter((client) => hasArrow(model, client))
         .map(({ id }) => id);
       const hidesIdle = Boolean(model.lesson) && !model.trying;
       const state = `${hidesIdle} ${model.screen.hidden.includes('verdicts')} ${connected}`;

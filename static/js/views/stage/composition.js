@@ -86,7 +86,7 @@ export function composeStage(root, nameOf, interaction) {
       ...partition.wallAreas,
       ...links.boxes(),
     ];
-    messages.update(stops(model, partition.wall, layout), layout, obstacles, nodes.cellAt);
+    messages.update(stops(model, partition.wall, layout), layout, obstacles, nodes.cellAt, partition.boxes);
     return { layout, partition };
   }
 

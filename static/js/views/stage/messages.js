@@ -82,6 +82,10 @@ const opacityOf = ({ fade }) => Math.max(0, 1 - fade ** 2);
 /** @param {{x: number, y: number}} position */
 const toTranslate = ({ x, y }) => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`;
 
+/** @param {Box[]} boxes */
+const keyOf = (boxes) =>
+  boxes.map(({ x, y, width }) => `${Math.round(x)} ${Math.round(y)} ${Math.round(width)}`).join();
+
 /** The keyframes of each track. @type {WeakMap<Placement['track'], string[]>} */
 const keyframes = new WeakMap();
 
@@ -100,9 +104,11 @@ function moveOnTrack(element, { track, at }) {
  * @param {import('./message_canvas.js').MessageCanvas|null} [messageCanvas] Draws the messages when there are very
  *   many. Exported images do not use it.
  * @returns {{
- *   update: (model: Model, layout: Layout, obstacles: Box[], cellAt: import('./entry_transfers.js').CellAt) => void,
+ *   update: (
+ *     model: Model, layout: Layout, obstacles: Box[], cellAt: import('./entry_transfers.js').CellAt, labels?: Box[]
+ *   ) => void,
  *   at: (id: string) => {x: number, y: number}|null,
- * }}
+ * }} A message does not rest on `obstacles`, and stays clear of `labels` even while it moves.
  */
 export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
   const drawArrows = createMessageArrows(layer);
@@ -113,7 +119,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
   let placements = new Map();
   /** The routes of the current layout. @type {Map<string, Route>} */
   let routes = new Map();
-  /** @type {{model: Model, layout: Layout, obstacles: string}|null} */
+  /** @type {{model: Model, layout: Layout, obstacles: string, labels: string}|null} */
   let last = null;
   /** Whether the last full update drew nothing but moving dots, which never give way to each other. */
   let hasOnlyDots = false;
@@ -125,8 +131,8 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
     const key = `${from}>${to} ${end?.toFixed(2)} ${startsLevel}`;
     let route = routes.get(key);
     if (!route) {
-      route = end === null ? layout.route(from, to) : routeUpTo(layout.route(from, to), end);
-      if (startsLevel) route = { ...route, startsLevel };
+      const whole = layout.route(from, to);
+      route = { ...(end === null ? whole : routeUpTo(whole, end)), startsLevel };
       routes.set(key, route);
     }
     return route;
@@ -271,14 +277,12 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
   }
 
   return {
-    update(model, layout, obstacles, cellAt) {
+    update(model, layout, obstacles, cellAt, labels = []) {
       if (hasOnlyDots && last?.layout === layout && hasOnlyTimePassed(model, last.model)) {
         last.model = model;
         return moveDots(model.flights);
       }
-      const others = obstacles
-        .map(({ x, y, width }) => `${Math.round(x)} ${Math.round(y)} ${Math.round(width)}`)
-        .join();
+      const others = keyOf(obstacles);
       const same =
         last?.layout === layout &&
         last.obstacles === others &&
@@ -289,8 +293,9 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
         model.playing === last.model.playing &&
         model.theme === last.model.theme;
       if (same) return;
-      if (last?.layout !== layout) routes = new Map();
-      last = { model, layout, obstacles: others };
+      // Tracks are cached by route, and depend on the labels.
+      if (last?.layout !== layout || last.labels !== keyOf(labels)) routes = new Map();
+      last = { model, layout, obstacles: others, labels: keyOf(labels) };
 
       const flights = model.flights
         .filter(({ message }) => layout.boxes[message.from] && layout.boxes[message.to])
@@ -315,7 +320,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       }));
       placements = placeMessages(
         travelers,
-        { width: layout.width, height: layout.height, obstacles: layout.obstacles, scale },
+        { width: layout.width, height: layout.height, obstacles: [...layout.obstacles, ...labels], scale },
         obstacles,
         placements,
         moving,

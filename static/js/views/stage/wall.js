@@ -1,6 +1,7 @@
 /** Draws the partition wall and its label, and stops blocked messages at it. */
 
 import { sharedArea, textWidth } from '../../geometry/labels.js';
+import { routePoint } from '../../geometry/routes.js';
 import { stopFraction, wallPath } from '../../geometry/wall.js';
 import { attr, svg, text, toggle } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
@@ -19,6 +20,20 @@ const EDGE = 14;
 /** The width that the label of a one-way wall leaves free for an arrow, px. */
 const ARROW_SPACE = 64;
 
+/** The side of the square in which a blocked message ends, px. */
+const STOP_SIZE = 24;
+
+/** Returns the areas in which blocked messages end. @param {Wall} wall @param {Layout} layout @returns {Box[]} */
+function stopAreas(wall, layout) {
+  const size = STOP_SIZE * layout.scale;
+  return [...wall.blocked].map((lane) => {
+    const [from, to] = lane.split('>');
+    const route = layout.route(from, to);
+    const { x, y } = routePoint(route, stopFraction(route, wall, layout.scale));
+    return { x: x - size / 2, y: y - size / 2, width: size, height: size };
+  });
+}
+
 /**
  * Returns the position on the wall where its label covers the least. In rows, it prefers the middle of the cards; in a
  * ring, a point near the bottom of the stage, away from the messages.
@@ -26,9 +41,10 @@ const ARROW_SPACE = 64;
  * @param {number} width
  * @param {Layout} layout
  * @param {Box[]} taken
+ * @param {Box[]} stops The areas in which blocked messages end. The label avoids them if it can.
  * @returns {{box: Box, covered: number}}
  */
-function placeWallLabel(arms, width, layout, taken) {
+function placeWallLabel(arms, width, layout, taken, stops) {
   const height = LABEL.height * layout.scale;
   const [card] = layout.obstacles;
   const isRows = layout.arrangement === 'rows';
@@ -46,8 +62,13 @@ function placeWallLabel(arms, width, layout, taken) {
     };
     const padded = { ...box, x: box.x - 6, width: width + 12 };
     const covered = taken.reduce((sum, each) => sum + sharedArea(each, padded), 0);
+    const stopped = stops.reduce((sum, each) => sum + sharedArea(each, box), 0);
     const away = isRows ? Math.abs(x - card.x - card.width / 2) : Math.abs(y - lowest) + 200 * Math.abs(shift);
-    return { box, covered, cost: covered * 100 + away - (isRows ? 0 : Math.abs(x - layout.center.x) / 20) };
+    return {
+      box,
+      covered,
+      cost: covered * 1e4 + stopped * 2 + away - (isRows ? 0 : Math.abs(x - layout.center.x) / 20),
+    };
   });
   return candidates.reduce((best, each) => (each.cost < best.cost ? each : best));
 }
@@ -75,10 +96,11 @@ export function createWall(layer, labelLayer) {
     const measure = (/** @type {string} */ caption) =>
       caption ? (textWidth(caption, LABEL.fontSize) + 2 * LABEL.padding) * scale : 0;
     const buttonWidth = canHeal ? measure(t('wall.mend')) : 0;
+    const stops = stopAreas(wall, layout);
     // If no name fits, show only the button. Its accessible name mentions the partition.
     const options = [...names, ...(canHeal ? [''] : [])].map((caption) => ({
       caption,
-      ...placeWallLabel(arms, measure(caption) + buttonWidth, layout, taken),
+      ...placeWallLabel(arms, measure(caption) + buttonWidth, layout, taken, stops),
     }));
     const maxWidth = layout.width - (arms[0].open ? ARROW_SPACE * scale : 2 * EDGE);
     const { caption, box } =

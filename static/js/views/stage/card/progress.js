@@ -43,22 +43,23 @@ export function progressOf(nodes, { protocol, hidden, inLesson, aboutProgress })
  * @param {Card} card
  * @returns {Mark|null}
  */
-export function drawProgress({ id, trackedBy: leader, nextIndex, matchIndex, columns, regions: { log, rail } }) {
+export function drawProgress({ id, trackedBy: leader, nextIndex, matchIndex, columns, regions: { log, rail, foot } }) {
   if (!leader) return null;
-  const y = round(rail - 3.5);
+  const top = round(rail - 5.5);
+  // A line of fields starts right under the rail, so the marks must end at it.
+  const [dot, caret] = foot
+    ? ['a2.7 2.7 0 1 0 0.1 0z', 'l4.5 5.5h-9z']
+    : ['m0 2a3.2 3.2 0 1 0 0.1 0z', 'l5.5 8.5h-11z'];
   /** @param {string} name @param {number} index @param {string} shape A path that starts at the top center. */
   const mark = (name, index, shape) => {
     const column = columnOf(columns, index);
     const x = log.x + (column ? column.x + column.width / 2 : index > 0 ? log.width + 2 : -4);
     return group(name, { 'data-field': name }, [
       title(t('card.progress', { leader, field: name, node: id, index })),
-      path('card-progress', `M${round(x)} ${y - 2}${shape}`),
+      path('card-progress', `M${round(x)} ${top}${shape}`),
     ]);
   };
-  return group('progress', {}, [
-    mark('matchIndex', matchIndex, 'm0 2a3.2 3.2 0 1 0 0.1 0z'),
-    mark('nextIndex', nextIndex, 'l5.5 8.5h-11z'),
-  ]);
+  return group('progress', {}, [mark('matchIndex', matchIndex, dot), mark('nextIndex', nextIndex, caret)]);
 }
 
 /**
