@@ -120,7 +120,7 @@ async function load({ takesFocus }) {
 /** @param {Question} question */
 function check(question) {
   const selected = view.selected();
-  if (selected.length === 0) return view.say(t(question.takes_several ? 'practice.choose.nodes' : 'practice.choose'));
+  if (selected.length === 0) return view.askForChoice(question);
   const isRepeat = !mastery.count(question, mistakesIn(question, selected).length === 0);
   history.replaceState({ selected, isChecked: true, isRepeat }, '');
   draw(question);

@@ -18,6 +18,9 @@ import { createProofs } from './proofs.js';
  * @property {boolean} [isRepeat] Whether it did not count, because the question had been answered before.
  */
 
+/** The height that the main button covers at the bottom of the window, px. */
+const FOOT_HEIGHT = 80;
+
 /** @param {Question} question @param {Question['choices'][number]} choice @param {string[]} selected */
 const createChoice = (question, { id, label }, selected) =>
   html('label', { class: 'practice-choice' }, [
@@ -60,10 +63,23 @@ export function createQuestionView(form) {
   /** @type {ReturnType<typeof createProofs>|null} */
   let proofs = null;
 
+  /** Whether the main button leads to the choices, because none is selected and all are below it. */
+  let leadsToChoices = false;
+  const firstChoice = new IntersectionObserver(
+    (entries) => {
+      const { isIntersecting, boundingClientRect } = entries[entries.length - 1];
+      leadsToChoices = !isIntersecting && boundingClientRect.top > 0 && selected().length === 0;
+      action.replaceChildren(t(leadsToChoices ? 'practice.choices' : 'practice.check'));
+    },
+    { rootMargin: `0px 0px -${FOOT_HEIGHT}px` },
+  );
+
   /** @param {'asking'|'answered'|'failed'} state @param {Array<Element|string>} label The main button's. */
   function reset(state, label) {
     proofs?.close();
     proofs = null;
+    firstChoice.disconnect();
+    leadsToChoices = false;
     for (const each of [prompt, stage, response]) each.replaceChildren();
     text(status, '');
     attr(form, 'data-state', state);
@@ -109,6 +125,13 @@ export function createQuestionView(form) {
     /** @param {string} message What to say above the main button. */
     say: (message) => text(status, message),
 
+    /** Scrolls to the choices, and asks for one if they were already in view. @param {Question} question */
+    askForChoice(question) {
+      if (!leadsToChoices) return text(status, t(question.takes_several ? 'practice.choose.nodes' : 'practice.choose'));
+      (question.takes_several ? stage : response).scrollIntoView({ block: 'nearest' });
+      /** @type {HTMLElement} */ (form.querySelector('[name=choice]')).focus();
+    },
+
     /** @param {string} words */
     setTitle(words) {
       text(title, words);
@@ -126,6 +149,8 @@ export function createQuestionView(form) {
         const choices = question.choices.map((choice) => createChoice(question, choice, answer.selected));
         response.append(html('div', { class: 'stack', role: 'radiogroup', 'aria-labelledby': 'title' }, choices));
       }
+      const first = form.querySelector('[name=choice]');
+      if (first) firstChoice.observe(first);
     },
 
     /** @param {string} message @param {string} label The main button's. */
