@@ -5,11 +5,12 @@
  * - fields: with up to five nodes, a Raft card has its role, term, votedFor, log and commitIndex.
  * - subject: what a step links to or asks about is drawn, and a prediction's outcome is at most one press away.
  * - reading: a step opens at its title, and an answer is in view without scrolling.
+ * - labels: no message, not even a dot, touches the label of a partition's wall or of its sides.
  * - crashed: a crashed card shows nothing that its node did not know, and changes only with its disk.
  */
 
 (() => {
-  const { visible, fits, inkOf, settle, visit, stageFaults, paneFaults } = window.layoutChecks;
+  const { visible, fits, intersects, inkOf, settle, visit, stageFaults, paneFaults } = window.layoutChecks;
 
   const RAFT_FIELDS = ['state', 'term', 'votedFor', 'log', 'commitIndex'];
   const VOLATILE = ['commitIndex', 'lastApplied', 'stateMachine', 'phase', 'vote', 'waitingFor'];
@@ -39,7 +40,11 @@
 
   /** Where each kind of page shows the verdict, the correct choice and its reason. */
   const ANSWER_PARTS = {
-    reader: ['.feedback', '.choice[data-mark=right]', '[data-mark=right] ~ :is(.reason, .feedback)'],
+    reader: [
+      '.feedback',
+      '.right-answer, .question:not(:has(.correction)) .choice[data-mark=right]',
+      ':is(.right-answer, [data-mark=right]) ~ :is(.reason, .feedback)',
+    ],
     projector: ['[data-mark=right] .class-verdict', '[data-mark=right] .class-choice-words', '.projector-note'],
     student: ['.class-answered', '[data-mark=right] .class-choice-words', '[data-mark=right] + .class-reason'],
   };
@@ -147,6 +152,15 @@
     });
   }
 
+  function labelFaults() {
+    const messages = visible(document, '.message > svg');
+    return visible(document, '.wall-sign, .side-name').flatMap((label) =>
+      messages
+        .filter((message) => intersects(message.getBoundingClientRect(), inkOf(label.getBoundingClientRect())))
+        .map(({ parentElement: { dataset } }) => `${dataset.type} to ${dataset.to} touches ${label.classList[0]}`),
+    );
+  }
+
   /** Returns the event at which a node last crashed, and the highest commitIndex that it had until then. */
   function lastCrash(model, id) {
     const crash = { seq: 0, known: model.view.nodes[id].commitIndex };
@@ -223,6 +237,7 @@
           fields: fieldFaults(model),
           subject: subjectFaults(model, step, isAnswered),
           reading: isAnswered ? answerFaults(question) : openingFaults(step, question),
+          labels: labelFaults(),
           crashed: crashFaults(model, looks),
           legible: [...stageFaults(), ...(isProjected() ? [] : paneFaults())],
         };

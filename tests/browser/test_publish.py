@@ -167,7 +167,7 @@ def test_share_links_of_a_draft_work_in_another_browser(context: Contexts, serve
     expect(reader.page.get_by_role("heading", name="Your turn")).to_be_visible()
     reader.page.locator(".choices").get_by_role("button", name="node3").click()
     expect(reader.page.get_by_text("Nobody else is running.")).to_be_visible()
-    expect(reader.page.locator(".outcome")).to_contain_text("What happens")
+    expect(reader.page.locator(".outcome[data-shown]")).to_be_visible()
 
     reader.page.goto(run)
     reader.wait_for("model.view.nodes.node2?.crashed")

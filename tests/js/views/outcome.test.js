@@ -28,22 +28,26 @@ const model = /** @type {any} */ ({
   explain: (/** @type {any} */ { say }) => ({ text: `It was ${say[0]}.` }),
 });
 
-/** @param {string} field @param {string} answer */
-const outcomeText = (field, answer) => describeOutcome(model, { question: '', choices: [], field, answer });
+/** @param {string} field @param {string} [why] */
+const outcomeText = (field, why) => describeOutcome(model, { question: '', choices: [], field, why });
 
 test('explains a change with the event that made it', () => {
-  assert.equal(outcomeText('node2.votedFor', '1'), 'node2.votedFor becomes 1. It was voted.');
+  assert.equal(outcomeText('node2.votedFor'), 'It was voted.');
+});
+
+test('adds nothing to a reason that the lesson gives', () => {
+  assert.equal(outcomeText('node2.votedFor', 'It has not voted yet.'), '');
 });
 
 test('explains an event without narration by its cause', () => {
-  assert.equal(reasonOf(model, { step: 0, from: 0, end: 5 }, 'node2.disk').event?.seq, 3);
+  assert.equal(reasonOf(model, { step: 0, from: 0, end: 5 }, 'node2.disk')?.seq, 3);
 });
 
 test('explains an unchanged field with an event on the same node', () => {
-  assert.equal(outcomeText('node2.term', '4'), 'node2.term stays 4. It was voted.');
-  assert.equal(outcomeText('node3.term', '4'), 'node3.term stays 4.');
+  assert.equal(outcomeText('node2.term'), 'It was voted.');
+  assert.equal(outcomeText('node3.term'), '');
 });
 
 test('ignores events before the fork', () => {
-  assert.deepEqual(reasonOf(model, { step: 0, from: 3, end: 5 }, 'node2.votedFor'), { changed: false, event: null });
+  assert.equal(reasonOf(model, { step: 0, from: 3, end: 5 }, 'node2.votedFor'), null);
 });

@@ -12,7 +12,8 @@ const MARGIN = 4;
  * @returns {Record<'whole'|'essential', {top: number, bottom: number}>|null} null if no answer is shown.
  */
 function measureAnswer(body) {
-  const right = body.querySelector('.choice[data-mark="right"]')?.parentElement;
+  const correct = body.querySelector('.right-answer') ?? body.querySelector('.choice[data-mark="right"]');
+  const right = correct?.parentElement;
   if (!right) return null;
   const mistake = body.querySelector('.feedback[data-right="false"]');
   const origin = body.getBoundingClientRect().top - body.scrollTop;
@@ -20,7 +21,7 @@ function measureAnswer(body) {
   const reason = right.querySelector(':is(.feedback, .reason):not(:empty)');
   const bottom = topOf(right) + right.clientHeight + MARGIN;
   return {
-    whole: { top: topOf(mistake?.parentElement ?? right) - MARGIN, bottom },
+    whole: { top: topOf(mistake?.closest('.question')?.querySelector('.choices') ?? right) - MARGIN, bottom },
     essential: { top: topOf(mistake ?? right), bottom: reason ? topOf(reason) + REASON_START : bottom },
   };
 }

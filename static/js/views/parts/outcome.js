@@ -1,8 +1,8 @@
-/** Describes the outcome of a prediction in one sentence: the new value of the field, and the event that caused it. */
+/** Plays the outcome of a prediction, and narrates it if the lesson gives no reason. */
 
 import { createButton, html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { isLeading, protocolText } from '../../lib/protocol.js';
+import { isLeading } from '../../lib/protocol.js';
 import { causesOf, changesField } from './causes.js';
 
 /** @import { Aside, Model, Predict, WireEvent } from '../../types.js' */
@@ -36,8 +36,7 @@ function nearestNarrated(model, event, from) {
  * @param {Pick<Model, 'event'>} model
  * @param {Aside} aside
  * @param {string} field
- * @returns {{changed: boolean, event: WireEvent|null}} Whether the field changed, and the event that explains why or
- *   why not.
+ * @returns {WireEvent|null} The event that explains why the field changed, or why it did not.
  */
 export function reasonOf(model, { from, end }, field) {
   const node = field.split('.')[0];
@@ -45,33 +44,27 @@ export function reasonOf(model, { from, end }, field) {
   for (let seq = end; seq > from; seq -= 1) {
     const event = model.event(seq);
     if (!event) continue;
-    if (changesPredicted(event, field)) return { changed: true, event: nearestNarrated(model, event, from) };
+    if (changesPredicted(event, field)) return nearestNarrated(model, event, from);
     if (!fallback && event.say && event.node === node && event.kind !== 'message_sent') fallback = event;
   }
-  return { changed: false, event: fallback };
+  return fallback;
 }
 
 /**
  * @param {Model} model
  * @param {Predict} predict
- * @returns {string} A sentence that describes a prediction's outcome, such as "node2.votedFor becomes 1: node2 votes
- *   for node1 …".
+ * @returns {string} The narration of the event that decides a prediction, such as "node2 votes for node1 …". It is empty
+ *   if the lesson gives its own reason, which it would only repeat.
  */
 export function describeOutcome(model, predict) {
-  if (!model.aside || !predict.field || predict.answer === undefined) return '';
-  const { changed, event } = reasonOf(model, model.aside, predict.field);
-  const { field, answer: value } = predict;
-  const what =
-    field === 'leader'
-      ? protocolText(model.protocol, 'outcome.leader', { value })
-      : t(changed ? 'outcome.becomes' : 'outcome.stays', { field, value });
-  const why = event ? model.explain(event)?.text : '';
-  return why ? t('outcome.because', { what, why }) : t('outcome.alone', { what });
+  if (predict.why || !model.aside || !predict.field) return '';
+  const event = reasonOf(model, model.aside, predict.field);
+  return (event && model.explain(event)?.text) ?? '';
 }
 
 /**
  * Creates a button that plays what actually happens after a lesson's prediction question. While that outcome is shown,
- * the element also has an explanation and a back button.
+ * the element also has a back button, and any narration.
  * @param {Model} model
  * @param {number} step The step with the question that was answered.
  * @param {Predict} predict
@@ -83,11 +76,10 @@ export function createOutcome(model, step, predict, dispatch) {
   const show = createButton(t(shown ? 'outcome.again' : 'outcome.show'), () => dispatch({ type: 'outcome', step }));
   if (!shown) return html('div', { class: 'outcome wrap-row' }, [show]);
   const back = createButton(t('outcome.back'), () => dispatch({ type: 'rejoin' }));
+  const narration = describeOutcome(model, predict);
+  const heading = html('strong', { text: t('lesson.heading', { heading: t('outcome.title') }) });
   return html('div', { class: 'outcome wrap-row', 'data-shown': true }, [
-    html('p', { role: 'status' }, [
-      html('strong', { text: t('lesson.heading', { heading: t('outcome.title') }) }),
-      describeOutcome(model, predict),
-    ]),
+    narration ? html('p', { role: 'status' }, [heading, narration]) : null,
     back,
     show,
   ]);

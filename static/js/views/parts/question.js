@@ -1,7 +1,7 @@
 /** A lesson's multiple-choice question, with feedback once it is answered. */
 
 import { createMark, gradeChoice } from '../../lib/choice_verdict.js';
-import { createButton, html, style } from '../../lib/dom.js';
+import { createButton, html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 
 /**
@@ -13,8 +13,9 @@ const choiceClass = (choice) => (/^[\d_ ]+$/.test(choice) ? 'choice multiline di
 /**
  * Renders a multiple-choice question.
  *
- * Once it is answered, the chosen and the correct choice show their explanations, one directly under the other. The
- * others keep theirs folded until they are clicked.
+ * Once it is answered, the choices keep their order. A correct answer has its reason under it. A mistake is explained
+ * after all choices, together with the correct answer, so that a phone shows both. The other choices keep their
+ * explanations folded until they are clicked.
  * @param {import('../../types.js').Ask|import('../../types.js').Predict} question
  * @param {string} heading A label before the question; may be empty.
  * @param {number} given The index of the chosen answer in the lesson; -1 if unanswered.
@@ -27,9 +28,6 @@ const choiceClass = (choice) => (/^[\d_ ]+$/.test(choice) ? 'choice multiline di
 export function createQuestion(question, heading, given, order, answer, isRevealed = false, outcome = null) {
   const right = question.choices.findIndex((choice) => choice === question.answer);
   const isMistaken = given >= 0 && right >= 0 && given !== right;
-  const answeredOrder = isMistaken
-    ? order.filter((index) => index !== right).flatMap((index) => (index === given ? [given, right] : index))
-    : order;
 
   /** @param {number} index */
   function openChoice(index) {
@@ -38,11 +36,10 @@ export function createQuestion(question, heading, given, order, answer, isReveal
   }
 
   /** @param {number} index */
-  function answeredChoice(index) {
-    const choice = question.choices[index];
+  function explanationOf(index) {
     const isChosen = index === given;
     const { mark, explanation } = gradeChoice(question, index, given);
-    const feedback = html('p', {
+    return html('p', {
       class: isChosen ? 'feedback' : 'reason',
       role: isChosen ? 'status' : null,
       tabindex: isChosen ? -1 : null,
@@ -50,10 +47,24 @@ export function createQuestion(question, heading, given, order, answer, isReveal
       hidden: mark === 'other',
       text: explanation,
     });
-    if (isChosen && isMistaken) {
-      const correction = t('lesson.right.named', { choice: question.choices[right] });
-      feedback.append(html('span', { class: 'visually-hidden', text: ` ${correction}` }));
-    }
+  }
+
+  function createCorrection() {
+    const words = t('lesson.right.named', { choice: question.choices[right] });
+    const feedback = explanationOf(given);
+    feedback.append(html('span', { class: 'visually-hidden', text: ` ${words}` })); // Announced with the verdict.
+    const answerLine = html('p', { class: 'right-answer', 'aria-hidden': 'true', text: words });
+    return html('div', { class: 'correction' }, [
+      feedback,
+      html('div', {}, [answerLine, explanationOf(right), outcome]),
+    ]);
+  }
+
+  /** @param {number} index */
+  function answeredChoice(index) {
+    const choice = question.choices[index];
+    const { mark, explanation } = gradeChoice(question, index, given);
+    const feedback = explanationOf(index);
     const button = createButton(
       [choice, createMark(mark)],
       () => {
@@ -70,9 +81,8 @@ export function createQuestion(question, heading, given, order, answer, isReveal
         'aria-expanded': mark === 'other' && explanation ? 'false' : null,
       },
     );
-    const item = html('li', {}, [button, feedback, mark === 'right' ? outcome : null]);
-    style(item, '--position', order.indexOf(index) + 1);
-    return item;
+    if (isMistaken && mark !== 'other') return html('li', {}, [button]);
+    return html('li', {}, [button, feedback, mark === 'right' ? outcome : null]);
   }
 
   return html('section', { class: 'question' }, [
@@ -82,6 +92,7 @@ export function createQuestion(question, heading, given, order, answer, isReveal
     ]),
     given < 0 && !isRevealed
       ? html('div', { class: 'choices', role: 'group', 'aria-label': question.question }, order.map(openChoice))
-      : html('ul', { class: 'choices', 'aria-label': question.question }, answeredOrder.map(answeredChoice)),
+      : html('ul', { class: 'choices', 'aria-label': question.question }, order.map(answeredChoice)),
+    isMistaken ? createCorrection() : null,
   ]);
 }
