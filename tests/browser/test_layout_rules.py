@@ -126,3 +126,12 @@ def test_walk_detects_each_broken_rule(context, server) -> None:
             css,
         )
         assert any(fault in each for each in broken_rules(room, [index])), css
+
+
+def test_walk_detects_a_label_on_a_message(context, server) -> None:
+    room = open_lesson(context, server, "partition", "laptop")
+    room.page.evaluate(
+        "(css) => void (document.adoptedStyleSheets[0] = new CSSStyleSheet()).replaceSync(css)",
+        ".wall-sign { y: 0; height: 100% }",
+    )
+    assert any("labels: RequestVote" in each for each in broken_rules(room, [4]))

@@ -7,6 +7,7 @@ import re
 from playwright.sync_api import Page, Route, expect
 
 from raftviz.practice.catalog import KINDS
+from tests.browser.layout import PHONE
 from tests.browser.test_accessibility import axe_violations
 
 ELECTION = "/practice/election?v=1&seed=7301&lang=en"
@@ -138,3 +139,16 @@ def test_a_picture_without_commitment_has_no_legend_for_it(context, server):
     page.goto(f"{server.url}/practice/lost?v=1&seed=1&lang=en")
     expect_state(page, "asking")
     expect(page.locator(".practice-legend [data-committed]")).to_have_count(0)
+
+
+def test_main_button_leads_to_choices_that_are_out_of_view(context, server):
+    page = context(viewport=PHONE).new_page()
+    page.goto(f"{server.url}/practice/commit?v=1&seed=123360231&lang=en")
+    first = page.locator("[name=choice]").first
+    page.get_by_role("button", name="Go to the choices").click()
+    expect(first).to_be_focused()
+    expect(first).to_be_in_viewport()
+    expect(page.locator("#status")).to_be_empty()
+    first.check()
+    page.get_by_role("button", name="Check answer").click()
+    expect_state(page, "answered")

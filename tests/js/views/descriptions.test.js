@@ -8,7 +8,7 @@ import { createScrub } from '../../../static/js/views/scrub.js';
 import { createStage } from '../../../static/js/views/stage/stage.js';
 import { createSummary } from '../../../static/js/views/stage/summary.js';
 import { useHappyDom } from '../happy_dom.js';
-import { all, nodes, openRoom } from '../room_page.js';
+import { all, nodes, openRoom, texts } from '../room_page.js';
 
 const SIDES = [['node1'], ['node2', 'node3']];
 
@@ -100,17 +100,17 @@ test("only the correct choice's name says so, and only after an answer", () => {
   assert.deepEqual([-1, 0, 1].map(named), [[], ['b'], ['b']]);
 });
 
-test('feedback on a mistake names the correct choice, which follows it and can take the focus', () => {
+test('a mistake keeps the choices in order, and its feedback names the correct one and gives the reason', () => {
   useHappyDom();
   const question = { question: 'Which?', choices: ['node1', 'node2', 'node3'], answer: 'node1', why: 'Because.' };
   const root = createQuestion(question, '', 2, [0, 1, 2], () => {});
   const choices = all('.choice', root);
   assert.deepEqual(
     choices.map((each) => each.textContent),
-    ['node2', 'node3', 'node1'],
+    ['node1', 'node2', 'node3'],
   );
   assert.match(root.querySelector('[role=status]').textContent, /node1/);
-  assert.equal(choices[2].disabled, false);
-  choices[2].click();
-  assert.equal(choices[2].nextElementSibling.hidden, false);
+  assert.equal(choices[0].disabled, false);
+  choices[0].click();
+  assert.deepEqual(texts('.reason', root), ['Because.']);
 });

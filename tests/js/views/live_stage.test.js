@@ -2,7 +2,10 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 
+import { overlap } from '../../../static/js/geometry/labels.js';
 import { isQuiet } from '../../../static/js/geometry/message_weight.js';
+import { routePoint } from '../../../static/js/geometry/routes.js';
+import { stopFraction, wallBetween } from '../../../static/js/geometry/wall.js';
 import { svg } from '../../../static/js/lib/dom.js';
 import { ARRIVAL_GAP } from '../../../static/js/lib/presentation_gaps.js';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
@@ -14,6 +17,7 @@ import { computeLayout, createLayoutCache } from '../../../static/js/views/stage
 import { createMessages } from '../../../static/js/views/stage/messages.js';
 import { createNodes } from '../../../static/js/views/stage/nodes.js';
 import { createStage } from '../../../static/js/views/stage/stage.js';
+import { createWall } from '../../../static/js/views/stage/wall.js';
 import { reducedMotion, useHappyDom } from '../happy_dom.js';
 import { recorded } from '../recorded.js';
 
@@ -217,4 +221,42 @@ test("the page's stage keeps moving between two events", async () => {
     return markupOf(root, '.stage-air');
   });
   assert.equal(new Set(pictures).size, frames.length);
+});
+
+test('a moving message stays clear of a label that appears on its route', () => {
+  const messages = createMessages(document.createElement('div'), never, never);
+  const frames = heartbeatFrames({ live: false });
+  const layout = computeLayout(frames[0].nodes, { width: 1000, height: 700 });
+  /** @param {object[]} labels */
+  const pathWith = (labels) =>
+    frames.map((model) => {
+      messages.update(model, layout, labels, () => null, labels);
+      return messages.at(String(model.flights[0].id));
+    });
+  const { x, y } = pathWith([])[9];
+  const label = { x: x - 20, y: y - 12, width: 40, height: 24 };
+  assert.ok(!pathWith([label]).some((center) => overlap(label, { ...center, width: 1, height: 1 })));
+});
+
+test("the wall's label leaves free the places where messages stop", () => {
+  const nodes = ['node1', 'node2', 'node3'];
+  const layout = computeLayout(nodes, { width: 1000, height: 560 });
+  const lanes = ['node1>node2', 'node2>node1', 'node1>node3', 'node3>node1'];
+  const wall = wallBetween(
+    [['node1'], nodes.slice(1)],
+    Object.fromEntries(lanes.map((id) => [id, { cut: true }])),
+    layout,
+  );
+  const { labelBox } = createWall(svg('g'), svg('g'))(
+    wall,
+    ['Partition · clients can cross'],
+    layout,
+    layout.obstacles,
+    true,
+  );
+  for (const lane of lanes) {
+    const route = layout.route(...lane.split('>'));
+    const stop = routePoint(route, stopFraction(route, wall, layout.scale));
+    assert.ok(!overlap(labelBox, { ...stop, width: 1, height: 1 }), lane);
+  }
 });

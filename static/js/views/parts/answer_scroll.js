@@ -21,7 +21,7 @@ function measureAnswer(body) {
   const reason = right.querySelector(':is(.feedback, .reason):not(:empty)');
   const bottom = topOf(right) + right.clientHeight + MARGIN;
   return {
-    whole: { top: topOf(mistake?.closest('.question')?.querySelector('.choices') ?? right) - MARGIN, bottom },
+    whole: { top: topOf(mistake?.parentElement ?? right) - MARGIN, bottom },
     essential: { top: topOf(mistake ?? right), bottom: reason ? topOf(reason) + REASON_START : bottom },
   };
 }
