@@ -32,7 +32,7 @@ function branchReading(key) {
 test('the client history is hidden during a comparison', () => {
   document.getElementById = (id) => (id === 'history' ? root : null);
   const [history] = createViews(() => {});
-  const model = { ...branchReading('x'), screen: { history: true }, session: {} };
+  const model = { ...branchReading('x'), screen: { history: true, hidden: [] }, session: {} };
   history.update({ ...model, compare: {} });
   assert.equal(root.hidden, true);
   history.update(model);
@@ -42,7 +42,7 @@ test('the client history is hidden during a comparison', () => {
 test('the client history starts over on another branch', () => {
   const timeline = createClientTimeline(root);
   for (const key of ['x', 'y']) {
-    timeline.update(branchReading(key));
+    timeline.update({ ...branchReading(key), screen: { hidden: [] } });
     const reads = visibleTexts(root).filter((each) => each.startsWith('read'));
     assert.deepEqual(reads, [`read ${key} …`]);
   }
