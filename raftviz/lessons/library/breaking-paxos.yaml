@@ -158,7 +158,7 @@ steps:
       This is the paper's condition P2c. It is the reason that promises report accepted values.
     seconds: 35
 
-  - title: "Rule 3: never reuse a ballot"
+  - title: "Rule 3: save the ballot"
     mark: A 3
     say: |
       We fix that bug and move on to the next rule. P1 proposes [z=1](@A.log.3) for slot 3 in ballot 5, and only A
@@ -286,7 +286,7 @@ steps:
       Some courses teach this variant. raftviz follows the paper, where one promise reports all open slots.
     seconds: 45
 
-  - title: A messy log is not a bug
+  - title: A messy log
     mark: [A, B, C]
     ask:
       question: An acceptor's log has ballot 7 in slot 1, nothing in slot 2, and ballot 3 in slot 3. Can that happen without any bug?

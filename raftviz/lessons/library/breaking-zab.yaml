@@ -58,8 +58,8 @@ steps:
   - title: The majority moves on
     mark: [node2, node3]
     say: |
-      node1 and node2 time out and elect node2 for [epoch 2](@node2.epoch). Ann writes x=2 there, and is told that it
-      succeeded.
+      The network splits. node1 and node2 time out and elect node2 for [epoch 2](@node2.epoch). Ann writes x=2 there,
+      and is told that it succeeded.
 
       node3 has not checked on its followers yet, so it [still thinks it is the leader](@node3.state). node4 still
       observes it. Both have x=1.
@@ -226,8 +226,8 @@ steps:
   - title: A committed write is deleted
     mark: [node2, node1 2]
     say: |
-      node3 wins, and its history becomes the official one. It tells node2 to truncate, and
-      [node2](@node2.log) deletes x=2.
+      node1 and node3 crash, and node2 and node3 restart. node3 wins, and its history becomes the official one. It tells
+      node2 to truncate, and [node2](@node2.log) deletes x=2.
 
       The only remaining copy of [x=2](@node1.log.2) is on node1, which will delete it too when it rejoins. No disk
       failed, and no node acknowledged anything that it had not saved.

@@ -353,7 +353,7 @@ steps:
           It is true that an old leader cannot commit a write that it receives after the election. But Ben sent this one
           earlier, and all the other nodes stored it before they voted.
     sources: ["Raft §5.4.3", "dissertation §3.6.3"]
-    mark: [S1 5, S2 5]
+    mark: S1 5
     notes: |
       Draw a timeline for one of the voters. It stored the entry first and then voted. The reverse order is impossible,
       because after voting it would reject S1's request.
@@ -395,7 +395,7 @@ steps:
           That would be a cautious way to start. But a new leader never asks what has been committed, and S1 might be
           down. Its own log has to be enough.
     sources: ["Raft §5.4.3, Figure 9"]
-    mark: [S1 5, S2 5]
+    mark: S1 5
     notes: |
       This example is the proof of Leader Completeness in miniature. S2 will learn that the entry is committed when it
       commits the first entry from its own term.
@@ -410,8 +410,8 @@ steps:
 
   - title: Stepping down too early
     say: |
-      S5 has been removed and S4 is down. S2 is the leader, and the members are {S2.members}. Now you want to remove S2
-      itself. The rules say that it remains the leader until the change is committed.
+      The delays are over, S5 has been removed, and S4 is down. The members are {S2.members}. Now you want to remove the
+      leader, S2. The rules say that it remains the leader until the change is committed.
     predict:
       question: |
         Suppose S2 instead steps down as soon as the change is in its own log, before replicating it. Then S1 times out,
@@ -486,7 +486,7 @@ steps:
           S2 is no longer a member, so it might seem ineligible. But in Raft, a node can be the leader of a cluster that
           it does not belong to. It just needs votes from a majority of the members.
     sources: ["dissertation §4.2.2, Figure 4.6"]
-    mark: S2
+    mark: [S1, S2, S3]
     notes: |
       No committed entry is lost in any of this. At worst, the cluster stops making progress. That is why a leader stays
       in office until its removal is committed.

@@ -80,6 +80,7 @@ steps:
     seconds: 30
 
   - title: Now ballot 12 fails
+    hides: verdicts
     mark: [node1 1, node2 1]
     say: |
       node1's promise reported tea, so node2 had to [propose tea](@node2.accepted) instead of Bob's coffee. But all

@@ -101,7 +101,7 @@ steps:
       Bob asks node2 for coffee, so it starts ballot {node2.ballot}. node1 has [accepted tea](@node1.accepted), but [node3's
       promise](@node3.promised) now blocks ballot 11.
 
-      Nothing is chosen yet. If node2 continues undisturbed, coffee wins. If node1 retries right now, tea wins. A state
+      Nothing is chosen yet. Either value can still win, depending on the timing of what happens next. A state
       from which both decisions are still reachable is called **bivalent**.
     sources: ["FLP §3"]
     mark: [node1, node2]
@@ -202,7 +202,7 @@ steps:
       We stop forcing timeouts. Ballot {node2.ballot} completes, and [coffee](@node3.accepted) is chosen. Agreement was never
       at risk: bad timing only delayed the decision.
 
-      Paxos and Raft are always safe, and rely on **partial synchrony** for liveness. If message delays eventually stay within
+      Paxos is always safe, and relies on **partial synchrony** for liveness. If message delays eventually stay within
       a bound, long enough timeouts let one leader finish.
     sources: ["Dwork, Lynch and Stockmeyer 1988", "Paxos Made Simple §2.4", "Raft §5.6"]
     mark: node2

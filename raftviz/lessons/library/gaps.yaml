@@ -227,7 +227,8 @@ steps:
   - title: The logs agree again
     mark: node1 3
     say: |
-      node1 learns the chosen values. All three logs now match, with the [no-op](@node1.log.3) where the gap was.
+      node1 restarts and learns the chosen values. All three logs now match, with the [no-op](@node1.log.3) where the
+      gap was.
 
       Slots can be chosen in any order, but they must be applied in log order.
     sources: ["Paxos Made Simple §2.3, §3"]

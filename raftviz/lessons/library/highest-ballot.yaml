@@ -77,6 +77,7 @@ steps:
     seconds: 40
 
   - title: Two nodes lose power
+    hides: verdicts
     mark: [node1 1, node2 1, node3 1]
     say: |
       node4 and node5 crash before node3's Accept reaches them, so only node3 accepts coffee.

@@ -303,7 +303,7 @@ steps:
   - title: The partition heals
     beside: raft
     say: |
-      In both runs, node1 hears from node2, steps down and ends up with [node2's data](@node1.stateMachine).
+      In both runs, node1 reconnects, hears from node2, steps down and ends up with [node2's data](@node1.stateMachine).
       Carol's write of y is gone.
 
       The difference is what Carol was told. Primary-backup reported success, and Raft did not. Any two majorities

@@ -118,7 +118,7 @@ steps:
 
   - title: 分区恢复
     say: |
-      在两次运行中，node1 都收到 node2 的消息并退位，最终得到 [node2 的数据](@node1.stateMachine)。Carol 对 y 的写入不见了。
+      在两次运行中，node1 都重新连通，收到 node2 的消息并退位，最终得到 [node2 的数据](@node1.stateMachine)。Carol 对 y 的写入不见了。
 
       区别在于 Carol 得到的答复：主备复制报告了成功，Raft 没有。任意两个多数派都相交，所以 Raft 的选举限制能保证每个新领导者都有全部已提交的写入。
     notes: |

@@ -94,10 +94,11 @@ steps:
     seconds: 30
 
   - title: Raft deletes it
+    hides: verdicts
     mark: [node1 2]
     say: |
-      node2's AppendEntries places z=3 right after x=1. node1 has x=1, but its next entry is from a different term. So
-      it deletes y=2 and appends [z=3](@node1.log.2).
+      The partition heals, and node2's AppendEntries places z=3 right after x=1. node1 has x=1, but its next entry is
+      from a different term. So it deletes y=2 and appends [z=3](@node1.log.2).
 
       In Raft, the follower detects the conflicting entry itself.
     sources: ["Raft §5.3"]
@@ -119,6 +120,7 @@ steps:
     seconds: 30
 
   - title: Multi-Paxos overwrites it
+    hides: verdicts
     beside: multipaxos
     say: |
       The second cluster ran the same commands under Multi-Paxos. node1 learned that slot 2 was chosen. But it had
@@ -134,6 +136,7 @@ steps:
     seconds: 35
 
   - title: ZAB truncates it
+    hides: verdicts
     beside: zab
     say: |
       Now the second cluster runs ZAB. node1 reported its last zxid, 1-2, which is y=2. That transaction is not in

@@ -31,7 +31,7 @@ steps:
 
   - title: Raft 删除它
     say: |
-      node2 的 AppendEntries 把 z=3 紧接在 x=1 之后。node1 有 x=1，但后面是另一个任期的条目。所以它删除 y=2，追加 [z=3](@node1.log.2)。
+      分区恢复，node2 的 AppendEntries 把 z=3 紧接在 x=1 之后。node1 有 x=1，但后面是另一个任期的条目。所以它删除 y=2，追加 [z=3](@node1.log.2)。
 
       在 Raft 里，是跟随者自己找出冲突的条目。
     notes: |

@@ -83,8 +83,8 @@ steps:
     say: |
       The promise arrives. Neither node1 nor node2 has accepted a value yet, so node1 is free to propose Ann's.
 
-      This starts **phase 2**. node1 [accepts tea](@node1.accepted) itself and sends the other acceptors an [Accept
-      request](@message.Accept.node1.node2).
+      This starts **phase 2**, which also takes a majority. node1 [accepts tea](@node1.accepted) itself and sends the
+      other acceptors an [Accept request](@message.Accept.node1.node2).
     sources: ["Paxos Made Simple §2.2"]
     do: {advance: 12}
     expect:

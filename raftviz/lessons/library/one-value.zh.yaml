@@ -31,7 +31,7 @@ steps:
     say: |
       承诺到达。node1 和 node2 都没有接受过任何值，所以 node1 可以提议 Ann 要的茶。
 
-      **第二阶段**由此开始。node1 自己先[接受茶](@node1.accepted)，再向其他接受者发送 [Accept 请求](@message.Accept.node1.node2)。
+      **第二阶段**由此开始，它同样需要多数派。node1 自己先[接受茶](@node1.accepted)，再向其他接受者发送 [Accept 请求](@message.Accept.node1.node2)。
     notes: |
       每个阶段需要一次往返。把两个阶段都写在黑板上：第一阶段收集承诺，第二阶段让值被接受。
 

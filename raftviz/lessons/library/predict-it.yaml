@@ -256,9 +256,9 @@ steps:
 
   - title: Ann retries
     say: |
-      Ann asked S1 to open the door, but S1 crashed before replying. S4 became the leader for term {S4.term}. Then Ben
-      closed the door, and once [his entry](@S4.log.7) was committed, S4 applied [Ann's](@S4.log.6) and then his. The
-      door is now {S4.stateMachine.door}.
+      The network healed. Ann asked S1 to open the door, but S1 crashed and restarted without replying. S4 won term
+      {S4.term}. Then Ben closed the door, and once [his entry](@S4.log.7) was committed, S4 applied
+      [Ann's](@S4.log.6) and then his. The door is now {S4.stateMachine.door}.
     predict:
       question: |
         Ann never got a reply, so she sends the same request to S4. Client sessions are off. What state does the door

@@ -97,7 +97,7 @@ steps:
 
   - title: Ann 重试
     say: |
-      Ann 请 S1 把门打开。S1 在回复之前崩溃了。现在 S4 是任期 {S4.term} 的领导者。之后 Ben 把门关上了，[他的条目](@S4.log.7)提交后，S4 先应用 [Ann 的条目](@S4.log.6)，再应用他的：门的状态为 {S4.stateMachine.door}。
+      网络已恢复。Ann 请 S1 把门打开，但 S1 还没回复就崩溃并重启了。S4 在任期 {S4.term} 当选。之后 Ben 把门关上了，[他的条目](@S4.log.7)提交后，S4 先应用 [Ann 的条目](@S4.log.6)，再应用他的：门的状态为 {S4.stateMachine.door}。
     predict:
       question: Ann 没有得到回复，于是把同一个请求再发给 S4。这里没有客户端会话。之后门是什么状态？
       why: |

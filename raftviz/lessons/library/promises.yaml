@@ -89,8 +89,7 @@ steps:
       The Prepare overtakes node1's Accept, because the network can reorder messages. node3 [promises ballot
       {node3.ballot}](@node3.promised) and reports that it has not accepted anything.
 
-      node3 has now ruled out ballot 11, even though [node1's request](@message.Accept.node1.node3) is already in
-      flight.
+      [node1's request](@message.Accept.node1.node3) for ballot 11 is still in flight.
 
       In raftviz, a node asked twice for the same ballot repeats its promise, in case the first reply was lost. A
       textbook acceptor promises only a strictly higher ballot.
@@ -105,7 +104,7 @@ steps:
     seconds: 30
 
   - title: node1's Accept arrives
-    mark: node3 1
+    mark: node3
     predict:
       question: node1 has promises from a majority and asks node3 to accept tea in ballot 11. What is in node3's log afterward?
       field: node3.log

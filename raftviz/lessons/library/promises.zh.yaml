@@ -41,7 +41,7 @@ steps:
     say: |
       网络可能打乱消息的顺序，这个 Prepare 就赶在了 node1 的 Accept 前面。node3 [承诺提案编号 {node3.ballot}](@node3.promised)，并报告自己没有接受过任何值。
 
-      这样，node3 就排除了 11 号提案，虽然 [node1 的请求](@message.Accept.node1.node3)已经在途中。
+      [node1 的请求](@message.Accept.node1.node3)仍在途中，它的提案编号是 11。
 
       在 raftviz 里，节点再次收到同一编号的 Prepare 时会重复它的承诺，以防上一次回复丢失。教科书里的接受者只承诺严格更高的编号。
     notes: |

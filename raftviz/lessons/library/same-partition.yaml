@@ -164,8 +164,8 @@ steps:
   - title: Two leaders step down
     beside: multipaxos
     say: |
-      node1 has stepped down in both runs, so there is no leader. It saw [term 3](@node1.term) in Raft and ballot 23 in
-      Multi-Paxos.
+      The partition has healed. node1 has stepped down in both runs, so there is no leader. It saw [term 3](@node1.term)
+      in Raft and ballot 23 in Multi-Paxos.
 
       No data is lost, but clients cannot write until a new leader is elected.
     sources: ["Raft §5.1", "Paxos Made Simple §3"]
