@@ -227,6 +227,7 @@ terms:
   failover:
     name: failover
     synonyms: leader change, master failover
+    phrases: leader dies, leader goes down, leader is down
     definition: >-
       Replacing a failed leader with another node. The cluster cannot commit new writes until the failover is complete.
     lesson: leader-crash
@@ -291,6 +292,7 @@ terms:
   split-brain:
     name: split brain
     synonyms: dual primary, dual master
+    phrases: two leaders, 2 leaders, multiple leaders, more than one leader, two masters
     forms: [split-brain]
     definition: >-
       A failure in which two parts of a cluster both commit writes and their data diverges. Quorums prevent it, because
@@ -309,6 +311,7 @@ terms:
   stale-leader:
     name: stale leader
     synonyms: deposed leader, old leader, zombie leader
+    phrases: still thinks it is the leader, thinks it's still the leader, old leader comes back
     definition: >-
       A node that still thinks it is the leader after a new one has been elected. It cannot commit new writes, and it
       steps down when it sees the higher term.
@@ -392,6 +395,7 @@ terms:
   split-vote:
     name: split vote
     synonyms: tie, draw, tied election
+    phrases: nobody wins, no one wins, same number of votes
     definition: >-
       An election in which no candidate gets a majority. The term ends without a leader, and the next timeout starts a
       new election.
@@ -507,6 +511,7 @@ terms:
   log-compaction:
     name: log compaction
     synonyms: log trimming, log pruning, log garbage collection
+    phrases: log grows forever, log gets too big, log gets too long
     definition: >-
       Discarding the entries that a snapshot covers, so that the log does not grow forever.
     lesson: snapshots
@@ -544,6 +549,7 @@ terms:
   deduplication:
     name: deduplication
     synonyms: duplicate detection, duplicate filtering
+    phrases: executed twice, applied twice, runs twice
     forms: [deduplicate]
     definition: >-
       Recognizing a repeated request by its client id and serial number, and returning the stored result instead of
@@ -560,6 +566,7 @@ terms:
   stale-read:
     name: stale read
     synonyms: outdated read
+    phrases: old data, outdated data, reads an old value
     definition: >-
       A read that returns an old value even though a newer write had completed before the read began.
     lesson: stale-reads
@@ -658,6 +665,7 @@ terms:
   membership-change:
     name: membership change
     synonyms: reconfiguration, configuration change, cluster resizing
+    phrases: add a node, add a server, remove a node, remove a server
     definition: >-
       Adding or removing nodes while the cluster is running. It must never allow two quorums that do not overlap.
     lesson: changing-members
@@ -1045,6 +1053,7 @@ terms:
   byzantine-fault-tolerance:
     name: Byzantine fault tolerance
     synonyms: BFT
+    phrases: node lies, malicious node, hacked
     definition: >-
       The ability to stay correct although some nodes are malicious or behave arbitrarily. With unbounded message
       delays, consensus needs at least 3f+1 nodes to tolerate f of them.

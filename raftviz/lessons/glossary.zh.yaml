@@ -115,6 +115,7 @@ terms:
   failover:
     name: 故障转移
     synonyms: 故障切换、主从切换
+    phrases: 领导者挂了, leader 挂了, 领导者宕机, leader 宕机
     definition: 由另一个节点接替发生故障的领导者。在此过程完成之前，集群无法提交新的写入。
   election-restriction:
     name: 选举限制
@@ -146,6 +147,7 @@ terms:
   split-brain:
     name: 脑裂
     synonyms: 双主
+    phrases: 两个领导者, 多个领导者, 两个 leader, 多个 leader, 两个主节点
     definition: 集群的两个部分各自提交写入，导致数据出现分歧。法定人数可以防止脑裂，因为至多只有一侧拥有多数派。
   cap-theorem:
     name: CAP 定理
@@ -154,6 +156,7 @@ terms:
   stale-leader:
     name: 过期领导者
     synonyms: 旧主、旧领导者
+    phrases: 以为自己是领导者, 以为自己还是领导者, 旧领导者回来
     definition: 新的领导者已经选出，却仍以为自己是领导者的节点。它无法提交新的写入，看到更高的任期后就会退位。
   availability:
     name: 可用性
@@ -193,6 +196,7 @@ terms:
   split-vote:
     name: 选票瓜分
     synonyms: 平票、分票、分裂投票
+    phrases: 票数相同, 票数一样, 选不出
     definition: 没有任何候选人获得多数派选票的选举。这个任期没有领导者，下一次超时会引发新的选举。
   randomized-timeout:
     name: 随机超时
@@ -249,6 +253,7 @@ terms:
   log-compaction:
     name: 日志压缩
     synonyms: 日志清理、日志回收
+    phrases: 日志太大, 日志太长, 日志无限增长
     definition: 丢弃快照已涵盖的条目，使日志不会无限增长。
   install-snapshot:
     name: InstallSnapshot
@@ -265,6 +270,7 @@ terms:
   deduplication:
     name: 去重
     synonyms: 重复请求检测
+    phrases: 执行两次, 重复执行
     definition: 根据客户端标识和序列号识别重复的请求，直接返回保存的结果，不再重复执行。
   client-session:
     name: 客户端会话
@@ -272,6 +278,7 @@ terms:
   stale-read:
     name: 过期读
     synonyms: 陈旧读、读到旧数据
+    phrases: 旧数据, 读到旧值
     definition: 较新的写入在读取开始前就已完成，读取却返回了旧值。
   linearizability:
     name: 线性一致性
@@ -321,6 +328,7 @@ terms:
   membership-change:
     name: 成员变更
     synonyms: 配置变更、节点变更、扩容与缩容
+    phrases: 添加节点, 增加节点, 删除节点, 移除节点
     definition: 在集群运行期间增加或移除节点。整个过程中绝不能出现两个互不相交的多数派。
   configuration:
     name: 配置
@@ -493,6 +501,7 @@ terms:
     definition: 对不同的节点说互相矛盾的话，例如领导者为同一索引和任期发出两个不同的条目。它是一种拜占庭故障。
   byzantine-fault-tolerance:
     name: 拜占庭容错
+    phrases: 节点撒谎, 节点说谎, 恶意节点
     definition: 即使有恶意节点或行为不受约束的节点，系统仍然正确的能力。消息延迟没有上限时，共识至少需要 3f+1 个节点才能容忍 f 个这样的节点。
   pbft:
     name: PBFT

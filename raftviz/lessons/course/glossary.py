@@ -17,6 +17,8 @@ class Term(TypedDict):
     forms: list[str]
     #: Names that other texts use, as one phrase. They are shown and searched, but not recognized.
     synonyms: str
+    #: How a beginner might describe the term. A search that contains one leads to it.
+    phrases: list[str]
     definition: str
     lesson: str
     #: 1-based, as in lesson URLs.
@@ -37,6 +39,7 @@ def glossary(language: str) -> list[Term]:
             name=term["name"],
             forms=term.get("forms", []),
             synonyms=term.get("synonyms", ""),
+            phrases=term["phrases"].split(", ") if "phrases" in term else [],
             definition=term["definition"],
             lesson=term["lesson"],
             step=term["step"],

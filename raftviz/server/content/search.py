@@ -9,7 +9,7 @@ import json
 import textwrap
 from collections.abc import Iterable, Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING, TypedDict
+from typing import TYPE_CHECKING, NotRequired, TypedDict
 
 from raftviz.lessons import Lesson
 from raftviz.lessons.course.glossary import Term, glossary
@@ -59,6 +59,8 @@ class Document(TypedDict):
     names: str
     topics: str
     body: str
+    #: A search that contains one of these lists the document first.
+    phrases: NotRequired[list[str]]
 
 
 class LessonText(TypedDict):
@@ -146,13 +148,19 @@ def _lesson(course: Course, lesson_id: str, text: LessonText, place: str) -> Doc
     document["weight"] = 1
     document["topics"] = _joined([document["topics"], text["topics"]])
     document["body"] = _joined([document["body"], text["body"]])
+    document["phrases"] = [phrase for term in _terms(lesson_id) for phrase in term["phrases"]]
     return document
 
 
-def _lesson_text(lesson: Lesson) -> LessonText:
-    terms: list[Term] = [
-        term for each in ui_catalogs() for term in glossary(each) if term["lesson"] == lesson.id
+def _terms(lesson_id: str) -> list[Term]:
+    """Return the terms that a lesson defines, in every language."""
+    return [
+        term for each in ui_catalogs() for term in glossary(each) if term["lesson"] == lesson_id
     ]
+
+
+def _lesson_text(lesson: Lesson) -> LessonText:
+    terms = _terms(lesson.id)
     names = (name for term in terms for name in (term["name"], *term["forms"], term["synonyms"]))
     prose = (_plain(text) for text in yield_between(_public_texts(lesson)) if text)
     sources = (source for step in lesson.steps for source in step.sources)

@@ -28,19 +28,30 @@ export function wordsOf(typed) {
 }
 
 /**
- * @template {{id: string, name: string, forms: string[], synonyms: string}} Term
+ * @param {string} typed
+ * @param {string[]} [phrases]
+ * @returns {boolean} Whether the text contains one of the phrases. Spaces are ignored, because they are optional in
+ *   Chinese.
+ */
+export function hasPhrase(typed, phrases = []) {
+  const text = wordsOf(typed).join('');
+  return phrases.some((phrase) => text.includes(wordsOf(phrase).join('')));
+}
+
+/**
+ * @template {{id: string, name: string, forms: string[], synonyms: string, phrases?: string[]}} Term
  * @param {Term[]} terms
  * @param {string} typed
- * @returns {Term[]} The glossary terms whose names contain every search word, shortest name first. A term's id is its
- *   English name, so English words work in every language.
+ * @returns {Term[]} The glossary terms whose names contain every search word, or that the search describes with one
+ *   of their phrases, shortest name first. A term's id is its English name, so English words work in every language.
  */
 export function matchingTerms(terms, typed) {
   const words = wordsOf(typed);
   if (words.length === 0) return [];
   return terms
-    .filter(({ id, name, forms, synonyms }) => {
+    .filter(({ id, name, forms, synonyms, phrases }) => {
       const text = normalizeText([id, name, ...forms, synonyms].join(' '));
-      return words.every((word) => text.includes(word.replace(/(?<=..)s$/, '')));
+      return hasPhrase(typed, phrases) || words.every((word) => text.includes(word.replace(/(?<=..)s$/, '')));
     })
     .sort((a, b) => a.name.length - b.name.length);
 }

@@ -1,6 +1,6 @@
 /** Ranks documents for a few words or a whole question, in English, Chinese or both. */
 
-import { normalizeText } from './search.js';
+import { hasPhrase, normalizeText } from './search.js';
 
 /**
  * @typedef {object} SearchDocument See raftviz/server/content/search.py.
@@ -13,6 +13,7 @@ import { normalizeText } from './search.js';
  * @property {string} names
  * @property {string} topics
  * @property {string} body
+ * @property {string[]} [phrases]
  */
 
 /** How many times a word counts, by where it occurs. */
@@ -192,6 +193,8 @@ export function createSearch(MiniSearch, documents) {
       withoutChinese(typed) === typed
         ? (small ??= buildIndex(MiniSearch, documents, (text) => tokenize(withoutChinese(text))))
         : (full ??= buildIndex(MiniSearch, documents, tokenize));
-    return (await index)(typed);
+    // The words of "two leaders" are common everywhere, and only together do they mean split brain.
+    const described = documents.filter(({ phrases }) => hasPhrase(typed, phrases));
+    return [...new Set([...described, ...(await index)(typed)])];
   };
 }

@@ -10,6 +10,7 @@ import { urlOf } from './urls.js';
  * @property {string} name
  * @property {string[]} forms
  * @property {string} synonyms
+ * @property {string[]} phrases
  * @property {string} definition
  * @property {string[]} protocols
  * @property {Partial<Record<'raft'|'paxos'|'zab', string>>} equivalents

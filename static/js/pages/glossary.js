@@ -12,6 +12,7 @@ const terms = all('.glossary > div').map((element) => ({
   name: element.querySelector('dt')?.textContent ?? '',
   forms: [element.dataset.forms ?? ''],
   synonyms: element.dataset.synonyms ?? '',
+  phrases: element.dataset.phrases?.split('|').filter(Boolean),
   text: normalizeText(element.textContent ?? ''),
 }));
 

@@ -34,6 +34,18 @@ test('ranks the lesson on a subject above those that only mention it', async () 
   assert.deepEqual(await missed([['how do nodes pick a leader', ['election']]], 1), []);
 });
 
+test("a beginner's phrase leads to the lesson that teaches the term, in both languages", async () => {
+  const cases = [
+    ['Two  leaders', ['two-sides']],
+    ['can there be two leaders at the same time', ['two-sides']],
+    ['会不会同时有两个领导者', ['two-sides']],
+    ['两个Leader', ['two-sides']],
+    ['what if the log gets too big', ['snapshots']],
+    ['leader挂了怎么办', ['leader-crash']],
+  ];
+  assert.deepEqual(await missed(cases, 1), []);
+});
+
 test('finds other forms of a word, and an English word inside Chinese text', async () => {
   const lesson = { weight: 1, names: '', topics: '', body: 'higher requests committed lost nextIndex 开启PreVote之后' };
   const searchLesson = createSearch(MiniSearch, [lesson]);

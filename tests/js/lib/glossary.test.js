@@ -42,5 +42,7 @@ test('a search lists the closest term first and accepts plurals and English ids'
 
 test('a synonym finds its term in a search, but is not marked in a lesson', () => {
   assert.deepEqual(matchingTerms(TERMS, 'pruning'), [TERMS[0]]);
+  const described = { ...TERMS[0], phrases: ['log gets too big'] };
+  assert.deepEqual(matchingTerms([described, TERMS[1]], 'what if the log gets too big?'), [described]);
   assert.deepEqual(found('pruning'), []);
 });
