@@ -239,14 +239,11 @@ test('a moving message stays clear of a label that appears on its route', () => 
 });
 
 test("the wall's label leaves free the places where messages stop", () => {
-  const nodes = ['node1', 'node2', 'node3'];
-  const layout = computeLayout(nodes, { width: 1000, height: 560 });
-  const lanes = ['node1>node2', 'node2>node1', 'node1>node3', 'node3>node1'];
-  const wall = wallBetween(
-    [['node1'], nodes.slice(1)],
-    Object.fromEntries(lanes.map((id) => [id, { cut: true }])),
-    layout,
-  );
+  const others = ['node2', 'node3', 'node4', 'node5'];
+  const layout = computeLayout(['node1', ...others], { width: 980, height: 500 });
+  const lanes = others.flatMap((id) => [`node1>${id}`, `${id}>node1`]);
+  const links = Object.fromEntries(lanes.map((id) => [id, { cut: true }]));
+  const wall = wallBetween([['node1'], others], links, layout);
   const { labelBox } = createWall(svg('g'), svg('g'))(
     wall,
     ['Partition · clients can cross'],
