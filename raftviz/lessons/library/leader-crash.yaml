@@ -74,6 +74,7 @@ steps:
     seconds: 40
 
   - title: Ben's write goes nowhere, and node1 crashes
+    hides: verdicts
     mark: node1
     say: |
       Ben asks node1 to set y to 7. node1 appends [the entry](@node1.log.4), but both of its messages are lost. Then

@@ -145,6 +145,7 @@ steps:
     seconds: 45
 
   - title: node1 is cut off
+    hides: verdicts
     mark: node1 2
     say: |
       Now node1 is cut off from its followers, but it does not know that. Ann asks it to set x to 2. As usual, node1
@@ -279,10 +280,10 @@ steps:
       poll: which of the two entries has to go, and why?
     seconds: 40
 
-  - title: Which entry survives?
+  - title: What happens to node1's log?
     mark: node1
     predict:
-      question: The leader, node2, now exchanges messages with node1 until their logs match. What will node1's log be?
+      question: The leader, node2, can now reach node1 again. What will node1's log be after they exchange messages?
       field: node1.log
       after: [{heartbeat: node2}, {settle: true}]
       choices:

@@ -105,10 +105,10 @@ steps:
     notes: |
       node1 的存储是空的，因为它忘了日志已提交到哪里，领导者会告诉它。让大家表决：两个条目中哪一个必须去掉，为什么？
 
-  - title: 谁的条目留下？
+  - title: node1 的日志会怎样？
     predict:
       question: |
-        领导者 node2 现在与 node1 通信，直到两份日志一致。届时 node1 的日志是什么？
+        领导者 node2 现在又能联系上 node1 了。它们交换消息之后，node1 的日志是什么？
       choices:
         - "[(set, x=1), (set, x=2)]"
         - "[(set, x=1), (set, x=3)]"

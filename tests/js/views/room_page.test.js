@@ -70,7 +70,7 @@ for (const [protocol, expected] of Object.entries(CARD_FIELDS)) {
 test('the first lesson labels the sides with majority until it has introduced quorum', async () => {
   const room = await openRoom({ lesson: 'what-is-consensus' });
   const { steps } = room.model().lesson;
-  room.seek(room.store.journal().pOf(steps.find(({ lines }) => lines[0].includes('x=2')).end));
+  room.showStep(steps.findIndex(({ lines }) => lines[1].includes('x=3')));
   assert.deepEqual(
     texts('.side-name tspan').map((verdict) => /majority/i.test(verdict)),
     [true, true],
