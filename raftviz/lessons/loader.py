@@ -485,7 +485,7 @@ class _Reader(Checker):
         question, why = template.unwrap(ask["question"]), template.unwrap(ask.get("why", ""))
         wrong = self.wrong_explanations(ask, choices, answer, path)
         pinned = count_pinned(choices, ask.get("shuffle", True))
-        return Ask(question, choices, answer, why, wrong, pinned)
+        return Ask(question, choices, answer, why, wrong, pinned=pinned)
 
     def _predict(self, predict: QuestionDocument, path: Path) -> Predict:
         choices = tuple(template.format_value(choice) for choice in predict.get("choices", ()))
@@ -500,4 +500,4 @@ class _Reader(Checker):
         why = template.unwrap(predict.get("why", ""))
         wrong = self.wrong_explanations(predict, choices, None, path)
         pinned = count_pinned(choices, predict.get("shuffle", True))
-        return Predict(question, field, after, choices, why, wrong, pinned)
+        return Predict(question, field, after, choices, why, wrong, pinned=pinned)

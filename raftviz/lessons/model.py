@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import KW_ONLY, dataclass, field
 
 from raftviz.errors import CommandError, Error, LessonError
 from raftviz.lessons.format.document import Condition, Expect, Fields, document_of
@@ -34,6 +34,7 @@ class Ask:
     answer: str
     why: str
     wrong: tuple[str, ...] = ()
+    _: KW_ONLY
     pinned: int = 0
 
 
@@ -47,6 +48,7 @@ class Predict:
     choices: tuple[str, ...]
     why: str
     wrong: tuple[str, ...] = ()
+    _: KW_ONLY
     pinned: int = 0
 
 
@@ -322,6 +324,7 @@ class Prediction:
     why: str
     wrong: tuple[str, ...] = ()
     written: tuple[str, ...] = ()
+    _: KW_ONLY
     pinned: int = 0
 
 

@@ -390,7 +390,7 @@ def _translate_step(
 
 def _translate_ask(ask: Ask, texts: QuestionTranslation) -> Ask:
     answer = texts.choices[ask.choices.index(ask.answer)]
-    return Ask(texts.question, texts.choices, answer, texts.why, texts.wrong, ask.pinned)
+    return Ask(texts.question, texts.choices, answer, texts.why, texts.wrong, pinned=ask.pinned)
 
 
 def _translate_prediction(
