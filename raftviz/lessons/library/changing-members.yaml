@@ -287,7 +287,7 @@ steps:
       and the leader cannot wait for it.
     seconds: 45
 
-  - title: What if the members ignore it?
+  - title: With leader stickiness
     predict:
       question: |
         Next, we turn on leader stickiness (Raft paper, end of §6). A node that has heard from a leader within the

@@ -200,6 +200,7 @@ steps:
     seconds: 20
 
   - title: The same fault again
+    hides: verdicts
     say: |
       Now node2 stops receiving from its followers, just as node1 did. Ben writes z. All three logs have [the
       entry](@node2.log.4), but no acknowledgments get through, so Ben waits.

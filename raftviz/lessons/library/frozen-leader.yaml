@@ -65,6 +65,7 @@ steps:
     seconds: 35
 
   - title: Two leaders
+    hides: verdicts
     say: |
       The followers get no heartbeats. node2 times out, wins node3's vote and becomes the leader for term {node2.term}.
 

@@ -65,6 +65,7 @@ steps:
     seconds: 25
 
   - title: Two configurations at once
+    hides: verdicts
     say: |
       The new nodes have caught up. node1 appends an entry that contains both configurations and starts using it
       immediately. The paper calls this entry [C_old,new](@node1.log.2).
@@ -90,6 +91,7 @@ steps:
     seconds: 35
 
   - title: Three out of five
+    hides: verdicts
     predict:
       question: |
         The network has partitioned, and node1 can reach only node4 and node5. Next, both store C_old,new, so three of

@@ -42,6 +42,7 @@ steps:
     seconds: 30
 
   - title: node2 wins term 2
+    hides: verdicts
     say: |
       The partition shifts. Now node1 can reach only node3, and node2 can reach node4 and node5. node2 times out and
       wins [term {node2.term}](@node2.term) with three votes out of five.
@@ -174,6 +175,7 @@ steps:
     seconds: 35
 
   - title: A new leader without the entry
+    hides: verdicts
     say: |
       This time node2 is the leader that gets stuck. Ann sets x to 3, and only node1 and node2 store [the
       entry](@node2.log.3). On the other side of the partition, node4 wins [term {node4.term}](@node4.term) with votes

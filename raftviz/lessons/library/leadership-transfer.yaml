@@ -124,7 +124,7 @@ steps:
       matchIndex for node3 is {node1.matchIndex.node3}, the last index in its own log.
 
       node1 sends a [TimeoutNow message](@message.TimeoutNow.node1.node3), which tells node3 to act as if its election
-      timer had expired.
+      timer had expired. node3's vote requests will say that the leader asked for this election.
     sources: ["dissertation §3.10"]
     mark: [node1, node3]
     do:

@@ -51,7 +51,7 @@ steps:
     say: |
       node3 存下了缺少的条目，并作了确认。现在 node1 知道[两者的日志](@node3.log)一致：它为 node3 记录的 matchIndex 是 {node1.matchIndex.node3}，正是自己日志的最后一个索引。
 
-      于是 node1 发送 [TimeoutNow 消息](@message.TimeoutNow.node1.node3)，让 node3 像选举定时器已经到期那样行动。
+      于是 node1 发送 [TimeoutNow 消息](@message.TimeoutNow.node1.node3)，让 node3 像选举定时器已经到期那样行动。node3 的投票请求会注明，这次选举是领导者要求的。
     notes: |
       只看 nextIndex 不行，因为它只是猜测。matchIndex 才表示跟随者已经确认到哪里。
 

@@ -77,6 +77,7 @@ steps:
     seconds: 40
 
   - title: One point in each interval
+    hides: key-value
     say: |
       Bob gets 1, and then Ann's write of [2](@node1.log.3) completes.
 
@@ -96,6 +97,7 @@ steps:
     seconds: 45
 
   - title: Carl asks a follower
+    hides: key-value
     predict:
       question: Ann has her reply. Now Carl asks node3, a follower, to read x from its own store. What is in that store?
       field: node3.stateMachine

@@ -83,9 +83,8 @@ steps:
 
   - title: One leader
     say: |
-      node2 denies the request. Its original vote reaches node1, which now has two of the three votes and becomes [the
-      leader](@node1.state) for term {node1.term}. The link is restored, node3 becomes a follower, and a client sets
-      x=0.
+      node2 denies the request. Its original vote makes node1 [the leader](@node1.state). The link is restored, and a
+      client sets x=0.
 
       Each node votes at most once per term, and any two majorities have a node in common. So a term has at most one
       leader. This property is called **Election Safety**.

@@ -3,7 +3,7 @@
 id: own-write
 title: Reading your own writes
 summary: Ann's write succeeds, but she reads from another node and sees the old value. There are three ways to prevent this.
-goal: You can explain what a successful write guarantees, why a follower can return an old value, and how to make its reads safe.
+goal: You can explain what a successful write guarantees, what a follower may return, and how to make its reads safe.
 level: intermediate
 layout: rows
 minutes: 8
@@ -41,7 +41,7 @@ steps:
       Ask who has ever saved a form, reloaded the page and seen the old text. This lesson shows one way that happens.
     seconds: 30
 
-  - title: Done, but where?
+  - title: A new photo
     mark: node2
     predict:
       question: Ann changes her photo to a dog, and node1 replies that the write is done. What is in node2's state machine at that moment?

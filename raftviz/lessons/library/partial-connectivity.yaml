@@ -49,7 +49,7 @@ steps:
 
       C is still the leader, but it can reach only one follower. It appends [x=2](@C.log.2) and replicates the entry to
       A alone. The entry is now on only two of the five nodes.
-    mark: [A, C 2, A 2]
+    mark: [C 2, A 2]
     sources: ["Omni-Paxos §2: quorum-loss scenario"]
     do:
       - cut: [B, C]
@@ -76,7 +76,7 @@ steps:
       node through A. But Raft nodes do not forward messages.
     seconds: 40
 
-  - title: Which node could make progress?
+  - title: Who could make progress?
     ask:
       question: With only A's links left, which nodes could commit entries as the leader?
       choices: [only A, "A and C", all five, no node]
@@ -211,6 +211,7 @@ steps:
     seconds: 20
 
   - title: "Case 2, constrained election: A is missing an entry"
+    hides: verdicts
     say: |
       First, C loses its links to A and D. Its next [entry](@C.log.4) reaches B and E. The entry is now on three of the
       five nodes, so C commits it. Then C is cut off completely, and B, D and E are left with only their links to A.

@@ -221,13 +221,13 @@ steps:
       node3: {state: candidate, term: 3, votedFor: 3}
     seconds: 25
 
-  - title: A write, just in time
+  - title: A successful write
     mark: [node1 1, node2 1]
     say: |
       The client retries, and this time the write succeeds. node1 appends [the entry](@node1.log.1), node2 stores it,
       and node1 commits it.
 
-      So the cluster can still make progress, but only between node3's disruptions.
+      So the cluster can make progress again, without node3.
     sources: ["Raft §5.3"]
     do:
       - advance: 24
@@ -245,7 +245,7 @@ steps:
       Ask whether the cluster is healthy now. It can serve clients only until node3 starts a term higher than node1's.
     seconds: 25
 
-  - title: How long will that last?
+  - title: Will that last?
     mark: node3
     ask:
       question: node3 still cannot receive messages, and its log is empty. Now that node1 and node2 have an entry, can node3 still disrupt the leader?

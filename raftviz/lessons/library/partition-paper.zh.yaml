@@ -77,15 +77,15 @@ steps:
     say: |
       node1 和 node2 彼此联系得上，所以两者都可能当选。node1 超时，进入[任期 {node1.term}](@node1.term)。node2 投票给它，所以 node1 再次当选。它发给 node3 的消息仍然丢失。
 
-  - title: 正好赶上的一次写入
+  - title: 一次成功的写入
     say: |
       客户端再试一次，这次成功了。node1 追加[条目](@node1.log.1)，node2 存下它，node1 提交它。
 
-      所以集群仍能工作，但只有在 node3 不来打扰的时候。
+      所以即使没有 node3，集群也又能工作了。
     notes: |
       问一问集群现在是否“健康”。在 node3 进入比 node1 更高的任期之前，它能为客户端服务。
 
-  - title: 这能持续多久？
+  - title: 这能持续下去吗？
     ask:
       question: node3 仍然什么也收不到，它的日志为空。既然 node1 和 node2 持有一个条目，它还能扰动 node1 吗？
       choices:

@@ -112,8 +112,8 @@ steps:
 
   - title: One reply deposes the leader
     say: |
-      node3 did not even request a vote. It rejected an AppendEntries from term 1, as it must, and included its own
-      term, {node3.term}, in the reply. node1 adopts [that term](@node1.term) and steps down.
+      The links have healed. node3 did not even request a vote. It rejected an AppendEntries from term 1, as it must,
+      and included its own term, {node3.term}, in the reply. node1 adopts [that term](@node1.term) and steps down.
 
       Leader stickiness (§6 of the paper) makes a node deny its vote and keep its term while it is hearing from a
       leader. That would not help here, because node3's message was not a vote request.

@@ -40,7 +40,7 @@ steps:
 
   - title: 一个回复就让领导者下台
     say: |
-      node3 甚至没有请求投票。它按规则拒绝了任期 1 的 AppendEntries，并在回复中带上自己的任期 {node3.term}。node1 采用[这个任期](@node1.term)，随即卸任。
+      链路已经恢复。node3 甚至没有请求投票。它按规则拒绝了任期 1 的 AppendEntries，并在回复中带上自己的任期 {node3.term}。node1 采用[这个任期](@node1.term)，随即卸任。
 
       领导者黏性（论文 §6）让节点在收得到领导者消息时拒绝投票并保持任期不变。它在这里帮不上忙，因为 node3 的消息并不是投票请求。
     notes: |

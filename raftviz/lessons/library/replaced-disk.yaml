@@ -3,7 +3,7 @@
 id: replaced-disk
 title: Replacing a disk
 summary: A node loses its disk and rejoins with its old identity. The first time it gets away with it, but the second time a committed write is lost.
-goal: You can explain why a node that has lost its disk must rejoin with a new identity, and what can be lost if it does not.
+goal: You can explain how a node that has lost its disk can rejoin safely, and what can be lost if it takes a shortcut.
 level: intermediate
 layout: rows
 minutes: 9
@@ -159,7 +159,7 @@ steps:
 
   - title: Why did it work?
     ask:
-      question: For a moment, node4 had an empty log but was still allowed to vote. Why did no candidate get its vote?
+      question: For a moment, node4 was a member with an empty log. Why did no candidate get its vote?
       choices:
         - node1 refilled its log before any election
         - empty nodes cannot vote
@@ -185,6 +185,7 @@ steps:
     seconds: 35
 
   - title: The same shortcut on a bad day
+    hides: verdicts
     say: |
       node3 is cut off for a while. Ann sets rent to *{node1.stateMachine.rent}*. node1 and node4 store [the
       entry](@node1.log.4) and form a majority, so Ann is told that her write succeeded.

@@ -1,7 +1,7 @@
 # The texts of replaced-disk.yaml in Chinese.
 title: 更换磁盘
 summary: 一个节点丢了磁盘，空着回来，却沿用旧名字；一次平安无事，另一次，一个已经确认的写入不见了。
-goal: 你能说出丢失磁盘的节点为什么必须换一个新名字回来，以及不这样做会丢掉什么。
+goal: 你能说出丢失磁盘的节点怎样才能安全地回来，以及走捷径可能丢掉什么。
 steps:
   - title: node2 的磁盘坏了
     say: |
@@ -55,7 +55,7 @@ steps:
 
   - title: 为什么平安无事？
     ask:
-      question: 有那么一会儿，node4 是空的，却仍有投票权。为什么没有候选人拿到它的票？
+      question: 有那么一会儿，node4 是一个日志为空的成员。为什么没有候选人拿到它的票？
       choices:
         - node1 抢先补齐了它
         - 空的节点不能投票

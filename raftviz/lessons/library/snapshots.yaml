@@ -176,9 +176,9 @@ steps:
 
   - title: Too far behind
     say: |
-      node1 sends its snapshot in an **InstallSnapshot** RPC, which carries the state, index {node1.snapshot.index} and
-      term {node1.snapshot.term}. The network delays the message. By the next heartbeat there is still no reply, so
-      node1 sends the snapshot again.
+      The links heal. node1 sends its snapshot in an **InstallSnapshot** RPC, which carries the state, index
+      {node1.snapshot.index} and term {node1.snapshot.term}. The network delays the message. By the next heartbeat there
+      is still no reply, so node1 sends the snapshot again.
 
       [Two copies](@message.InstallSnapshot.node1.node3) are now in flight to node3. Keep an eye on the slow one.
     sources: ["Raft §7, Figure 13"]

@@ -65,7 +65,7 @@ steps:
 
   - title: 落后太多
     say: |
-      node1 发送 **InstallSnapshot**：状态、索引 {node1.snapshot.index} 和任期 {node1.snapshot.term}。这条消息在网络中延迟了。到下一次心跳时 node1 仍没有得到回复，于是再发一次快照。
+      链路恢复。node1 发送 **InstallSnapshot**：状态、索引 {node1.snapshot.index} 和任期 {node1.snapshot.term}。这条消息在网络中延迟了。到下一次心跳时 node1 仍没有得到回复，于是再发一次快照。
 
       现在有[两份](@message.InstallSnapshot.node1.node3)正在发往 node3 的途中。请留意慢的那一份。
     notes: |

@@ -42,6 +42,7 @@ steps:
     seconds: 30
 
   - title: The seat is sold elsewhere
+    hides: verdicts
     say: |
       node1 is cut off. node2 wins the election for term {node2.term}, and Ann buys the seat through node2. [Her
       purchase](@node2.log.4) succeeds, so from now on no one should see an available seat.
@@ -239,7 +240,7 @@ steps:
   - title: Four conditions for a safe read
     say: |
       The [no-op entry](@node3.log.6) is committed, so node3 knows that [Ann's entry](@node3.log.5) is committed and
-      applies it. After a round of heartbeats, Bob reads {node3.stateMachine.seats}.
+      applies it. After a round of heartbeats, Bob reads {node3.stateMachine.seats}. Then node2 restarts.
 
       This procedure is known as **ReadIndex**. Before it replies, the leader must, in order:
 

@@ -83,7 +83,7 @@ steps:
 
   - title: 安全读取的四个条件
     say: |
-      [空操作条目](@node3.log.6)提交了，node3 由此知道 [Ann 的条目](@node3.log.5)也已提交，并应用了它。再经过一轮心跳，Bob 读到 {node3.stateMachine.seats}。
+      [空操作条目](@node3.log.6)提交了，node3 由此知道 [Ann 的条目](@node3.log.5)也已提交，并应用了它。再经过一轮心跳，Bob 读到 {node3.stateMachine.seats}。随后 node2 重启。
 
       这套流程叫作 **ReadIndex**。回复之前，领导者必须依次：
 

@@ -63,6 +63,7 @@ steps:
     seconds: 25
 
   - title: No reply
+    hides: verdicts
     say: |
       Now Ann wants to open the door. node1 appends her command at index 3. node2 stores it, but the message to node3 is
       lost. Before node2's acknowledgment arrives, node1 crashes and Ann's connection drops.
@@ -150,7 +151,7 @@ steps:
       who reads `door` now gets {node2.stateMachine.door}.
 
       Ann is still waiting, so she decides to retry. Resending a request until a reply arrives gives **at-least-once**
-      semantics: the command is executed, but possibly more than once.
+      semantics: the command is never lost.
     sources: ["dissertation §6.3, §6.4"]
     do:
       - read: {key: door, to: node2, client: bob}
@@ -231,8 +232,8 @@ steps:
 
   - title: Commands get serial numbers
     say: |
-      We turn on `client_sessions`. Each entry now records which client sent the command, along with a serial number. A
-      retry carries the same number as the original.
+      We restart node1 and turn on `client_sessions`. Each entry now records which client sent the command, along with a
+      serial number. A retry carries the same number as the original.
 
       Every node remembers each client's latest serial number and the response to that command. This record is called a
       **client session**, and it is part of the state machine. Ann [closes the door](@node2.stateMachine) with command
@@ -346,9 +347,9 @@ steps:
 
   - title: Logged twice, executed once
     say: |
-      There is one more case. Ann writes again, node1 stores the entry, and node3 crashes. node1 is elected, and Ann's
-      retry arrives *before* node1 has applied her entry. Her session does not show the new serial number yet, so node1
-      appends the command a second time.
+      node2 restarts, and we try one more case. Ann writes again, node1 stores the entry, and node3 crashes. node1 is
+      elected, and Ann's retry arrives *before* node1 has applied her entry. Her session does not show the new serial
+      number yet, so node1 appends the command a second time. Then node3 restarts.
 
       Both entries are committed, but only [the first](@node1.log.11) is executed. By the time a node gets to the
       [second entry](@node1.log.13), the serial number is in Ann's session, so the node skips the command.
