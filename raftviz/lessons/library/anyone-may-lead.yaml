@@ -84,7 +84,7 @@ steps:
   - title: What does Paxos do?
     mark: node3
     predict:
-      question: node3, whose log is empty, times out first. What state is it in 24 ms later?
+      question: node3, whose log is empty, times out first. What state is it in one round trip later?
       field: node3.state
       after: [{timeout: node3}, {advance: 24}]
       choices: [follower, preparing, leader]

@@ -34,7 +34,7 @@ steps:
 
   - title: 再看 Paxos
     predict:
-      question: 日志为空的 node3 先超时。24 毫秒之后，它是什么状态？
+      question: 日志为空的 node3 先超时。一次往返之后，它是什么状态？
       why: node2 没有见过高于 13 的提案编号，所以不比较日志就作出承诺。得到三个节点中两个的承诺后，node3 就成为领导者。
       wrong:
         follower: 在 Raft 里，node2 会拒绝。但接受者只有已经承诺过更高的编号，才会拒绝一个提案。

@@ -181,8 +181,8 @@ steps:
   - title: The epoch gets ahead of the history
     mark: [node1 2, node3]
     say: |
-      node1 wins the next election, because it has the more recent history. It starts epoch 3 and sends node3 the
-      missing transaction.
+      An election compares the nodes' epochs first, and then their last zxids. So node1 wins the next one. It starts
+      epoch 3 and sends node3 the missing transaction.
 
       node3 saves [epoch 3](@node3.epoch) first. It has not stored [x=2](@node1.log.2) yet, and it has not acknowledged
       anything. If it keeps running for a moment, all will be well.

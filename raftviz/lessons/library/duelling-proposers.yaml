@@ -61,7 +61,9 @@ steps:
   - title: node1 tries again
     mark: node2
     predict:
-      question: Just before the promises reach node2, node1 starts ballot 21. What state is node2 in 18 ms later?
+      question: |
+        Messages take 12 ms. Just before the promises reach node2, node1 starts ballot 21. What state is node2 in 18 ms
+        later?
       field: node2.state
       after: [{timeout: node1}, {advance: 18}]
       choices: [acceptor, preparing, proposing]

@@ -19,7 +19,7 @@ steps:
 
   - title: node1 再试一次
     predict:
-      question: 给 node2 的承诺快要到了。就在这时，node1 以编号 21 发起提案。18 毫秒之后，node2 是什么状态？
+      question: 每条消息需要 12 毫秒。给 node2 的承诺快要到了。就在这时，node1 以编号 21 发起提案。18 毫秒之后，node2 是什么状态？
       why: node2 收到承诺，提议了一个值。接着 node1 的 Prepare 到达，提案编号更高。node2 作出承诺，也就放弃了自己的提案。
       wrong:
         preparing: node2 不再等承诺了，它们已经到了，它也提议了一个值。只是时间不够，其他节点还来不及接受这个值。

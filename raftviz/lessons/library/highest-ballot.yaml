@@ -56,6 +56,7 @@ steps:
     seconds: 30
 
   - title: Bob tries the other side
+    hides: verdicts
     mark: node3
     say: |
       Bob asks node3 for coffee. node3 starts ballot {node3.ballot} and [gets promises](@node4.promised) from node4 and

@@ -161,7 +161,7 @@ steps:
         "null": |
           You might expect the consistency check to fail. But it compares only an index and a term, and both match.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 2 and 5"]
-    mark: node3 1
+    mark: [node1 1, node3 1]
     notes: |
       Ask who counts the replicas. Only the leader does, so a lying leader could even announce a commit without any.
     seconds: 35
