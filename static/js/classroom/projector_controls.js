@@ -123,7 +123,8 @@ export function createProjectorControls(dispatch) {
       hide(closeInspect, !model || model.tab === model.screen.panel);
       if (!model) return;
       COMMANDS.forEach(({ when }, i) => hide(buttons[i], when?.(model) === false));
-      const { joining, challenge } = model.classroom;
+      const { joining, challenge, taught, question } = model.classroom;
+      attr(forward, 'data-polling', taught && Boolean(question?.open));
       const move = joining || challenge ? null : model.move;
       text(forward, forwardLabel(move ? 'lesson.next' : FORWARD.label, move));
     },
