@@ -19,11 +19,13 @@ export function createQuorumNotice(root) {
   return {
     update(model, previous) {
       const { options } = model.view;
-      if (previous?.view.options === options && previous.nodes === model.nodes) return;
+      if (previous?.view.options === options && previous.nodes === model.nodes && previous.screen === model.screen)
+        return;
       hide(notice, !hasQuorumSizes(options));
       if (notice.hidden) return;
       root.hidden = false;
-      const { sizes, warning } = describeQuorums(model.protocol, options, votersOf(model).length);
+      const { sizes, warning: verdict } = describeQuorums(model.protocol, options, votersOf(model).length);
+      const warning = model.screen.hidden.includes('verdicts') ? '' : verdict;
       toggle(notice, 'unsafe', Boolean(warning));
       text(label, t(warning ? 'quorum.unsafe' : 'quorum.title'));
       text(detail, sizes);

@@ -1,76 +1,73 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import { newRound } from '../../../static/js/store/prediction_round.js';
-import { createCaption } from '../../../static/js/views/caption.js';
-import { describeCluster } from '../../../static/js/views/stage/summary.js';
-import { openRoom } from '../room_page.js';
-import { openLesson } from './verdicts.js';
+import { t } from '../../../static/js/lib/i18n.js';
+import { commitLimitText } from '../../../static/js/views/parts/verdicts.js';
+import { withoutRepeats } from '../../../static/js/views/parts/waiting.js';
+import { createWhy } from '../../../static/js/views/why.js';
+import { all, openRoom, texts } from '../room_page.js';
 
-test('the chosen value is hidden from the step before its question until the answer', async () => {
-  const { uiState, verdictsAt } = await openLesson('one-value');
-  assert.deepEqual(
-    [3, 4, 5].map((step) => verdictsAt(step).includes('chosen')),
-    [true, false, false],
-  );
-  uiState.answers[5] = 0;
-  assert.ok(verdictsAt(5).includes('chosen'));
-});
+const SETTLE = { advance: 300 };
+const write = (key, value) => ({ write: { key, value, client: key } });
 
-test('Show everything overrides a step, but not an open question', async () => {
-  const { uiState, verdictsAt } = await openLesson('two-sides');
-  assert.deepEqual(verdictsAt(1), []);
-  uiState.everything = true;
-  assert.ok(verdictsAt(1).includes('side'));
-  assert.deepEqual(verdictsAt(2), []);
-});
+/** Draws the answer to a question about node1's commitIndex, given the waits `found`. */
+function askCommitIndex(room, found = []) {
+  const model = room.model();
+  const root = document.body.appendChild(document.createElement('div'));
+  createWhy(root, () => {}).update({
+    ...model,
+    question: { kind: 'field', node: 'node1', field: 'commitIndex', at: model.seq },
+    waits: { branch: model.branch, found, problem: null },
+  });
+  return root;
+}
 
-test('in a class, the verdicts wait for the reveal, whether or not the student has answered', async () => {
-  const { uiState, verdictsAt } = await openLesson('two-sides');
-  for (const answers of [{}, { 2: 1 }]) {
-    uiState.answers = answers;
-    const shown = ['open', 'revealed'].map((state) => {
-      const progress = { step: 2, questions: { 2: { state, id: 1 } } };
-      uiState.classroom = { ...uiState.classroom, progress, poll: { id: 1, step: 2, open: state === 'open' } };
-      return verdictsAt(2).includes('side');
-    });
-    assert.deepEqual(shown, [false, true]);
+for (const protocol of ['raft', 'multipaxos', 'zab']) {
+  test(`in ${protocol}, the answer about commitIndex starts with the next entry and names it`, async () => {
+    const room = await openRoom({ sandbox: { protocol, options: {}, nodes: 3, seed: 1 } });
+    await room.run({ advance: 1000 }, write('x', 1), SETTLE, write('y', 2), SETTLE);
+    const { seq } = room
+      .model()
+      .events.findLast(({ kind, node }) => node === 'node1' && ['log_appended', 'accepted'].includes(kind));
+    const appended = { model: () => ({ ...room.model(), seq }) };
+    for (const verdict of ['committed', 'open', 'lost']) {
+      const root = askCommitIndex(appended, [{ about: ['entry', 'node1', 2, 2], say: ['x', {}], verdict }]);
+      const [headline, badge] = texts('.why-answer, .why-verdict, .why-chain', root);
+      for (const shown of [headline, badge]) assert.match(shown, /y=2 .* 2/);
+    }
+    const range = askCommitIndex(appended, [{ about: ['entry', 'node1', 1, 2], say: ['x', {}], verdict: 'open' }]);
+    assert.match(texts('.why-verdict', range)[0], /x=1 .* 1 .* y=2 .* 2/);
+  });
+}
+
+test('without a next entry, the answer about commitIndex gives the state of the node', async () => {
+  const room = await openRoom({ sandbox: { protocol: 'raft', options: {}, nodes: 3, seed: 1 } });
+  assert.equal(all('.why-chain', askCommitIndex(room)).length, 0);
+  const steps = { empty: { advance: 1000 }, end: write('x', 1), down: { crash: 'node1' } };
+  for (const [reason, command] of Object.entries(steps)) {
+    await room.run(command, SETTLE);
+    const expected = t(`why.limit.${reason}`, { node: 'node1', field: 'commitIndex' });
+    assert.deepEqual(texts('.why-answer', askCommitIndex(room)), [expected]);
   }
 });
 
-test('a question that shows the verdicts keeps its violation, and hides nothing else', async () => {
-  const { model, verdictsAt } = await openLesson('lying-node');
-  assert.ok(verdictsAt(6).includes('banner'));
-  assert.deepEqual(model().screen.hidden, []);
+test('a write is explained once, under its verdict', () => {
+  const client = (id, index) => ({ about: ['client', id], say: ['waits.write', { entry: 'x=1', index }] });
+  const entry = { about: ['entry', 'node1', 1, 2], say: ['waits.entry', {}], verdict: 'open' };
+  const others = [client('bob', 2), client('cat', 3), entry];
+  const clients = { ann: { to: 'node1' }, bob: { to: 'node2' }, cat: { to: 'node1' } };
+  assert.deepEqual(withoutRepeats([client('ann', 2), ...others], clients), others);
 });
 
-test('an unknown outcome is drawn and described as an open request until the answer', async () => {
-  const { uiState, model, verdictsAt } = await openLesson('leader-crash');
-  assert.deepEqual(verdictsAt(3), []);
-  const asking = describeCluster(model());
-  uiState.answers[3] = 0;
-  assert.deepEqual(verdictsAt(3), ['unknown']);
-  const answered = describeCluster(model());
-  assert.ok(asking.startsWith(answered) && asking !== answered);
+test('a restart that the answer about the cluster offers is not offered again', () => {
+  const down = (node) => ({ about: ['node', node], say: ['zab.waits.down', { node }], helps: [{ restart: node }] });
+  const cluster = { about: ['cluster'], say: ['peer.down.many', {}], helps: [{ restart: 'a' }] };
+  assert.deepEqual(withoutRepeats([cluster, down('a'), down('b')], {}), [cluster, down('b')]);
 });
 
-test("a sandbox withholds its situation during a teacher's poll and until a free prediction is scored", async () => {
-  const { uiState, model } = await openRoom({ sandbox: { nodes: 3 } });
-  const root = document.createElement('div');
-  const caption = createCaption(root, () => {});
-  const explain = (event) => (event.say === model().situation.say ? { text: 'The situation' } : null);
-  let shown = null;
-  function isShown(change) {
-    Object.assign(uiState, change);
-    const next = { ...model(), explain };
-    caption.update(next, shown);
-    shown = next;
-    return root.textContent.includes('The situation');
-  }
-  const { classroom } = uiState;
-  assert.equal(isShown({ classroom: { ...classroom, poll: { id: 1, open: true } } }), false);
-  assert.equal(isShown({ classroom }), true);
-  assert.equal(isShown({ round: newRound() }), false);
-  const turn = { mark: 'right', to: model().seq, changes: [] };
-  assert.equal(isShown({ round: { ...newRound(), turn } }), true);
+test("no reason is guessed for the commitIndex of a user's program", async () => {
+  const model = (await openRoom({ sandbox: { nodes: 3, seed: 1 } })).model();
+  const question = { kind: 'field', node: 'node1', field: 'commitIndex', at: model.seq };
+  assert.notEqual(commitLimitText(model, question), '');
+  assert.equal(commitLimitText({ ...model, session: { ...model.session, program: {} } }, question), '');
 });

@@ -7,6 +7,7 @@ import { createModel, createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { createClientTimeline } from '../../../static/js/views/client_timeline.js';
+import { createQuorumNotice } from '../../../static/js/views/quorum_notice.js';
 import { createViolation } from '../../../static/js/views/violation.js';
 import { useHappyDom } from '../happy_dom.js';
 import { all, request, texts } from '../room_page.js';
@@ -24,6 +25,7 @@ const VERDICTS = {
   replaced: () => texts('.node > title').some((name) => name.includes(t('role.replaced'))),
   unknown: () => all('.client[data-outcome=unknown]').length > 0,
   alarm: () => all('.card-alarm, .card-disputed').length > 0,
+  quorums: () => all('.quorum-notice.unsafe:not([hidden])').length > 0,
   banner: () => all('.violation-banner').length > 0,
   history: () => all('.history-operation').some((each) => each.textContent.startsWith('✗')),
 };
@@ -41,14 +43,14 @@ export async function openLesson(lesson) {
   document.body.replaceChildren();
   const root = () => document.body.appendChild(document.createElement('div'));
   const stages = SIZES.map(() => createStaticStage(root()));
-  const views = [createViolation(root(), () => {}), createClientTimeline(root())];
+  const views = [createViolation(root(), () => {}), createClientTimeline(root()), createQuorumNotice(root())];
   const model = () => createModel(store, player, lessonPlayer, uiState, () => null);
   let shown = null;
 
-  /** Draws a 0-based step, and lists the verdicts on the page. */
-  function verdictsAt(step) {
+  /** Draws a 0-based step, and lists the verdicts on the page. `beside` draws it as a compared run. */
+  function verdictsAt(step, beside = false) {
     lessonPlayer.go(step);
-    const next = model();
+    const next = beside ? { ...model(), lesson: null, step: -1, besideStep: store.lesson().steps[step] } : model();
     stages.forEach((stage, i) => stage.draw(next, SIZES[i]));
     for (const view of views) view.update(next, shown);
     shown = next;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import { request } from '../room_page.js';
-import { VERDICT_NAMES, openLesson } from './verdicts.js';
+import { VERDICT_NAMES, openLesson } from './withheld_verdicts.js';
 
 test('no lesson shows a verdict beside an open question, and the verdicts return with the answer', async () => {
   const returned = new Set();

@@ -1,0 +1,76 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import { newRound } from '../../../static/js/store/prediction_round.js';
+import { createCaption } from '../../../static/js/views/caption.js';
+import { describeCluster } from '../../../static/js/views/stage/summary.js';
+import { openRoom } from '../room_page.js';
+import { openLesson } from './withheld_verdicts.js';
+
+test('the chosen value is hidden from the step before its question until the answer', async () => {
+  const { uiState, verdictsAt } = await openLesson('one-value');
+  assert.deepEqual(
+    [3, 4, 5].map((step) => verdictsAt(step).includes('chosen')),
+    [true, false, false],
+  );
+  uiState.answers[5] = 0;
+  assert.ok(verdictsAt(5).includes('chosen'));
+});
+
+test('Show everything overrides a step, but not an open question', async () => {
+  const { uiState, verdictsAt } = await openLesson('two-sides');
+  assert.deepEqual(verdictsAt(1), []);
+  uiState.everything = true;
+  assert.ok(verdictsAt(1).includes('side'));
+  assert.deepEqual(verdictsAt(2), []);
+});
+
+test('in a class, the verdicts wait for the reveal, whether or not the student has answered', async () => {
+  const { uiState, verdictsAt } = await openLesson('two-sides');
+  for (const answers of [{}, { 2: 1 }]) {
+    uiState.answers = answers;
+    const shown = ['open', 'revealed'].map((state) => {
+      const progress = { step: 2, questions: { 2: { state, id: 1 } } };
+      uiState.classroom = { ...uiState.classroom, progress, poll: { id: 1, step: 2, open: state === 'open' } };
+      return verdictsAt(2).includes('side');
+    });
+    assert.deepEqual(shown, [false, true]);
+  }
+});
+
+test('a question that shows the verdicts keeps its violation, and hides nothing else', async () => {
+  const { model, verdictsAt } = await openLesson('lying-node');
+  assert.ok(verdictsAt(6).includes('banner'));
+  assert.deepEqual(model().screen.hidden, []);
+});
+
+test('an unknown outcome is drawn and described as an open request until the answer', async () => {
+  const { uiState, model, verdictsAt } = await openLesson('leader-crash');
+  assert.deepEqual([verdictsAt(3), verdictsAt(3, true)], [[], []]);
+  const asking = describeCluster(model());
+  uiState.answers[3] = 0;
+  assert.deepEqual([verdictsAt(3), verdictsAt(3, true)], [['unknown'], ['unknown']]);
+  const answered = describeCluster(model());
+  assert.ok(asking.startsWith(answered) && asking !== answered);
+});
+
+test("a sandbox withholds its situation during a teacher's poll and until a free prediction is scored", async () => {
+  const { uiState, model } = await openRoom({ sandbox: { nodes: 3 } });
+  const root = document.createElement('div');
+  const caption = createCaption(root, () => {});
+  const explain = (event) => (event.say === model().situation.say ? { text: 'The situation' } : null);
+  let shown = null;
+  function isShown(change) {
+    Object.assign(uiState, change);
+    const next = { ...model(), explain };
+    caption.update(next, shown);
+    shown = next;
+    return root.textContent.includes('The situation');
+  }
+  const { classroom } = uiState;
+  assert.equal(isShown({ classroom: { ...classroom, poll: { id: 1, open: true } } }), false);
+  assert.equal(isShown({ classroom }), true);
+  assert.equal(isShown({ round: newRound() }), false);
+  const turn = { mark: 'right', to: model().seq, changes: [] };
+  assert.equal(isShown({ round: { ...newRound(), turn } }), true);
+});
