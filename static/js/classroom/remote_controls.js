@@ -11,14 +11,14 @@ import { answerCount } from './poll.js';
 /** @typedef {{label: import('../lib/i18n.js').TranslationKey, actions: Action[], disabled?: boolean}} Control */
 
 /**
- * Returns what the class is doing. An open question covers a challenge, which covers a question's results.
+ * Returns what the class is doing. The room sends a question only while it is on top, so it covers a challenge.
  * @param {State} model
  * @returns {RemoteMode}
  */
 export function remoteMode({ classroom: { question, dismissed, challenge, joining, ended: isOver }, lesson, ended }) {
   if (isOver) return 'ended';
   if (joining) return 'joining';
-  if (question && question.id > dismissed && (question.open || !challenge)) return 'question';
+  if (question && question.id > dismissed) return 'question';
   if (challenge) return 'challenge';
   if (!lesson) return 'sandbox';
   return ended ? 'summary' : 'step';
@@ -107,9 +107,10 @@ export function mainDetail({ classroom: { question, upcoming, people = 0 }, less
 }
 
 /** Returns the line that says what the class has left and can return to, if anything. @param {State} model */
-export function waitingText({ classroom: { detour, progress, joining, ended } }) {
+export function waitingText({ classroom: { detour, progress, joining, ended, challenge, question } }) {
   if (joining || ended) return '';
   if (progress?.waiting) return t('remote.aside.own', { count: progress.waiting });
+  if (challenge && question) return t('remote.aside.challenge');
   if (detour?.lesson) return t('remote.aside.lesson');
   const aside = Object.entries(progress?.questions ?? {}).findLast(([, { state }]) => state === 'aside');
   return aside ? t('remote.aside.poll', { step: Number(aside[0]) + 1 }) : '';

@@ -16,6 +16,15 @@ export function classActivity({ joining, question, dismissed, challenge, acts },
 }
 
 /**
+ * Returns whether the join screen would interrupt the class. Starting at a step, even one with a poll, is one change.
+ * @param {Classroom} classroom
+ */
+export function isUnderWay({ answered, detour, challenge, poll, people = 0, progress }) {
+  const hasOwnPoll = poll !== null && poll.step === undefined;
+  return Boolean(answered || detour || challenge || hasOwnPoll || (people > 0 && (progress?.version ?? 0) > 1));
+}
+
+/**
  * Returns whether this page is a projector on which a challenge or a practice question has replaced the cluster.
  * @param {Classroom} classroom
  */

@@ -17,6 +17,7 @@ import { createLastPicture } from '../controllers/last_picture.js';
 import { withLessonActions } from '../controllers/lesson_actions.js';
 import { createLessonUrlSync } from '../controllers/lesson_url.js';
 import { openNextLesson } from '../controllers/next_lesson.js';
+import { isUnderWay } from '../lib/class_activity.js';
 import { createDispatch } from '../lib/dispatch.js';
 import { presentedDraft } from '../lib/draft.js';
 import { prefetchEngine } from '../lib/engine.js';
@@ -337,14 +338,14 @@ if (problem) {
   room.start();
 }
 
-/** Presents, from the join screen if there is a class. The parameter is removed, so that a reload does not interrupt. */
+/** Presents, from the join screen if a class is starting. The parameter is removed, so that a reload does not interrupt. */
 function showProjector() {
   const url = new URL(location.href);
   url.searchParams.delete('screen');
   history.replaceState(history.state, '', url);
   if (store.role() !== 'presenter' || store.session()?.challenge) return;
   dispatch({ type: 'project', on: true });
-  if (uiState.classroom.taught) dispatch({ type: 'showJoin', on: true });
+  if (uiState.classroom.taught && !isUnderWay(uiState.classroom)) dispatch({ type: 'showJoin', on: true });
 }
 
 /** @returns {string[]} The cluster state at the cursor, as lines of text. */

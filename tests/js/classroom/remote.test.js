@@ -28,9 +28,10 @@ const offered = (model) =>
     .filter(({ disabled }) => !disabled)
     .map(({ actions }) => actions.map(({ type }) => type).join(' '));
 
-test('an open question covers a challenge, which covers the results', () => {
+test('a question and its results cover a challenge', () => {
   assert.equal(remoteMode(state({ question: QUESTION, challenge: CHALLENGE })), 'question');
-  assert.equal(remoteMode(state({ question: { ...QUESTION, open: false }, challenge: CHALLENGE })), 'challenge');
+  assert.equal(remoteMode(state({ question: { ...QUESTION, open: false }, challenge: CHALLENGE })), 'question');
+  assert.equal(remoteMode(state({ challenge: CHALLENGE })), 'challenge');
   assert.equal(remoteMode(state({ question: { ...QUESTION, open: false }, dismissed: 1 })), 'step');
 });
 

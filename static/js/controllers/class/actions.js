@@ -90,6 +90,9 @@ const NAVIGATION_ACTIONS = new Set([
 /** The navigation actions that become presses, which the room judges. */
 const PRESS_ACTIONS = new Set(['forward', 'next', 'back']);
 
+/** The actions that close a menu on the projector, where it would hide their effect. */
+const DEMO_ACTIONS = new Set([...PRESS_ACTIONS, 'command', 'gesture', 'move', 'play', 'pause', 'toggle', 'wholeStep']);
+
 /** Other actions whose result a teacher shares with the class. */
 const VIEW_ACTIONS = new Set([
   'select',
@@ -194,6 +197,7 @@ export function withClassActions(page, handlers) {
     const handler = /** @type {(action: unknown) => void} */ (all[type]);
     all[type] = (/** @type {unknown} */ action) => {
       if (NAVIGATION_ACTIONS.has(type) && !PRESS_ACTIONS.has(type) && hidesCluster(classroom())) return;
+      if (DEMO_ACTIONS.has(type) && (classroom().projecting || classroom().remote)) uiState.selection = null;
       if (isTeacher()) sharing.setOwn(true);
       else if (NAVIGATION_ACTIONS.has(type)) student.stopFollowing();
       handler(action);

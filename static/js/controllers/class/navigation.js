@@ -78,7 +78,7 @@ export function createClassNavigation(context, { press, isPending, mayGoBack }, 
     const { joining, challenge, projecting, question } = classroom();
     if (!isTeaching()) moveLocally();
     else if (joining) press('unjoin');
-    else if (projecting && challenge) {
+    else if (projecting && challenge && !question) {
       if (challenge.replay) requests.showSolution({ type: 'showSolution', number: null });
     } else if (store.lesson() || (question && question.step === undefined)) press(button);
     else moveLocally();

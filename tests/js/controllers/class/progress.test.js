@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
+import { remoteMode, waitingText } from '../../../../static/js/classroom/remote_controls.js';
+import { isUnderWay } from '../../../../static/js/lib/class_activity.js';
 import { PROGRESS_KEY, createProgress } from '../../../../static/js/lib/lesson_progress.js';
 import { lessonMenu } from '../../../../static/js/views/parts/header_menus.js';
 import { revealLimit } from '../../../../static/js/views/parts/reveal_limit.js';
@@ -338,4 +340,57 @@ test("the teacher's own poll waits under a question and a challenge, and no key 
   assert.equal(await teacher.act('forward'), '1 results');
   assert.equal(await teacher.act('forward'), '1 vote');
   assert.deepEqual([shownPoll(student).id, shownPoll(teacher).answers], [id, 1]);
+  await student.rejoin();
+  assert.equal(student.uiState.classroom.votes[id], 1);
+});
+
+test("a poll's results stay on top of a challenge, on the remote and for the projector's Next", async () => {
+  const { teacher, remote } = await startClass();
+  await teacher.act('project', { on: true });
+  await remote.act('setChallenge', { id: 'two-leaders' });
+  assert.equal(waitingText(remote.model()), '');
+  await remote.act('askClass', SIDE_QUESTION);
+  assert.equal(await remote.act('forward'), '0 results');
+  assert.equal(remoteMode(remote.model()), 'question');
+  assert.notEqual(waitingText(remote.model()), '');
+  assert.equal(await teacher.act('back'), '0 results');
+  assert.equal(await teacher.act('next'), '0 challenge');
+  assert.equal(remoteMode(remote.model()), 'challenge');
+});
+
+test('a class is under way once it has a vote, a poll of its own or a challenge, or has moved with students', async () => {
+  for (const [page, action, people, expected] of [
+    ['teacher', ['escape'], 1, false],
+    ['teacher', ['back'], 0, false],
+    ['teacher', ['back'], 1, true],
+    ['teacher', ['askClass', SIDE_QUESTION], 0, true],
+    ['teacher', ['setChallenge', { id: 'two-leaders' }], 0, true],
+    ['student', ['replyClass', { choice: 1 }], 0, true],
+  ]) {
+    const pages = await startClass(2);
+    await pages[page].act(...action);
+    const { classroom } = (await pages.join('presenter')).uiState;
+    assert.equal(isUnderWay({ ...classroom, people }), expected, action[0]);
+  }
+});
+
+test("a tool or a clicker closes a node's menu on the projector, but not on the ordinary page", async () => {
+  const selection = { kind: 'node', id: 'node1' };
+  const { teacher, remote } = await startClass();
+  const crash = (node) => ['gesture', { commands: [{ crash: node }] }];
+  await teacher.act('select', { selection });
+  await teacher.act(...crash('node2'));
+  assert.deepEqual(teacher.uiState.selection, selection);
+  await teacher.act('project', { on: true });
+  for (const [page, action] of [
+    [teacher, crash('node3')],
+    [teacher, ['pause']],
+    [teacher, ['back']],
+    [teacher, ['forward']],
+    [remote, ['pause']],
+  ]) {
+    await teacher.act('select', { selection });
+    await page.act(...action);
+    assert.equal(teacher.uiState.selection, null, action[0]);
+  }
 });
