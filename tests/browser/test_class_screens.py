@@ -9,7 +9,7 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import BrowserContext, Locator, expect
+from playwright.sync_api import BrowserContext, Locator, Route, expect
 
 from tests.browser.classroom import (
     PHONE,
@@ -431,3 +431,31 @@ def test_student_who_did_not_vote_sees_only_revealed_answers_on_return(
     press_forward(remote, "Next step")
     student.wait_for("model.step === 3 && model.classroom.question?.open")
     expect(answer).to_have_count(0)
+
+
+def test_sandbox_class_survives_reopening_its_screens(context: Context, server: Server) -> None:
+    teacher, code = start_class(context(cold=True), server, "/sandbox?play=yes")
+    close_dialog(teacher)
+    url = f"{server.url}/room/{teacher.model('room')}"
+    student = join(context(**PHONE).new_page(), server, code).page
+    paused = student.locator(".class-paused")
+    expect(student.locator("[data-screen=student] .caption-now")).to_be_visible()
+    expect(paused).to_be_hidden()
+    teacher.page.evaluate("void raftviz.dispatch({type: 'pause'})")
+    expect(paused).to_be_visible()
+    words, arrow = (student.locator(x).bounding_box() for x in (".caption-text", "#caption-more"))
+    assert words is not None
+    assert arrow is not None
+    assert words["x"] + words["width"] <= arrow["x"]
+
+    teacher.page.evaluate("void raftviz.dispatch({type: 'askPractice', kind: 'vote'})")
+    teacher.wait_for("model.classroom.poll")
+    teacher.page.goto(f"{url}?screen=projector")
+    expect(teacher.page.locator("[data-screen=projector][data-activity=vote]")).to_be_attached()
+
+    held: list[Route] = []
+    teacher.page.route("**/class*.css*", lambda route: held.append(route))
+    teacher.page.goto(f"{url}?screen=remote", wait_until="commit")
+    expect(teacher.page.locator("html[data-screen=remote]")).to_be_attached()
+    expect(teacher.page.locator("#desk")).to_be_hidden()
+    teacher.page.unroute_all()

@@ -150,7 +150,7 @@ def test_editor_opens_its_lesson_in_the_running_class(
 
     write("Mien")
     editor.press("Open in class")
-    editor.page.get_by_role("button", name="Leader election").click()
+    editor.page.get_by_role("button", name=f"{code[:3]} {code[3:]}").click()
     for screen in (teacher, student):
         expect(screen.page.get_by_role("heading", name="Mien", level=1)).to_be_attached()
         screen.wait_until_open()

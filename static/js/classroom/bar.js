@@ -56,6 +56,8 @@ export function createClassBar(root, dispatch) {
    */
   const button = (label, action, attributes) => createButton(t(label), () => dispatch(action), attributes);
   const statusText = html('p', { class: 'class-words', role: 'status' });
+  // It is outside the status, so that a screen reader does not announce each step.
+  const paused = html('strong', { class: 'class-paused', text: t('class.projector.paused') });
   const code = createButton([], () => dispatch({ type: 'teach' }), {
     class: 'class-code',
     title: t('class.code.hint'),
@@ -73,7 +75,7 @@ export function createClassBar(root, dispatch) {
   const home = html('a', { class: 'button primary', text: t('class.return') });
   const resume = createButton([], () => dispatch({ type: 'endDetour' }), { class: 'primary' });
   const space = html('span', { class: 'header-space' });
-  root.append(statusText, code, people, space, resume, ask, challenge, project, own, home, back);
+  root.append(statusText, paused, code, people, space, resume, ask, challenge, project, own, home, back);
 
   return {
     update(model, screen) {
@@ -88,6 +90,7 @@ export function createClassBar(root, dispatch) {
       const target = classroom.acts.includes('cut') ? 'class.acts.hint' : 'class.acts.hint.node';
       const hint = status === 'acts' ? ` ${t(target)}` : '';
       text(statusText, closed ? t(`veil.${status}`) : `${t(`class.${status}`, facts)}${hint}`);
+      hide(paused, status !== 'with' || model.lesson !== null || model.playing || classroom.question !== null);
       text(code, classroom.code ? formatJoinCode(classroom.code) : '');
       text(people, t('class.people', { count: classroom.people ?? 0 }));
       const solved = classroom.challenge && t('class.challenge.solved', { count: classroom.challenge.solved });

@@ -1,5 +1,6 @@
 /** The editor's dialog that opens the draft in one of this browser's running classes. */
 
+import { formatJoinCode } from '../classroom/bar.js';
 import { createButton, firstClickOnly, html, text, toggle } from '../lib/dom.js';
 import { messageOf } from '../lib/error_text.js';
 import { language, t } from '../lib/i18n.js';
@@ -52,9 +53,11 @@ export function showClassDialog(draft) {
     toggle(status, 'failed', Boolean(problem));
   }
 
-  const classes = runningClasses().map(({ room, title, at }) =>
+  const classes = runningClasses().map(({ room, title, at, code }) =>
     createButton(
-      [title, at && dates.format(at)].filter(Boolean).join(' · '),
+      [title, code && t('remote.code', { code: formatJoinCode(code) }), at && dates.format(at)]
+        .filter(Boolean)
+        .join(' · '),
       firstClickOnly(() => choose(room)),
       { class: 'multiline' },
     ),

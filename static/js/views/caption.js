@@ -32,6 +32,7 @@ const INPUTS = /** @type {const} */ ([
   'playing',
   'situation',
   'screen',
+  'classroom',
 ]);
 
 /**
@@ -63,6 +64,17 @@ const withBoldNames = (sentence, nodes) =>
  */
 const isQuiet = ({ session }, { kind, data }) =>
   kind === 'invariant_violated' || (kind === 'command' && 'settle' in data.command && session.challenge);
+
+/**
+ * Returns the phrase for "Now". The projector has no suggestion to point out an old leader, so it names one itself.
+ * @param {Model} model
+ * @param {import('../types.js').Situation} situation
+ * @returns {import('../types.js').Say}
+ */
+function nowPhrase({ classroom }, { say, headline, outlook, stale }) {
+  if (outlook !== 'commits' || stale.length !== 1 || !classroom.projecting) return say;
+  return ['help.sentences', { a: { say: headline }, b: { say: ['waits.cluster.stale', { node: stale[0] }] } }];
+}
 
 /** @param {Model} model @param {WireEvent} notable @returns {Last} */
 function describeEvent(model, notable) {
@@ -173,11 +185,8 @@ export function createCaption(root, dispatch) {
     const hintText = t(openingHint(model));
     attr(root, 'data-now', hasNow);
     attr(root, 'data-step', last === stop?.words && nodes.length <= MAX_NODES_IN_TWO_LINES);
-    nowLine.draw(
-      situation ? (model.explain(/** @type {WireEvent} */ ({ say: situation.say, kind: '' }))?.text ?? '') : '',
-      nodes,
-      true,
-    );
+    const now = situation && model.explain(/** @type {WireEvent} */ ({ say: nowPhrase(model, situation), kind: '' }));
+    nowLine.draw(now?.text ?? '', nodes, true);
     lastLine.draw(last?.text || (hasSituation ? hintText : ''), nodes, hasNow && Boolean(last?.text));
     const lastTopic = last && whyTopic('event', last.seq);
     topic = hasSituation || !lastTopic ? whyTopic('all') : lastTopic;

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { classStatus } from '../../../static/js/classroom/bar.js';
+import { classStatus, createClassBar } from '../../../static/js/classroom/bar.js';
 import { emptyClassroom } from '../../../static/js/store/classroom.js';
+import { useHappyDom } from '../happy_dom.js';
 
 const POSITION = /** @type {any} */ ({});
 const SOLVING = { challenge: { id: 2 }, following: true };
@@ -37,3 +38,20 @@ for (const { who, role = 'viewer', connection = 'open', expected, ...classroom }
     assert.equal(classStatus(model), expected);
   });
 }
+
+test('a student is told when the cluster is paused, but not at a lesson step or in a poll', () => {
+  useHappyDom();
+  const root = document.createElement('div');
+  const bar = createClassBar(root, () => {});
+  const classroom = { ...emptyClassroom(), following: true };
+  for (const [fields, expected] of [
+    [{}, true],
+    [{ playing: true }, false],
+    [{ lesson: {} }, false],
+    [{ role: 'presenter' }, false],
+    [{ classroom: { ...classroom, question: {} } }, false],
+  ]) {
+    bar.update({ role: 'viewer', classroom, lesson: null, playing: false, ...fields }, 'student');
+    assert.equal(!root.querySelector('.class-paused').hidden, expected);
+  }
+});

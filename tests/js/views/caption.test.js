@@ -46,6 +46,17 @@ for (const protocol of ['raft', 'multi-paxos', 'zab']) {
   });
 }
 
+test('on the projector, Now names an old leader beside the new one', async () => {
+  const { room, show } = await openCaption();
+  const { leader, stale } = room.model().situation;
+  const projected = () => show({ classroom: { ...room.model().classroom, projecting: true } }).now;
+  assert.deepEqual([stale, projected()], [[], show().now]);
+  await room.run({ isolate: leader }, SECOND, SECOND);
+  const oldLeader = explain({ say: ['waits.cluster.stale', { node: leader }] }).text;
+  assert.ok(projected().includes(oldLeader) && projected().includes(room.model().situation.leader));
+  assert.ok(!show().now.includes(oldLeader));
+});
+
 test('Last is the latest notable event during playback, and the step at a paused cursor', async () => {
   const { room, show, follower } = await openCaption();
   await room.run({ crash: follower }, SECOND);

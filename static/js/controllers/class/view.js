@@ -48,12 +48,13 @@ export function createClassView({ model, ask, uiState, changed }, dispatch) {
       if (!bar) return;
       const shown = hasClass(now.classroom, now.role) && now.room !== null;
       hide(bar, !shown);
+      const screen = classScreen(now);
+      // The ordinary page must not show while the remote loads.
+      attr(document.documentElement, 'data-screen', parts || screen === 'remote' ? screen : null);
       if (parts) {
-        const screen = classScreen(now);
-        attr(document.documentElement, 'data-screen', screen);
         setProjectorMode('presenting', screen === 'projector');
         parts.update(now, screen);
-      } else if ((shown || classScreen(now)) && !loading) {
+      } else if ((shown || screen) && !loading) {
         loading = true;
         load().catch(() => (loading = false)); // Retry on the next frame.
       }
