@@ -9,7 +9,7 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import BrowserContext, Locator, Route, expect
+from playwright.sync_api import BrowserContext, Locator, expect
 
 from tests.browser.classroom import (
     PHONE,
@@ -453,8 +453,7 @@ def test_sandbox_class_survives_reopening_its_screens(context: Context, server: 
     teacher.page.goto(f"{url}?screen=projector")
     expect(teacher.page.locator("[data-screen=projector][data-activity=vote]")).to_be_attached()
 
-    held: list[Route] = []
-    teacher.page.route("**/class*.css*", lambda route: held.append(route))
+    teacher.page.route("**/class*.css*", lambda _: None)  # The styles never arrive.
     teacher.page.goto(f"{url}?screen=remote", wait_until="commit")
     expect(teacher.page.locator("html[data-screen=remote]")).to_be_attached()
     expect(teacher.page.locator("#desk")).to_be_hidden()
