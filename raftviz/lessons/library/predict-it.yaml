@@ -337,8 +337,8 @@ steps:
 
   - title: Too far behind
     say: |
-      S2 missed an entry. In the meantime, S4 has taken [a snapshot](@S4.snapshot) through index {S4.commitIndex} and
-      discarded the entries it covers.
+      S2 missed an entry, and is connected again. In the meantime, S4 has taken [a snapshot](@S4.snapshot) through index
+      {S4.commitIndex} and discarded the entries it covers.
     predict:
       question: |
         The network has healed. S4 sends its next heartbeat, and all messages are delivered. What ends up in S2's log?

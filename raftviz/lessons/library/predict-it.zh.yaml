@@ -119,7 +119,7 @@ steps:
 
   - title: 落后太多
     say: |
-      S2 错过了一个条目。在此期间，S4 做了到索引 {S4.commitIndex} 为止的[快照](@S4.snapshot)，并删掉了到那里为止的日志。
+      S2 错过了一个条目，现在已重新连通。在此期间，S4 做了到索引 {S4.commitIndex} 为止的[快照](@S4.snapshot)，并删掉了到那里为止的日志。
     predict:
       question: 链路已经恢复。接下来，S4 发出下一次心跳，所有消息都送达。这时 S2 的日志里有什么？
       why: |
