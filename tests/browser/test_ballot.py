@@ -21,7 +21,8 @@ def test_choices_are_in_view_or_announced(context: Context, server: Server) -> N
 
         ballot.ask(question={"text": "Which?", "choices": [f"{n} long" * 25 for n in range(6)]})
         assert "F" in ballot.hidden_choices()
-        more.click()
+        box = more.bounding_box()  # `click` would first scroll, which can hide the button.
+        more.page.touchscreen.tap(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
         expect(more).to_be_hidden()
         assert "F" not in ballot.hidden_choices()
 

@@ -56,8 +56,13 @@ export function createClassBar(root, dispatch) {
    */
   const button = (label, action, attributes) => createButton(t(label), () => dispatch(action), attributes);
   const statusText = html('p', { class: 'class-words', role: 'status' });
-  // It is outside the status, so that a screen reader does not announce each step.
-  const paused = html('strong', { class: 'class-paused', text: t('class.projector.paused') });
+  // It is silent, so that a screen reader does not announce each step.
+  const paused = html('strong', {
+    class: 'class-paused',
+    role: 'status',
+    'aria-live': 'off',
+    text: t('class.projector.paused'),
+  });
   const code = createButton([], () => dispatch({ type: 'teach' }), {
     class: 'class-code',
     title: t('class.code.hint'),
