@@ -109,20 +109,21 @@ def test_draft_resumes_after_a_fix_and_restarts_with_other_steps(join: Join, ser
 def test_draft_is_never_the_next_lesson_and_a_bad_one_changes_nothing(join: Join) -> None:
     lecture = start_lecture(join(), join(), join())
     teacher, welcome = lecture.teacher, {"room": lecture.room, "token": lecture.token}
-    before = rejoin(teacher, welcome)["class"]
+    laptop = join()  # One connection would exceed its rate limit.
+    before = rejoin(laptop, welcome)["class"]
     assert teacher.error("goto", {"draft": source({"titel": "Typo"})})["code"] == "lesson"
     assert teacher.error("goto", {"draft": LEADERS})["kind"] == "lecture.challenge"
     assert teacher.error("goto", {"draft": "a", "lesson": "election"})["kind"] == "message.goto"
     assert lecture.student.error("goto", {"draft": source(ELECT)})["code"] == "forbidden"
-    assert rejoin(teacher, welcome)["class"] == before
+    assert rejoin(laptop, welcome)["class"] == before
 
     draft = {"draft": source(ELECT, name=LESSONS[1])}
     for target in (draft, {"lesson": LESSONS[0]}, draft):
         teacher.request_ok("goto", {**target, "keep": True})
-        assert rejoin(teacher, welcome)["class"]["upcoming"]["id"] == LESSONS[1]
+        assert rejoin(laptop, welcome)["class"]["upcoming"]["id"] == LESSONS[1]
     assert teacher.request_ok("notes", {"language": "en"})["steps"] == []
     teacher.request_ok("next", {"lesson": LESSONS[1], "keep": True})
-    after = rejoin(teacher, welcome)
+    after = rejoin(laptop, welcome)
     assert "draft" not in after["session"] and "revision" not in after["class"]
 
 
