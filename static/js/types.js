@@ -139,7 +139,7 @@
  * @property {number} serial
  * @property {{op: string, key: string, value?: any, [field: string]: any}} request
  * @property {NodeId} to
- * @property {'waiting'|'ok'|'failed'|'unknown'} outcome
+ * @property {'waiting'|'ok'|'failed'|'unknown'|'withheld'} outcome Only the stage uses 'withheld'.
  * @property {any} value
  * @property {NodeId|null} hint The leader, as far as the contacted node knows.
  * @property {number} sent The send time, µs.

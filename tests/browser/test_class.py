@@ -183,7 +183,7 @@ def test_vote_is_confirmed_only_after_a_killed_server_returns(
     expect(teacher.page.locator(".class-answered")).to_contain_text("1 of 1")
     assert student.model(f"lesson.steps[{step}].predict.answer") is None
 
-    teacher.page.locator(".class-question .primary").first.click()
+    teacher.page.locator(".class-question .primary:visible").first.click()
     student.wait_for(f"model.lesson.steps[{step}].predict.why && model.aside")
     expect(student.page.locator(".class-choice[data-mark=right]")).to_be_visible()
     teacher.page.locator(".class-code").click()

@@ -9,6 +9,7 @@ import { forwardLabel } from '../lib/next_button.js';
 import { blankScreen, isBlankKey } from '../ui/blank_screen.js';
 import { TEXT_FIELDS } from '../ui/character_keys.js';
 import { actionFor } from '../ui/keys.js';
+import { markMoveFrom } from '../views/parts/lesson_buttons.js';
 
 /** @import { Action, Model } from '../types.js' */
 
@@ -64,6 +65,7 @@ export function createProjectorControls(dispatch) {
       { class: 'plain' },
     ),
   );
+  markMoveFrom(buttons[COMMANDS.indexOf(FORWARD)], dispatch);
   const root = html('nav', { class: 'projector-controls overlay', 'aria-label': t('talk.present') }, buttons);
   // A clicked button would keep the focus, and with it the strip on screen, during the next key presses.
   root.addEventListener('mousedown', (event) => event.preventDefault());

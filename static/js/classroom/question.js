@@ -173,9 +173,10 @@ export function createQuestionCard({ dispatch, richText, saveAnswers, showError,
     const [wrong, right] = ['wrong', 'right'].map((mark) => list.querySelector(`[data-mark="${mark}"]`));
     if (!right?.parentElement) return;
     const boxOf = (/** @type {Element} */ element) => element.getBoundingClientRect();
-    root.scrollTop += boxOf(right.parentElement).bottom - boxOf(ends).top;
-    // The end of the reason gives way to the mistake, but its start does not.
-    const covered = boxOf(title).bottom - boxOf(wrong ?? right).top;
+    const marked = [right, wrong ?? right].map((each) => boxOf(each.parentElement ?? each));
+    root.scrollTop += Math.max(...marked.map(({ bottom }) => bottom)) - boxOf(ends).top;
+    // If both do not fit, the correct choice and the start of its reason stay in view.
+    const covered = boxOf(title).bottom - Math.min(boxOf(right).top, boxOf(wrong ?? right).top);
     const spare = boxOf(ends).top - boxOf(right).bottom - REASON_START;
     root.scrollTop -= Math.max(0, Math.min(covered, spare));
   }

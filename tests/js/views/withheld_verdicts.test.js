@@ -44,14 +44,14 @@ test('a question that shows the verdicts keeps its violation, and hides nothing 
   assert.deepEqual(model().screen.hidden, []);
 });
 
-test('an unknown outcome is drawn and described as an open request until the answer', async () => {
+test('an unknown outcome is hidden until the answer, and its request is never said to be waiting', async () => {
   const { uiState, model, verdictsAt } = await openLesson('leader-crash');
   assert.deepEqual([verdictsAt(3), verdictsAt(3, true)], [[], []]);
   const asking = describeCluster(model());
   uiState.answers[3] = 0;
   assert.deepEqual([verdictsAt(3), verdictsAt(3, true)], [['unknown'], ['unknown']]);
   const answered = describeCluster(model());
-  assert.ok(asking.startsWith(answered) && asking !== answered);
+  assert.equal(asking, answered);
 });
 
 test("a sandbox withholds its situation during a teacher's poll and until a free prediction is scored", async () => {

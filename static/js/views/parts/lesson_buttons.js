@@ -16,7 +16,7 @@ const GUARD_TIME = 400;
  * @param {HTMLElement} button
  * @param {import('../../types.js').Dispatch} dispatch
  */
-function markMoveFrom(button, dispatch) {
+export function markMoveFrom(button, dispatch) {
   let [isPointed, isFocused] = [false, false];
   /** @param {boolean} pointed @param {boolean} focused */
   function set(pointed, focused) {

@@ -32,6 +32,7 @@ function truncate(text, maxLength) {
  */
 export function lastMessageText(client, brief = false) {
   const question = brief ? '' : truncate(requestText(client), 15);
+  if (client.outcome === 'withheld') return question;
   if (client.outcome === 'waiting' && (client.attempt ?? 1) > 1) {
     return t('client.retry', { asked: question, attempt: client.attempt ?? 1 });
   }
@@ -53,16 +54,16 @@ export function lastMessageText(client, brief = false) {
 const briefText = (client) => lastMessageText(client, true).replace(/^\s+|[\s:：]+$/g, '');
 
 /**
- * Returns the clients as the stage shows them. While verdicts are hidden, a request with an unknown outcome is open.
+ * Returns the clients as the stage shows them. While verdicts are hidden, a request with an unknown outcome has no status.
  * @param {Pick<Model, 'view'|'screen'>} model
  * @returns {Record<string, ClientView>}
  */
-export function shownClients({ view: { clients }, screen }) {
+function shownClients({ view: { clients }, screen }) {
   if (!screen.hidden.includes('verdicts')) return clients;
   return Object.fromEntries(
     Object.entries(clients).map(([id, each]) => [
       id,
-      each.outcome === 'unknown' ? { ...each, outcome: 'waiting', attempt: 1 } : each,
+      each.outcome === 'unknown' ? { ...each, outcome: 'withheld' } : each,
     ]),
   );
 }
@@ -74,6 +75,7 @@ export function shownClients({ view: { clients }, screen }) {
  */
 function hasArrow(model, { id, to, done, outcome }) {
   if (done === null) return true;
+  if (outcome === 'withheld') return false;
   if (outcome !== 'unknown' && model.view.nodes[to]?.crashed) return false;
   const step = model.lesson?.steps[model.step];
   if (!step) return model.time - done < RESPONSE_DURATION;

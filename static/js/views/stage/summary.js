@@ -4,7 +4,6 @@ import { connectedGroups } from '../../geometry/sides.js';
 import { text } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { requestText } from '../parts/request_text.js';
-import { shownClients } from './clients.js';
 import { describeLogAndStore } from './log_description.js';
 import { describeNode, joinParts } from './node_description.js';
 
@@ -29,7 +28,7 @@ export function describeCluster(model, { withLogs = false } = {}) {
     return joinParts(describeNode(id, model), ...log);
   });
   const partition = sides.length > 1 ? [t('stage.sides', { count: sides.length, sides: joinParts(...sides) })] : [];
-  const waiting = Object.values(shownClients(model))
+  const waiting = Object.values(model.view.clients)
     .filter(({ outcome }) => outcome === 'waiting')
     .map((client) => t('stage.waiting', { request: requestText(client), node: client.to }));
   return [...partition, ...nodes, ...waiting].map((says) => t('node.sentence', { says })).join(' ');
