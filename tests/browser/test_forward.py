@@ -61,6 +61,7 @@ def test_healing_in_the_first_lesson_commits_the_write_on_simple_cards(open_room
     room.wait_for("model.trying")
     room.tools().get_by_role("button", name="Heal").click()
     room.wait_for("Object.values(model.view.nodes).every((node) => node.stateMachine.x === 2)")
+    hidden.remove("verdicts")  # Only the step hides them.
     assert (button.bounding_box(), room.model("screen.hidden")) == (place, hidden)
     expect(room.page.locator(".lesson-body > .lesson-text")).to_have_text(prompt)
     expect(title).not_to_have_text(heading)
