@@ -100,6 +100,7 @@ def test_every_listed_shortcut_works(open_room: Open) -> None:
     for key in ("f", "F5"):
         page.keyboard.press(key)
         expect(page.locator("html[data-screen=projector]")).to_be_attached()
+        room.wait_for("document.fullscreenElement !== null")
         page.keyboard.press("Escape")
         expect(page.locator("html[data-screen=projector]")).to_have_count(0)
         room.wait_for("!document.fullscreenElement")

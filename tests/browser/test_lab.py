@@ -54,7 +54,7 @@ def test_program_shows_its_output_and_recovers_from_a_bad_edit(
     expect(page.locator(".menu-more")).to_be_in_viewport(ratio=0.9)
     page.keyboard.press("Escape")
     expect(page.locator("#caption samp")).to_have_text("<b>timed out</b>")
-    page.locator("#caption button").click()
+    page.locator(".caption-event").click()
     expect(page.locator("#panel-why pre")).to_have_text("<b>timed out</b>")
     room.do("advance: 100", "crash: 'node3'")
 

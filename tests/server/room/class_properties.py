@@ -56,7 +56,8 @@ class ClassProperties:
             step, current = fields["step"], self._versions[max(self._versions)]
             poll = self._latest.get((self._lesson, step))
             jumped_over = poll is None and step < current["step"] + current["ended"]
-            assert jumped_over or poll in self._ended - self._repeated, EARLY
+            # A question that was skipped without votes is no longer listed, and will be asked again.
+            assert jumped_over or (poll in self._ended and str(step) in current["questions"]), EARLY
 
     def on_class(self, state: Json, to_student: bool) -> None:
         """Check a class state as the room sends it."""
