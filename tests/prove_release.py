@@ -46,7 +46,11 @@ INTENDED: dict[str, str] = {
     r"^\[stage 6\]\[tags\]\[0\] was 'unimplemented', and is 'inapplicable'": "The tag of 0.5.0 comes first.",
     r"\[say\]\[0\] was .*\.(kept|behind|old_term|capped|waiting|gap)'$": "A rule holds a node back.",
     r"\[say\]\[0\] was .*(applied.*\.failed|\.cas\.absent)'$": "A compare-and-set says more.",
-    r"\[say\]\[1\]\[(to|acceptors|term)\] is missing": "Those sentences have other placeholders.",
+    r"\[say\]\[1\]\[(to|acceptors|term|type)\] is missing": "Those sentences have other placeholders.",
+    r"\[say\]\[0\] was '(paxos|zab)\.delivered.*, and is '\1\.delivered\.": "A reply says what it means.",
+    r"\[say\]\[1\]\[groups\] was ": "A partition's sides are named in words.",
+    r"\[(shows|hides)\]\[anyOf\]": "A step can show or hide the verdicts.",
+    r"^\[/api/(search/|lessons).*\[(body|goal)\] was ": "Lessons are reworded.",
 }
 """Patterns of differences that break nothing, with the reason. Empty this after a release."""
 
