@@ -90,7 +90,7 @@ class Progress:
         self._streak = saved["streak"] if saved else None
         self._parked = saved["parked"] if saved else None
         self._layers = saved.get("layers", []) if saved else []
-        """What is open on top of the lesson, from the bottom up."""
+        """The layers that cover the lesson, from the bottom up."""
         self._visits = saved.get("visits", {}) if saved else {}
         questions.shown = questions.find(saved["shown"] if saved else None)
         self.json = self._to_json()
@@ -367,9 +367,10 @@ class Progress:
 
         The polls that the class can no longer return to are closed.
         """
-        visit = Visit(screen=self.screen, polls=self._polls, layers=self._layers, steps="")
         if left:
-            self._visits[left.id] = {**visit, "steps": left.steps}
+            self._visits[left.id] = Visit(
+                screen=self.screen, polls=self._polls, layers=self._layers, steps=left.steps
+            )
         earlier = self._visits.pop(entered.id, None) if entered else None
         if not (earlier and entered and earlier["steps"] == entered.steps):
             earlier = Visit(screen=screen_at(0), polls={}, layers=[], steps="")
