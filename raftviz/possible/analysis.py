@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
-from itertools import combinations, pairwise
+from dataclasses import dataclass, field
+from itertools import combinations, count, pairwise
 from typing import Any, Literal, NamedTuple
 
 from raftviz.errors import ClusterError, format_user_value, suggestion_params
@@ -19,6 +19,7 @@ from raftviz.raft.reachability import find_strict_impossibility
 from raftviz.simulation import Simulation
 from raftviz.validation import match_name
 
+MIN_ROWS = 3
 MAX_NUMBER = 999_999
 MAX_VALUE_CHARACTERS = 20
 
@@ -63,6 +64,8 @@ class Analysis:
     """A simulation that starts from the state."""
     is_reached: bool = False
     """Whether some run is known to reach the state. The grid is small, or has a witness."""
+    run: Simulation | None = field(default=None, kw_only=True)
+    """A Raft run from empty logs that ends with these logs and terms, if one was found."""
 
     @property
     def possible(self) -> bool:
@@ -89,7 +92,8 @@ def analyze(
 
     For "raft", each line has a node's name and the term of each entry, such as "S1: 1 1 2", and may
     add "term=3" and "commit=2". For "paxos", each line is an acceptor, such as "A: promised=4
-    accepted=2 value=X". `options` are protocol options, such as quorum sizes.
+    accepted=2 value=X". `options` are protocol options, such as quorum sizes. One or two rows are
+    judged as part of a cluster of three, and get empty nodes added if that changes the verdict.
 
     Raise ClusterError if the text cannot be read, and OptionError if an option is invalid.
     """
@@ -97,7 +101,20 @@ def analyze(
     require_grid_protocol(protocol)
     if not isinstance(text, str):
         raise ClusterError(kind="grid.shape", where="logs", value=format_user_value(text))
-    return analyze_rows(parse_grid(text, protocol), protocol, options or {})
+    rows = parse_grid(text, protocol)
+    analysis = analyze_rows(rows, protocol, options or {})
+    if len(rows) >= MIN_ROWS:
+        return analysis
+    padded = analyze_rows(pad_rows(rows, protocol), protocol, options or {})
+    return analysis if padded.verdict == analysis.verdict else padded
+
+
+def pad_rows(rows: Sequence[Row], protocol: str, size: int = MIN_ROWS) -> list[Row]:
+    """Return `rows`, with empty rows added until there are `size`."""
+    taken = {row.name for row in rows}
+    names = (f"S{number}" for number in count(len(rows) + 1) if f"S{number}" not in taken)
+    blank = dict.fromkeys(FIELDS[protocol], "")
+    return [*rows, *(Row(next(names), (), blank) for _ in range(size - len(rows)))]
 
 
 def require_grid_protocol(protocol: str) -> None:
@@ -109,7 +126,7 @@ def require_grid_protocol(protocol: str) -> None:
 
 
 def analyze_rows(rows: Sequence[Row], protocol: str, options: Mapping[str, object]) -> Analysis:
-    """Analyze parsed rows as `analyze` does."""
+    """Analyze parsed rows as `analyze` does, but without adding any."""
     if not rows:
         raise ClusterError(kind="grid.empty", where="logs")
     names = [row.name for row in rows]
@@ -128,9 +145,11 @@ def analyze_rows(rows: Sequence[Row], protocol: str, options: Mapping[str, objec
         except ClusterError as found:
             failed.append(Analysis(given, found, None))
         else:
-            return Analysis(
-                given, None, simulation, not options and _is_reached(fresh, typed, given)
-            )
+            if options:
+                return Analysis(given, None, simulation)
+            run = find_witness(given) if protocol == "raft" else None
+            is_reached = run is not None or _is_proved(fresh, typed, given)
+            return Analysis(given, None, simulation, is_reached, run=run)
     if tolerated := next((each for each in failed if each.opens_in_sandbox), None):
         return tolerated
     _check_spelling(rows)
@@ -163,12 +182,12 @@ def _start(fresh: Simulation, given: Given, options: Mapping[str, object]) -> Si
     return simulation
 
 
-def _is_reached(fresh: Simulation, typed: Given, given: Given) -> bool:
-    """Return whether a state that breaks no rule is known to be reachable."""
+def _is_proved(fresh: Simulation, typed: Given, given: Given) -> bool:
+    """Return whether a state that breaks no rule is known to be reachable without a run."""
     if _is_in_range(fresh.protocol, typed):
         return True
     if fresh.protocol == "raft":
-        return find_witness(given) is not None
+        return False
     for ranked in _rank_ballots(given) if len(given) == COMPARED_NODES else ():
         with suppress(ClusterError):  # The run may need a gap that this ranking has closed.
             _start(fresh, ranked, {})
@@ -220,14 +239,14 @@ def _number(cell: str, row: Row) -> int:
 
 def _raft_state(row: Row) -> dict[str, Any]:
     state: dict[str, Any] = {"log": [_number(cell, row) for cell in row.log if cell]}
-    for field, name in (("term", "term"), ("commit", "commitIndex")):
-        if row.fields[field]:
-            state[name] = _number(row.fields[field], row)
+    for column, name in (("term", "term"), ("commit", "commitIndex")):
+        if row.fields[column]:
+            state[name] = _number(row.fields[column], row)
     return state
 
 
 def _acceptor(row: Row) -> dict[str, Any]:
-    promised, accepted, value = (row.fields[field] for field in FIELDS["paxos"])
+    promised, accepted, value = (row.fields[column] for column in FIELDS["paxos"])
     state: dict[str, Any] = {"promised": _number(promised, row)} if promised else {}
     ballot = _number(accepted or "0", row)
     if bool(ballot) != bool(value):

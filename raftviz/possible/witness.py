@@ -1,24 +1,23 @@
 """Search for a witness: a Raft run that starts with empty logs and ends in a given state.
 
-Only the replayed run counts, so a poor plan can miss a witness but cannot invent one.
+Only the simulated run counts, so a poor plan can miss a witness but cannot invent one.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from contextlib import suppress
-from itertools import islice, product
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from raftviz.errors import Error
+from raftviz.engine.core.rng import stream
+from raftviz.possible.plan import Goal, Log, PlannedTerm, find_plan
+from raftviz.practice.runs import Run
 from raftviz.protocols.base import NodeId
+from raftviz.raft.types import Role
 from raftviz.simulation import Simulation
-from raftviz.utils.yielding import yield_point
+from raftviz.utils.yielding import yield_between, yield_point
 
-MAX_PLANS = 6
 MAX_TERM = 30
 
-Log = list[int]
 States = Mapping[NodeId, Mapping[str, Any]]
 
 
@@ -26,94 +25,74 @@ def find_witness(given: States) -> Simulation | None:
     """Return a run that ends with the terms, logs and commit indexes in `given`, if one is found."""
     if any(each["term"] > MAX_TERM or each.get("commitIndex") for each in given.values()):
         return None
-    # A term's leader holds the longest log that ends in that term.
-    prefixes = [each["log"][: n + 1] for each in given.values() for n in range(len(each["log"]))]
-    longest = {log[-1]: log for log in sorted(prefixes, key=lambda log: (log[-1], len(log)))}
-    candidates = [_candidates(given, log) for log in longest.values()]
-    for leaders in islice(product(*candidates), MAX_PLANS):
-        with suppress(Error):  # A command that the cluster rejects only rules out this plan.
-            run = _replay(given, list(zip(leaders, longest.values(), strict=True)))
-            if all(_has_state(run, node, state) for node, state in given.items()):
-                return run
-    return None
+    goals = {node: Goal(tuple(state["log"]), state["term"]) for node, state in given.items()}
+    plan = find_plan(goals)
+    if plan is None:
+        return None
+    options = {"max_entries_per_append": 1} if _splits_inherited_entries(plan) else {}
+    run = Run(stream(0, "witness"), list(given), options=options)
+    for planned in plan:
+        _elect(run, planned, [node for node in goals if goals[node].term == planned.term])
+        _write_and_replicate(run, planned)
+        run.drop_messages()
+    for node, goal in goals.items():
+        if "commitIndex" in given[node] and run.state(node).volatile.commit_index:
+            run.reboot(node)
+        _reach_term(run, node, goal.term)
+    run.drop_messages()
+    reached = {node: Goal(tuple(run.log(node)), run.term(node)) for node in goals}
+    return run.sim.fork() if reached == goals else None  # `run.sim` is released with `run`.
 
 
-def _candidates(given: States, log: Log) -> list[NodeId]:
-    """Return the nodes that could have written `log`, starting with those that still hold it."""
-    able = [
-        node
-        for node, state in given.items()
-        if state["term"] >= log[-1] and not _starts_with(log[:-1], state["log"])
-    ]
-    return sorted(able, key=lambda node: not _starts_with(given[node]["log"], log))
+def _splits_inherited_entries(plan: Sequence[PlannedTerm]) -> bool:
+    """Return whether a follower must get only some of the entries that its leader inherited."""
+    before: Mapping[NodeId, Log] = {}
+    for planned in plan:
+        inherited = len(before.get(planned.leader, ()))
+        for node, log in planned.logs.items():
+            if log != before.get(node, ()) and len(log) < inherited:
+                return True
+        before = planned.logs
+    return False
 
 
-def _replay(given: States, reigns: list[tuple[NodeId, Log]]) -> Simulation:
-    """Let each leader write its log. Nodes get entries as late as they can, to stay able to vote."""
-    run = Simulation(list(given), timers="manual", options={"max_entries_per_append": 1})
-    needs = [(node, state["log"], state["term"]) for node, state in given.items()]
-    needs += [(node, [each for each in log if each < log[-1]], log[-1] - 1) for node, log in reigns]
-    for position, (leader, log) in enumerate(reigns):
-        term = log[-1]
-        _raise_term(run, leader, term)
-        for voter in given:
-            if voter != leader and given[voter]["term"] >= term:
-                _exchange(run, leader, voter)
-        for _ in range(log.count(term)):
-            run.do({"write": {"key": "x", "value": term, "to": leader}})
-        later = [each for _, each in reigns[position + 1 :]]
-        for node, wanted, deadline in needs:
-            can_wait = any(each[-1] <= deadline and _starts_with(each, wanted) for each in later)
-            if node != leader and term <= deadline and _starts_with(log, wanted) and not can_wait:
-                _replicate(run, leader, node, wanted)
-    for node, state in given.items():
-        _raise_term(run, node, state["term"])
-    return run
+def _elect(run: Run, planned: PlannedTerm, staying: Sequence[NodeId]) -> None:
+    """Elect a term's leader. The nodes that are `staying` in the term also hear of it."""
+    _reach_term(run, planned.leader, planned.term)
+    for node in run.others(planned.leader):
+        if node in planned.voters or node in staying:
+            run.do({"deliver": {"from": planned.leader, "to": node, "type": "RequestVote"}})
+            run.deliver(node, planned.leader)
 
 
-def _raise_term(run: Simulation, node: NodeId, term: int) -> None:
-    """Restart a node, which resets its commit index, and let it time out until it is in `term`."""
-    run.do({"crash": node})
-    run.do({"restart": node})
-    for _ in range(term - run.state(node)["term"]):
-        _drop_all(run)
-        run.do({"timeout": node})
+def _reach_term(run: Run, node: NodeId, term: int) -> None:
+    """Let a node time out until it is in `term`. A reply from a later term saves some timeouts."""
+    while run.term(node) < term:
+        yield_point()
+        run.drop_messages()
+        is_leader = run.state(node).role is Role.LEADER
+        own = run.term(node) if is_leader else run.term(node) + 1
+        ahead = [each for each in run.nodes if own < run.term(each) < term]
+        if is_leader and not ahead:
+            run.reboot(node)
+            continue
+        run.do({"heartbeat" if is_leader else "timeout": node})
+        if ahead:
+            peer = max(ahead, key=run.term)
+            run.deliver(node, peer)
+            run.deliver(peer, node)
 
 
-def _replicate(run: Simulation, leader: NodeId, node: NodeId, wanted: Log) -> None:
-    """Send one AppendEntries at a time. Each index takes at most one rejection and one success."""
-    for _ in range(2 * len(_log(run, leader))):
-        if _starts_with(_log(run, node), wanted):
-            return
-        _drop_all(run)
-        run.do({"heartbeat": leader})
-        _exchange(run, leader, node)
-
-
-def _exchange(run: Simulation, sender: NodeId, receiver: NodeId) -> None:
-    yield_point()
-    run.do({"deliver": {"from": sender, "to": receiver}})
-    run.do({"deliver": {"from": receiver, "to": sender}})
-
-
-def _drop_all(run: Simulation) -> None:
-    yield_point()
-    with suppress(Error):  # Nothing may be in flight.
-        run.do({"drop": "all"})
-
-
-def _has_state(run: Simulation, node: NodeId, state: Mapping[str, Any]) -> bool:
-    found = run.state(node)
-    return (found["term"], found["commitIndex"], _log(run, node)) == (
-        state["term"],
-        0,
-        state["log"],
-    )
-
-
-def _log(run: Simulation, node: NodeId) -> Log:
-    return [entry["term"] for entry in run.state(node)["log"]]
-
-
-def _starts_with(log: Log, prefix: Log) -> bool:
-    return log[: len(prefix)] == prefix
+def _write_and_replicate(run: Run, planned: PlannedTerm) -> None:
+    """Write a term's entries. Each follower is served as soon as the leader has what it needs."""
+    leader = planned.leader
+    inherited = len(run.log(leader))
+    for length in yield_between(range(inherited, len(planned.logs[leader]) + 1)):
+        if length > inherited:
+            run.write(leader)
+        for node in run.others(leader):
+            wanted = list(planned.logs[node])
+            while len(wanted) <= length and run.log(node) != wanted:
+                yield_point()
+                run.deliver(leader, node)
+                run.deliver(node, leader)

@@ -57,13 +57,20 @@ class Run:
     `Simulation(**run.setup)` and `run.commands` replay it. `run.sim` works only while `run` exists.
     """
 
-    def __init__(self, rng: Stream, size: int = 5, max_log: int = MAX_LOG) -> None:
+    def __init__(
+        self,
+        rng: Stream,
+        nodes: int | Sequence[str] = 5,
+        max_log: int = MAX_LOG,
+        *,
+        options: Mapping[str, object] | None = None,
+    ) -> None:
         self.rng = rng
         self.max_log = max_log
-        self.setup: dict[str, Any] = {"nodes": size, "options": FIGURE_2}
+        self.setup: dict[str, Any] = {"nodes": nodes, "options": {**FIGURE_2, **(options or {})}}
         self.sim = owned_simulation(self, self.setup)
         self.nodes = self.sim.node_ids
-        self.majority = size // 2 + 1
+        self.majority = len(self.nodes) // 2 + 1
         self.commands: list[Mapping[str, Any]] = []
 
     def state(self, node: str) -> NodeState:

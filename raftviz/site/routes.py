@@ -156,6 +156,7 @@ FORWARDED = {
     "banks.download",
     "challenges.source",
     "challenges.solution",
+    "possible.run",
     # These also have files, for the most common requests.
     "possible.page",
     "practice.question",

@@ -24,6 +24,14 @@ def test_logs_are_typed_checked_and_opened_in_a_sandbox(context, server):
     expect(page.locator("#answer")).to_be_focused()
     expect(cell(page, "S1, index 7")).to_have_attribute("data-verdict", "open")
 
+    page.get_by_role("button", name="Watch it").click()
+    page.get_by_role("slider").press("End")
+    expect(page.locator("dialog .watch-outcome")).to_be_visible()
+    expect(page.locator("dialog .node")).to_have_count(5)
+    page.keyboard.press("Escape")
+    expect(page.locator("dialog")).to_have_count(0)
+    expect(page.locator("#watch")).to_be_focused()
+
     cell(page, "S5, index 1").focus()
     page.keyboard.press("ArrowUp")
     page.keyboard.press("ArrowRight")

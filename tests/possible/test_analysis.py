@@ -247,7 +247,6 @@ def test_small_grids_agree_with_the_exhaustive_models() -> None:
     ("protocol", "inside", "outside"),
     [
         ("raft", "1; 1; 1", "1; 1; 1; 1"),
-        ("raft", "1; 1; 1", "1; 1"),
         ("raft", "5; 5; 5", "6; 6; 6"),
         ("raft", "1 1 1; 1; 1", "1 1 1 1; 1; 1"),
         ("raft", "1 term=3; 1; 1", "1 term=4; 1; 1"),

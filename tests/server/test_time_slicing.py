@@ -168,6 +168,8 @@ ROUTES = {
     "manual.search": "/api/search/manual.json",
     "manual.normalize": "/docs",
     "possible.page": "/possible?logs=" + ";".join([",".join(map(str, range(1, 31)))] * 9),
+    "possible.run": "/api/possible/run.json?logs="
+    + ";".join([",".join(map(str, range(1, 31)))] * 9),
     "practice.home": "/practice",
     "practice.page": "/practice/election",
     "practice.question": "/api/practice/1/election/7301.zh.json",

@@ -136,7 +136,10 @@ def test_is_this_possible_keeps_one_engine_and_shows_links_as_text(page: Page) -
     page.locator("[type=submit]").click()
     expect(page.locator("#answer")).to_be_focused()
     expect(page.locator("#answer a")).to_have_attribute("href", re.compile(r"^/full/sandbox/\?"))
+    page.locator("#watch").click()
+    expect(page.locator(".watch .node").first).to_be_visible()
     page.go_back()
+    expect(page.locator(".watch")).to_have_count(0)
     expect(page.locator("#bars > *")).to_be_visible()
 
     page.evaluate("query => history.pushState(null, '', query)", f"?protocol={MARKUP}")

@@ -18,6 +18,7 @@ from raftviz.i18n.practice_text import Text
 from raftviz.practice.figure8 import pick_case
 from raftviz.practice.question import Choice, Note, Proof, Question, Row
 from raftviz.practice.runs import Run, pick, shuffled
+from raftviz.practice.story import tell_elections
 from raftviz.raft.reachability import find_strict_impossibility
 
 Grid = dict[str, dict[str, Any]]
@@ -60,7 +61,8 @@ def generate(seed: int) -> Question:
     size = pick(rng, (3, 5, 5))
     is_possible, proofs = case == "possible", []
     if is_possible:
-        run, story = _play(rng, size)
+        run = _play(rng, size)
+        story = [election for election, *_ in tell_elections(run.sim).values()]
         grid, feedback = _grid(run), _Feedback(Text("possible.verdict.yes"), story, ())
         proofs = [Proof(caption=Text("possible.proof"), setup=run.setup, commands=run.commands)]
     else:
@@ -86,24 +88,15 @@ def generate(seed: int) -> Question:
     )
 
 
-def _play(rng: Stream, size: int) -> tuple[Run, list[Text]]:
-    """Return a run that leaves divergent logs, and a sentence about each of its terms."""
-    run, story = Run(rng, size, _MAX_LOG), []
+def _play(rng: Stream, size: int) -> Run:
+    """Return a run that leaves divergent logs."""
+    run = Run(rng, size, _MAX_LOG)
     for _ in range(rng.between(3, 4)):
         electable = shuffled(rng, run.electable())
         leader = min(electable, key=run.log_end) if rng.chance(0.7) else electable[0]
-        inherited = len(run.log(leader))
         run.play_term(leader, writes=pick(rng, (1, 1, 2)))
         run.drop_messages()
-        term = run.term(leader)
-        voters = [
-            node
-            for node in run.others(leader)
-            if run.term(node) == term and run.state(node).persistent.voted_for == leader
-        ]
-        count = len(run.log(leader)) - inherited
-        story.append(Text("possible.story", term=term, leader=leader, voters=voters, added=count))
-    return run, story
+    return run
 
 
 def _grid(run: Run) -> Grid:
@@ -113,7 +106,7 @@ def _grid(run: Run) -> Grid:
 def _break_rule(rng: Stream, size: int, rule: str) -> tuple[Grid, ClusterError]:
     """Return a real grid after one edit that breaks `rule`, and the error that says so."""
     while True:
-        run, _ = _play(rng, size)
+        run = _play(rng, size)
         seen = [_grid(run)]
         for _ in range(_EDITS_PER_RUN):
             grid = _grid(run)

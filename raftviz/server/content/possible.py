@@ -5,12 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from itertools import count, groupby
+from itertools import groupby
 
 from raftviz.errors import Error
 from raftviz.i18n.errors import as_full_sentence, format_hint, format_template
-from raftviz.possible.analysis import Analysis, analyze_rows
+from raftviz.possible.analysis import MIN_ROWS, Analysis, analyze_rows, pad_rows
 from raftviz.possible.grid import FIELDS, Row, format_grid, parse_grid
+from raftviz.practice.story import tell_story
 from raftviz.protocols.quorums import Quorums
 from raftviz.server.content.sandbox import DEFAULT_NODES, MIN_NODES
 from raftviz.server.http.ui_texts import translate
@@ -60,17 +61,19 @@ class GridPage:
     quorums: Quorums | None = None
     entries: dict[str, list[str]] = field(default_factory=dict)
     """Descriptions of the entries with each verdict."""
+    story: list[str] = field(default_factory=list)
+    """A run that reaches the state, with one line per term."""
 
 
 def build_page(text: str, protocol: str, options: Mapping[str, object], language: str) -> GridPage:
     """Parse and analyze the grid in `text`. Invalid input is reported on the page, not raised."""
     size = MIN_NODES if PROTOCOLS[protocol].single_decree else DEFAULT_NODES
-    page = GridPage(_padded([], protocol, size), text)
+    page = GridPage(pad_rows([], protocol, size), text)
     try:
         rows = parse_grid(text, protocol)
         if not rows:
             return page
-        page.rows = _padded(rows, protocol, MIN_NODES)
+        page.rows = pad_rows(rows, protocol)
         page.text = format_grid(page.rows)
         analysis = analyze_rows(page.rows, protocol, options)
     except Error as error:
@@ -85,17 +88,9 @@ def build_page(text: str, protocol: str, options: Mapping[str, object], language
         _describe_impossibility(page, analysis.error, language)
     else:
         _describe_state(page, analysis, analysis.simulation, language)
-    if len(rows) < MIN_NODES:
-        page.sentences.append(translate("possible.padded", language, count=MIN_NODES))
+    if len(rows) < MIN_ROWS:
+        page.sentences.append(translate("possible.padded", language, count=MIN_ROWS))
     return page
-
-
-def _padded(rows: Sequence[Row], protocol: str, size: int) -> list[Row]:
-    """Return `rows`, with empty rows added until there are `size`."""
-    taken = {row.name for row in rows}
-    names = (f"S{number}" for number in count(len(rows) + 1) if f"S{number}" not in taken)
-    blank = dict.fromkeys(FIELDS[protocol], "")
-    return [*rows, *(Row(next(names), (), blank) for _ in range(size - len(rows)))]
 
 
 def explain_error(error: Error, where: str | None, language: str) -> list[str]:
@@ -131,10 +126,19 @@ def _describe_state(
     if PROTOCOLS[simulation.protocol].has_outlook:
         page.outlook = simulation.outlook()
         page.entries = {} if page.quorums.unsafe else _describe_entries(page.outlook, language)
+        _describe_run(page, analysis, language)
     else:
         page.sentences[:0] = _describe_choice(analysis, simulation, language)
     if page.status == "unrefuted":
         page.sentences.insert(0, translate("possible.unrefuted", language))
+
+
+def _describe_run(page: GridPage, analysis: Analysis, language: str) -> None:
+    if analysis.run is not None:
+        page.story = [line.render(language) for line in tell_story(analysis.run)]
+    if analysis.is_reached and not page.story:
+        key = "possible.how.unknown" if analysis.run is None else "possible.how.start"
+        page.sentences.append(translate(key, language))
 
 
 def _describe_entries(outlook: Outlook, language: str) -> dict[str, list[str]]:

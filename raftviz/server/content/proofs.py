@@ -1,4 +1,4 @@
-"""The recorded run of a practice question's proof, which the page plays without a room."""
+"""Recorded runs that a page plays without a room, such as a practice question's proof."""
 
 from __future__ import annotations
 
@@ -10,17 +10,22 @@ from raftviz.simulation import Simulation
 
 
 def record_proof(proof: Proof) -> dict[str, object]:
-    """Run a proof and return it in the format of a lesson's run, which has no language.
-
-    `start` is the last event of the prelude, where playback begins.
-    """
+    """Run a proof and return it as `record_run` does. Playback begins after the prelude."""
     simulation = Simulation(**proof.setup)
-    session = describe_session("sandbox", "", simulation)
     for command in proof.prelude:
         simulation.do(command)
     start = len(simulation.event_log)
     for command in proof.commands:
         simulation.do(command)
+    return record_run(simulation, start)
+
+
+def record_run(simulation: Simulation, start: int) -> dict[str, object]:
+    """Release a simulation, and return it in the format of a lesson's run, which has no language.
+
+    Playback begins after the event `start`.
+    """
+    session = describe_session("sandbox", "", simulation)
     branch = Branch("main", "Main", simulation)
     branch.collect()
     events = Encoded(branch.encoded[:])

@@ -8,18 +8,20 @@ import flask
 
 from raftviz.drawing.scene import term_color
 from raftviz.possible import grid, history
-from raftviz.possible.analysis import require_grid_protocol
+from raftviz.possible.analysis import analyze, require_grid_protocol
 from raftviz.server.content import possible_history
 from raftviz.server.content.possible import EXAMPLES, OPTIONS, build_page
+from raftviz.server.content.proofs import record_run
 from raftviz.server.content.sandbox import MAX_NODES, MIN_NODES
 from raftviz.server.http import locale
 from raftviz.server.http.site import engine_template
-from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
+from raftviz.server.routes.api import json_response
+from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS, Simulation
 from raftviz.validation import match_name
 
 
 def blueprint() -> flask.Blueprint:
-    """Return the blueprint with the page."""
+    """Return the blueprint with the page, and the run that it plays."""
     routes = flask.Blueprint("possible", __name__)
 
     @routes.get("/possible", strict_slashes=False)
@@ -44,6 +46,7 @@ def blueprint() -> flask.Blueprint:
             options={name: options.get(name, "") for name in OPTIONS[protocol]},
             examples=EXAMPLES[protocol],
             sandbox_query=urlencode(sandbox, safe=":;,"),
+            run_query=urlencode({"logs": logs}),
             limits={
                 "fewest": MIN_NODES,
                 "most": MAX_NODES,
@@ -52,6 +55,14 @@ def blueprint() -> flask.Blueprint:
             },
             term_color=lambda term: term_color(term, None),
         )
+
+    @routes.get("/api/possible/run.json")
+    def run() -> flask.Response:
+        witness = analyze(flask.request.args.get("logs", "")).run
+        if witness is None:
+            flask.abort(404)
+        start = len(Simulation(witness.node_ids).event_log)  # These events set up the cluster.
+        return json_response(record_run(witness, start))
 
     return routes
 

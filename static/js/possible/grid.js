@@ -3,6 +3,8 @@
  * the server parses and analyzes.
  */
 
+import { fetchWhenIdle } from '../lib/idle.js';
+
 /** Characters that end a cell, including those of a Chinese keyboard. */
 const SEPARATORS = /[\s,;:=|，、；：]+/;
 
@@ -39,6 +41,20 @@ function emptyCopy(element) {
 function focusCell(input) {
   input?.focus();
   input?.select();
+}
+
+/** Activates the answer's *Watch it* button, if it has one. */
+function setUpWatch() {
+  const button = document.getElementById('watch');
+  const failure = document.getElementById('watch-failure');
+  if (!button || !failure) return;
+  const loadPlayer = fetchWhenIdle(() => import('./watch.js'));
+  button.addEventListener('click', () => {
+    failure.hidden = true;
+    loadPlayer()
+      .then(({ watchRun }) => watchRun(button))
+      .catch(() => (failure.hidden = false));
+  });
 }
 
 /** Activates the page's form. @param {(url: string) => unknown} loadAnswer */
@@ -201,4 +217,5 @@ export function setUpGrid(loadAnswer) {
   });
 
   updateControls();
+  setUpWatch();
 }

@@ -24,7 +24,7 @@ async function readJson(request) {
  * Creates the stage, the narration and the buttons of a proof.
  * @param {ReturnType<typeof createProofPlayer>} player
  * @param {string} outcome
- * @returns {{parts: HTMLElement[], buttons: HTMLElement[], stop: () => void}}
+ * @returns {{parts: HTMLElement[], timeline: HTMLElement, buttons: HTMLElement[], stop: () => void}}
  */
 function createProofView(player, outcome) {
   const surface = html('div', { class: 'stage', inert: true });
@@ -44,6 +44,13 @@ function createProofView(player, outcome) {
   const play = iconButton(t('embed.pause'), 'pause', redrawing(player.toggle));
   const next = iconButton(t('embed.next'), 'right', stepBy(1));
   const replay = iconButton(t('transport.replay'), 'replay', redrawing(player.replay));
+  const timeline = html('input', {
+    type: 'range',
+    class: 'watch-timeline',
+    max: player.last,
+    'aria-label': t('time.title'),
+    oninput: redrawing(() => player.go(timeline.valueAsNumber)),
+  });
   let size = stageSize(surface, 0, 0);
   let drawn = { step: -1, playing: true };
 
@@ -55,6 +62,7 @@ function createProofView(player, outcome) {
     narration.replaceChildren(...lines);
     narration.scrollTop = 0;
     text(count, `${step} / ${player.last}`);
+    timeline.valueAsNumber = step;
     // A disabled button would lose the keyboard focus.
     attr(previous, 'aria-disabled', String(step === 0));
     attr(next, 'aria-disabled', String(step === player.last));
@@ -85,6 +93,7 @@ function createProofView(player, outcome) {
 
   return {
     parts: [picture, narration],
+    timeline,
     buttons: [count, previous, play, next, replay],
     stop() {
       observer.disconnect();
@@ -100,10 +109,11 @@ function createProofView(player, outcome) {
  * @param {() => Promise<Response>} proof.fetchRun
  * @param {string} proof.sheet The URL of `watch.css`.
  * @param {string} [proof.caption] What the run shows, as plain text. It appears at the end.
+ * @param {boolean} [proof.hasTimeline] Whether a slider moves through the steps.
  * @param {() => void} proof.onBack Called when the student leaves the player, which has then removed itself.
  * @returns {{close: () => void}} `close` removes the player without calling `onBack`.
  */
-export function watchProof(host, { fetchRun, sheet, caption = '', onBack }) {
+export function watchProof(host, { fetchRun, sheet, caption = '', hasTimeline = false, onBack }) {
   const status = html('p', { class: 'watch-picture', role: 'status', text: t('watch.loading') });
   const controls = html('div', { class: 'watch-controls row' }, [createButton(t('watch.back'), leave)]);
   const root = html('section', { class: 'watch', 'aria-label': t('watch.title'), tabindex: -1 }, [status, controls]);
@@ -129,6 +139,7 @@ export function watchProof(host, { fetchRun, sheet, caption = '', onBack }) {
     if (!root.isConnected) return;
     view = createProofView(createProofPlayer(run, createPhrases(phrases), prefersReducedMotion), caption);
     status.replaceWith(...view.parts);
+    if (hasTimeline) controls.append(view.timeline);
     controls.append(...view.buttons);
     root.scrollIntoView({ block: 'nearest' });
   }

@@ -89,6 +89,41 @@ def test_answer(client: FlaskClient, query: dict[str, str], sentences: list[str]
     assert [each for each in sentences if each.lower() not in text.lower()] == [], text
 
 
+@pytest.mark.parametrize("logs", [EXAMPLES["raft"]["figure8"], "Ann: 1 2; b-2: 1 3 3"])
+def test_button_opens_the_run_that_the_story_tells(client: FlaskClient, logs: str) -> None:
+    page = client.get("/possible", query_string={"logs": logs}).text
+    (link,) = re.findall(r'data-run="([^"]*)"', page)
+    run = client.get(unescape(link)).json
+    assert run["session"]["nodes"] == [row.name for row in build_page(logs, "raft", {}, "en").rows]
+    assert run["events"][run["start"]]["data"]["command"].keys() == {"timeout"}
+    wins = [each for each in run["events"] if each["data"].get("to") == "leader"]
+    (story,) = re.findall(r'<ol id="story">(.*)</ol>', page)
+    for line, win in zip(re.findall("<li>(.*?)</li>", story), wins, strict=True):
+        assert re.match(rf"\D*{win['data']['term']}\W*{win['node']} ", line)
+
+
+@pytest.mark.parametrize(
+    ("query", "key"),
+    [
+        ({"logs": "1 commit=1;1;1"}, "possible.how.unknown"),
+        ({"logs": "1;1;2 2;2 3"}, "possible.unrefuted"),
+        ({"logs": "-;-;-"}, "possible.how.start"),
+        ({"logs": "4 2 X;4;4", "protocol": "paxos"}, "possible.status.possible"),
+    ],
+)
+def test_answer_without_a_run_has_no_button(
+    client: FlaskClient, query: dict[str, str], key: str
+) -> None:
+    text = answer(client, **query)
+    assert translate(key, "en") in text
+    assert translate("possible.watch", "en") not in text
+
+
+@pytest.mark.parametrize(("logs", "status"), [("1;2;3", 404), ("", 400), ("1 x", 400)])
+def test_request_for_a_missing_run_is_rejected(client: FlaskClient, logs: str, status: int) -> None:
+    assert client.get("/api/possible/run.json", query_string={"logs": logs}).status_code == status
+
+
 def test_faulty_cell_is_located() -> None:
     assert build_page("1; 1 3 2", "raft", {}, "en").fault == ("S2", 3)
     assert build_page("1 commit=1", "raft", {}, "en").fault == ("S1", "commit")

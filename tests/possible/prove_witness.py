@@ -1,0 +1,30 @@
+"""Nearly every reachable grid gets a run with a true story, in any order of its rows."""
+
+from __future__ import annotations
+
+import random
+from itertools import combinations_with_replacement
+
+import pytest
+
+from raftviz import analyze
+from tests.possible.witness_oracle import check_witness, reachable_rows
+
+
+def test_every_small_possible_grid_has_a_run():
+    logs = [
+        " ".join(log) or "-"
+        for size in range(4)
+        for log in combinations_with_replacement("123", size)
+    ]
+    for grid in map("; ".join, combinations_with_replacement(logs, 3)):
+        if analyze(grid).possible:
+            check_witness(grid)
+
+
+@pytest.mark.parametrize("with_terms", [False, True])
+@pytest.mark.parametrize("size", [3, 4, 5])
+def test_larger_grids_have_a_run(size, with_terms):
+    for seed in range(50):
+        rows = reachable_rows(seed, size, 9, with_terms)
+        check_witness("; ".join(random.Random(seed).sample(rows, size)))
