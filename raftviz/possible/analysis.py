@@ -11,7 +11,7 @@ from typing import Any, Literal, NamedTuple
 
 from raftviz.errors import ClusterError, format_user_value, suggestion_params
 from raftviz.paxos.protocol import PaxosRules
-from raftviz.possible.grid import FIELDS, Row, parse_grid
+from raftviz.possible.grid import FIELDS, Row, describe_row, parse_grid
 from raftviz.possible.witness import find_witness
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.given import guess_terms
@@ -231,8 +231,14 @@ def _number(cell: str, row: Row) -> int:
         value = format_user_value(cell)
         if "promised" in row.fields and _DOTTED_BALLOT.fullmatch(cell):
             raise ClusterError(kind="propose.ballot", where=row.name, value=value, most=MAX_NUMBER)
+        form = describe_row("paxos" if "promised" in row.fields else "raft")
         raise ClusterError(
-            kind="grid.number", where=row.name, value=value, line=row.line, most=MAX_NUMBER
+            kind="grid.number",
+            where=row.name,
+            value=value,
+            line=row.line,
+            most=MAX_NUMBER,
+            form=form,
         )
     return int(cell)
 
@@ -250,9 +256,11 @@ def _acceptor(row: Row) -> dict[str, Any]:
     state: dict[str, Any] = {"promised": _number(promised, row)} if promised else {}
     ballot = _number(accepted or "0", row)
     if bool(ballot) != bool(value):
-        raise ClusterError(kind="grid.accepted", where=row.name)
+        raise ClusterError(kind="grid.accepted", where=row.name, line=row.line)
     if len(value) > MAX_VALUE_CHARACTERS:
-        raise ClusterError(kind="grid.value", where=row.name, most=MAX_VALUE_CHARACTERS)
+        raise ClusterError(
+            kind="grid.value", where=row.name, line=row.line, most=MAX_VALUE_CHARACTERS
+        )
     return {**state, "accepted": {"ballot": ballot, "value": value}} if ballot else state
 
 

@@ -2,21 +2,24 @@
 
 It accepts rows as people copy them from an exam, a spreadsheet or a Markdown table. This module
 only splits the text into cells. `analysis` interprets them. A line that may not be a node is an
-error, because one node too many changes the verdict.
+error, because one node too many changes the verdict. So is a note that is not understood.
 """
 
 from __future__ import annotations
 
 import dataclasses
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
+from typing import NamedTuple
 
 from raftviz.engine.core.settings import MAX_NODES
-from raftviz.errors import ClusterError, format_user_value
+from raftviz.errors import ClusterError, Part, format_user_value
 from raftviz.possible.grid_brackets import find_pair_brackets, read_terms
+from raftviz.possible.grid_notes import NoteReader
 from raftviz.possible.grid_syntax import (
     ANY_LABEL,
+    EMPTY_WORDS,
     HEADER,
     LABELS,
     NAMED_CELL,
@@ -26,6 +29,7 @@ from raftviz.possible.grid_syntax import (
     split_name,
 )
 from raftviz.possible.grid_titles import TITLE, may_be_title
+from raftviz.possible.grid_tokens import MARKER, Token, join_tokens, tokenize
 from raftviz.utils.pasted import TABLE_RULE, clean_pasted
 
 MAX_CHARACTERS = 4_000
@@ -35,28 +39,25 @@ FIELDS = {"raft": ("term", "commit"), "paxos": ("promised", "accepted", "value")
 """The named columns of each protocol. A Raft row also has a cell for each log entry."""
 _ASSIGNED_NAME = re.compile(  # "S1 =", "Server A ->" or "- S1:"
     rf"^ *(?:[-*•] +)?(?!(?:{ANY_LABEL}|logs?)\b)"
-    r"((?:(?:node|server|acceptor|节点|服务器) )?[^\W\d][\w-]*|(?:(?:node|server|节点|服务器) )?\d+(?= *=))"
+    r"((?:(?:node|server|acceptor|节点|服务器) )?[^\W\d][\w-]*"
+    r"|(?:node|server|节点|服务器) \d+(?! *:)|\d+(?= *=))"
     r" *(?:=>?|->|→|:)",
     re.IGNORECASE | re.MULTILINE,
 )
+_NUMBERED_NODE = re.compile(r"(?:node|server|节点) (\d+)", re.IGNORECASE)
 _SUBSCRIPTED = re.compile(r"\b([nN](?=[pha] ?=)|[vV](?=a ?=))")  # "np=4", which means "n_p=4"
 _LIST_NUMBER = re.compile(r"^ *\(?(\d)[.)](?=\s)", re.MULTILINE)
 _SHORT_RULE = re.compile(r":?-+:? ?\|[-|: ]+")
 """Markdown's "|-|-|" under a header. Among rows without names, it is an empty row."""
-_DECORATED_TERM = re.compile(r"^[tT](?=\d+$)|(?<=\d)\.0+$")  # "t2", or a spreadsheet's "2.0"
-_EMPTY_WORDS = "none|null|nil|empty|空|无"
-_EMPTY = re.compile(rf"[-_–—.∅⊥]*|{_EMPTY_WORDS}", re.IGNORECASE)
-_MARKER = re.compile(  # "1." or "a)" before a row's name, which is a word that cannot be a cell
-    r"(?:^|(?<=;)) *(?:\(?\d+[.)]|\(?[a-z][.)](?!\n[b-z][.)])\s|\d+、(?=[\w ]+:))[ \t]*"
-    rf"(?!(?:{ANY_LABEL}|logs?|n[pha]|va|t\d+|{_EMPTY_WORDS})(?![a-z]))(?=[^\W\d_])",
-    re.IGNORECASE | re.MULTILINE,
-)
+_BOX_RULE = re.compile(r"[\u2500-\u257f| ]+")
+_NAMED_COLUMN = re.compile(rf"{NAMED_CELL.pattern}[|\t]?", re.IGNORECASE)  # It leaves no hole.
+_PREFIXED_TERM = re.compile(r"[tT]\d+")
+_EMPTY = re.compile(rf"[-_–—.∅⊥]*|{EMPTY_WORDS}", re.IGNORECASE)
 _PAIR = re.compile(  # "(2, X)" or "accepted=<2, X>"
     rf"(?:(?<!\w)(?:{SPELLINGS['accepted']}) *[=:]? *)?"
     r"[(<⟨\[] *(\d+) *, *([^\s,;|=:()<>⟨⟩\[\]]+) *[)>⟩\]]",
     re.IGNORECASE,
 )
-_PUNCTUATION = str.maketrans({"、": ","} | dict.fromkeys("[]{}()<>⟨⟩【】\"'“”", " "))
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -70,22 +71,56 @@ class Row:
     """The row's text, quoted for an error."""
 
 
+class Grid(NamedTuple):
+    """The rows of a grid, and an error for each note that was not understood."""
+
+    rows: list[Row]
+    doubts: list[ClusterError]
+
+
+class _Source(NamedTuple):
+    """A line as it was typed, with its list marker and the tokens after that."""
+
+    typed: str
+    marker: str
+    tokens: list[Token]
+
+
 def parse_grid(text: str, protocol: str) -> list[Row]:
     """Split `text` into rows. Raise ClusterError if it exceeds a limit or leaves a doubt."""
-    if len(text) > MAX_CHARACTERS or len(typed := clean_pasted(text)) > MAX_CHARACTERS:
+    rows, doubts = read_grid(text, protocol)
+    if doubts:
+        raise doubts[0]
+    return rows
+
+
+def read_grid(text: str, protocol: str, *, keep_notes: bool = False) -> Grid:
+    """Split `text` into rows, and return the doubts about its notes instead of raising them.
+
+    With `keep_notes`, a note stays in the name or among the cells, as old sandbox links expect.
+    """
+    if len(text) > MAX_CHARACTERS or len(text := clean_pasted(text)) > MAX_CHARACTERS:
         raise ClusterError(kind="grid.long", where="logs", most=MAX_CHARACTERS)
-    text = typed
-    columns = _parse_header([line.plain for line in _split_lines(text, typed)], protocol)
-    if not columns or columns.get(0) != "value":  # Only a value can be a word.
-        # Line breaks stay, so that the lines still match those of `typed`.
-        text = _MARKER.sub(lambda marker: re.sub(r"[\S \t]", "", marker[0]), text)
-    if columns is None and protocol == "paxos":
-        text = _PAIR.sub(_label_pair, text)
-    lines = _split_lines(text, typed)
-    if columns is not None:
-        del lines[0]
-    if len(lines) > MAX_NODES:
-        raise ClusterError(kind="nodes.count", where="logs", of=str(len(lines)), most=MAX_NODES)
+    sources = _split_lines(text, protocol, has_markers=False, has_pairs=False)
+    columns = _parse_header([_format_plain(each.tokens) for each in sources], protocol)
+    has_markers = not columns or columns.get(0) != "value"  # Only a value can be a word.
+    has_pairs = columns is None and protocol == "paxos"
+    sources = _split_lines(text, protocol, has_markers=has_markers, has_pairs=has_pairs)
+    sources = sources[columns is not None :]
+    doubts = [
+        _doubt("note", Line(each.typed, ""), protocol) for each in _find_stray_markers(sources)
+    ]
+    sources = [each for each in sources if each.tokens]
+    if len(sources) > MAX_NODES:
+        raise ClusterError(kind="nodes.count", where="logs", of=str(len(sources)), most=MAX_NODES)
+    notes = NoteReader([each.tokens for each in sources], protocol, bool(columns))
+    lines = []
+    for typed, _, tokens in sources:
+        kept, named, doubt = notes.read(tokens)
+        line = Line(typed, _format_plain(kept), named)
+        lines.append(Line(typed, _format_plain(tokens)) if keep_notes or not line.plain else line)
+        if doubt or (named and keep_notes):
+            doubts.append(_doubt(doubt or "note", line, protocol))
     for position, line in enumerate(lines):
         others = [each.plain for each in lines if each is not line]
         if may_be_title(line, position, others):
@@ -93,10 +128,12 @@ def parse_grid(text: str, protocol: str) -> list[Row]:
     rows = [
         _parse_row(line, number, columns or {}, protocol) for number, line in enumerate(lines, 1)
     ]
-    if protocol == "paxos":
-        return rows
-    brackets = find_pair_brackets((line.typed for line in lines), (row.log for row in rows))
-    return [_read_log(row, line, brackets) for row, line in zip(rows, lines, strict=True)]
+    return Grid(rows if protocol == "paxos" else list(_read_logs(rows, lines, doubts)), doubts)
+
+
+def describe_row(protocol: str) -> Part:
+    """Return the remedy that shows a valid row."""
+    return Part(f"grid.form.{protocol}")
 
 
 def format_grid(rows: Iterable[Row], separator: str = "\n") -> str:
@@ -108,27 +145,67 @@ def format_grid(rows: Iterable[Row], separator: str = "\n") -> str:
     return separator.join(lines)
 
 
-def _split_lines(text: str, typed: str) -> list[Line]:
-    """Return the lines of `text` that have content, each with its original in `typed`."""
-    text = _LIST_NUMBER.sub(r"\1:", text)
-    text = _SUBSCRIPTED.sub(r"\1_", text)
+def _doubt(kind: str, line: Line, protocol: str) -> ClusterError:
+    form = describe_row(protocol)
+    return ClusterError(kind=f"grid.{kind}", where="logs", line=line.quoted, form=form)
+
+
+def _split_lines(text: str, protocol: str, *, has_markers: bool, has_pairs: bool) -> list[_Source]:
+    """Tokenize the lines of `text`, except for empty ones, a table's rules and a plain title."""
     # Semicolons separate rows, except in a CSV file that uses them for cells.
-    is_csv = "\n" in text.strip() and ":" not in text and not _ASSIGNED_NAME.search(text)
-    text = text.replace(";", "," if is_csv else "\n")
-    originals = (typed if is_csv else typed.replace(";", "\n")).splitlines()
-    text = re.sub(" +", " ", _ASSIGNED_NAME.sub(r"\1:", text).translate(_PUNCTUATION))
-    lines = [
-        Line(original, line.strip(" ").removeprefix("|").strip(" "))
-        for original, line in zip(originals, text.splitlines(), strict=False)
-        if line.strip(" \t,|") and not TABLE_RULE.fullmatch(line)
-    ]
+    has_names = ":" in text or _ASSIGNED_NAME.search(text) or _LIST_NUMBER.search(text)
+    is_csv = "\n" in text.strip() and not has_names
+    pieces = text.splitlines(keepends=True)
+    if not is_csv:
+        pieces = [piece for line in pieces for piece in re.split("(?<=;)", line)]
+    sources = []
+    for piece, following in pairwise([*pieces, ""]):
+        typed = (piece.splitlines() or [""])[0].removesuffix("" if is_csv else ";")
+        match = MARKER.match(piece + following) if has_markers else None
+        marker = match[0] if match else ""
+        line = typed[len(marker) :].replace(";", ",").replace("│", "|")
+        line = _PAIR.sub(_label_pair, line) if has_pairs else line
+        tokens = tokenize(_SUBSCRIPTED.sub(r"\1_", _LIST_NUMBER.sub(r"\1:", line)), protocol)
+        plain = join_tokens(tokens)
+        is_rule = TABLE_RULE.fullmatch(plain) or _BOX_RULE.fullmatch(plain)
+        if marker or (plain.strip(" \t,|") and not is_rule):
+            sources.append(_Source(typed, marker, tokens))
     rules = [
         line
-        for line, below in pairwise(lines[1:4])  # A title may precede the header.
-        if _SHORT_RULE.fullmatch(line.plain) and split_name(below.plain)[0]
+        for line, below in pairwise(sources[1:4])  # A title may precede the header.
+        if _SHORT_RULE.fullmatch(_format_plain(line.tokens))
+        and split_name(_format_plain(below.tokens))[0]
     ]
-    lines = [line for line in lines if line not in rules]
-    return lines[1:] if lines and TITLE.fullmatch(lines[0].plain) else lines
+    sources = [each for each in sources if each not in rules]
+    if sources and not sources[0].tokens and not any(map(_is_lettered, sources)):
+        del sources[0]  # A figure's panel, such as "(c)"
+    has_title = sources and TITLE.fullmatch(_format_plain(sources[0].tokens))
+    return sources[1:] if has_title else sources
+
+
+def _format_plain(tokens: Sequence[Token]) -> str:
+    """Return the name and cells of a line, with a colon for any sign after the name."""
+    text = join_tokens(tokens)
+    if next((each.kind for each in tokens if each.kind != "space"), "") != "group":
+        text = _ASSIGNED_NAME.sub(r"\1:", text)
+    return re.sub("> ?", " ", text).removeprefix("|").strip(" ")
+
+
+def _is_lettered(source: _Source) -> bool:
+    """Return whether a row's name looks like a list marker, as in "(a) 1 1"."""
+    return not source.marker and bool(re.match(r" *\(?[a-z]\)", source.typed))
+
+
+def _find_stray_markers(sources: Sequence[_Source]) -> list[_Source]:
+    """Return the lines whose marker may be a note or a node, such as "(L)" in "(L) S1: 1"."""
+    marked = [each for each in sources if each.marker]
+    if any(map(_is_lettered, sources)) and (lone := [each for each in marked if not each.tokens]):
+        return lone
+    labels = [each.marker.strip(" \t\n().、").lower() for each in marked]
+    ranks = [int(each) if each.isdecimal() else ord(each[0]) - ord("a") + 1 for each in labels]
+    is_counted = len(ranks) > 1 and all(low + 1 == high for low, high in pairwise(ranks))
+    is_list = is_counted or set(ranks) == {1}
+    return [] if is_list else [each for each in marked if "(" in each.marker]
 
 
 def _label_pair(pair: re.Match[str]) -> str:
@@ -146,6 +223,9 @@ def _parse_header(lines: Sequence[str], protocol: str) -> dict[int, str] | None:
     """Return the position of each named column if the first line is a header, or else None."""
     if len(lines) < 2:
         return None
+    numbers = [int(each[1]) for each in map(_NUMBERED_NODE.match, lines) if each]
+    if numbers == list(range(1, len(lines) + 1)):
+        return None  # "node 1 2" is a row if "node 2 2" follows.
     first = HEADER.sub("index", lines[0])
     first = _split_accepted_value(first)
     first = re.sub(ANY_LABEL, lambda label: label[0].replace(" ", "_"), first, flags=re.IGNORECASE)
@@ -197,9 +277,10 @@ def _parse_row(line: Line, number: int, columns: dict[int, str], protocol: str) 
             )
         fields[field or ""] = "" if _EMPTY.fullmatch(cell) else cell
 
-    for match in NAMED_CELL.finditer(rest):
+    for match in (*NAMED_CELL.finditer(line.named), *NAMED_CELL.finditer(rest)):
         fill(_field_of(match[1]), match[2])
-    rest = re.sub(r"^logs? *[=:]?", "", NAMED_CELL.sub("", rest).strip(" "), flags=re.IGNORECASE)
+    rest = (NAMED_CELL if columns or protocol == "paxos" else _NAMED_COLUMN).sub("", rest)
+    rest = re.sub(r"^logs? *[=:]?", "", rest.strip(" "), flags=re.IGNORECASE)
     log = []
     for position, cell in enumerate(SEPARATOR.split(rest.strip(" "))):
         if position in columns:
@@ -216,14 +297,21 @@ def _parse_row(line: Line, number: int, columns: dict[int, str], protocol: str) 
         for cell in filter(None, log) if any(fields.values()) else log:
             fill(next(unnamed, None), cell)
         log = []
-    return Row(name, tuple(_DECORATED_TERM.sub("", cell) for cell in log), fields, line.quoted)
+    return Row(name, tuple(log), fields, line.quoted)
 
 
-def _read_log(row: Row, line: Line, pair_brackets: set[str]) -> Row:
-    """Return `row` with one cell for each entry."""
-    terms = read_terms(line.typed, row.log, pair_brackets)
-    if terms is None:
-        raise ClusterError(kind="grid.pairs", where="logs", line=line.quoted)
-    if len(terms) > MAX_ENTRIES:
-        raise ClusterError(kind="grid.entries", where=row.name, most=MAX_ENTRIES)
-    return dataclasses.replace(row, log=tuple(terms))
+def _read_logs(
+    rows: Sequence[Row], lines: Sequence[Line], doubts: list[ClusterError]
+) -> Iterator[Row]:
+    """Yield `rows` with one cell for each entry. Add a doubt for "1 1 t3", which may be a note."""
+    brackets = find_pair_brackets((line.typed for line in lines), (row.log for row in rows))
+    for row, line in zip(rows, lines, strict=True):
+        cells = [cell[1:] if _PREFIXED_TERM.fullmatch(cell) else cell for cell in row.log]
+        terms = read_terms(line.typed, cells, brackets)
+        if terms is None:
+            raise ClusterError(kind="grid.pairs", where="logs", line=line.quoted)
+        if len(terms) > MAX_ENTRIES:
+            raise ClusterError(kind="grid.entries", where=row.name, line=row.line, most=MAX_ENTRIES)
+        if terms == cells != list(row.log) and any(map(str.isdecimal, row.log)):
+            doubts.append(_doubt("note", line, "raft"))
+        yield dataclasses.replace(row, log=tuple(terms))

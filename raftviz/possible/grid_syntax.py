@@ -20,6 +20,7 @@ SPELLINGS = {
 }
 LABELS = {field: re.compile(each, re.IGNORECASE) for field, each in SPELLINGS.items()}
 ANY_LABEL = "|".join(SPELLINGS.values())
+EMPTY_WORDS = "none|null|nil|empty|空|无"
 NAMED_CELL = re.compile(
     rf"(?<!\w)({ANY_LABEL})(?![a-z]) *[=:]? *([^\s,|=:]+)(?![^\s,|])[, ]*", re.IGNORECASE
 )
@@ -34,10 +35,12 @@ SEPARATOR = re.compile(r" *[,|\t] *| +")
 
 
 class Line(NamedTuple):
-    """A line as it was typed, and without its brackets and list marker."""
+    """A line as it was typed, and the `plain` text of its name and cells."""
 
     typed: str
     plain: str
+    named: str = ""
+    """The cells that a note after the name gives, such as "term=3"."""
 
     @property
     def quoted(self) -> str:

@@ -148,7 +148,7 @@ def test_names_and_values_are_not_mistaken_for_labels() -> None:
         ("NodeNancy", "va"),
     ]
     assert [row.name for row in parse_grid("na 1 2\nnp 1", "raft")] == ["na", "np"]
-    assert format_grid(parse_grid("term=3 1 2", "raft")) == "S1: 1 2 term=3"
+    assert format_grid(parse_grid("term=3 [1 2]", "raft")) == "S1: 1 2 term=3"
     assert parse_grid("A;4;2;x=1\nB;4", "paxos")[0].fields["value"] == "x=1"
 
 

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import secrets
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any, TypedDict, cast
 
-from raftviz.errors import ClusterError, Part
-from raftviz.possible.analysis import Analysis, analyze
-from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.errors import ClusterError, Error, Part
+from raftviz.possible.analysis import Analysis, analyze_rows, require_grid_protocol
+from raftviz.possible.grid import Row, format_grid, read_grid
+from raftviz.server.core.errors import ErrorCode, RequestError, serialize_error
 from raftviz.server.core.limits import Limits
 from raftviz.server.http.ui_texts import translate
 from raftviz.server.room.branches import Branch
@@ -83,11 +84,35 @@ def _check_node_count(nodes: int) -> None:
         )
 
 
-def _parse_logs(config: SandboxConfig, protocol: str) -> Analysis | None:
-    """Return the analysis of `logs`, if any. Raises Error if it is invalid or impossible."""
-    if "logs" not in config:
-        return None
-    analysis = analyze(config["logs"], protocol, config.get("options"))
+def _parse_logs(config: SandboxConfig, protocol: str) -> tuple[Analysis, Error | None]:
+    """Return the analysis of `logs`, and a warning if a note in it was not understood.
+
+    Old links have notes that were read as part of a name or as cells. They still open that way,
+    unless every note is now understood and the state opens. Raises Error if no reading opens.
+    """
+    require_grid_protocol(protocol)
+    errors: list[Error] = []
+    opened: list[tuple[Analysis, Error | None]] = []
+    for keep_notes in (False, True):
+        try:
+            rows, doubts = read_grid(config["logs"], protocol, keep_notes=keep_notes)
+            analysis = _analyze_logs(rows, config, protocol)
+        except Error as error:
+            errors.append(error)
+            continue
+        if not doubts:
+            return analysis, None
+        read = format_grid(rows, "; ")
+        line = doubts[0].params["line"]
+        opened.append((analysis, ClusterError(kind="grid.unread", line=line, read=read)))
+    if not opened:
+        raise errors[0]
+    return opened[-1]
+
+
+def _analyze_logs(grid: Sequence[Row], config: SandboxConfig, protocol: str) -> Analysis:
+    """Return the analysis of a grid. Raises Error if it is invalid or impossible."""
+    analysis = analyze_rows(grid, protocol, config.get("options") or {})
     if analysis.error is not None and not analysis.opens_in_sandbox:
         raise analysis.error
     rows = len(analysis.given)
@@ -104,7 +129,7 @@ def start_sandbox(value: Mapping[str, object], limits: Limits) -> RoomStart:
     """
     config = parse_sandbox(value)
     protocol = require_known_protocol(config.get("protocol", DEFAULT_PROTOCOL), "protocol")
-    analysis = _parse_logs(config, protocol)
+    analysis, warning = _parse_logs(config, protocol) if "logs" in config else (None, None)
     given = analysis.given if analysis else None
     simulation = Simulation(
         nodes=list(given) if given else config.get("nodes", DEFAULT_NODES),
@@ -120,4 +145,11 @@ def start_sandbox(value: Mapping[str, object], limits: Limits) -> RoomStart:
         simulation.start_error = analysis.error
     title = sandbox_title(len(simulation.node_ids), protocol, "en")
     session = describe_session("sandbox", title, simulation)
-    return RoomStart(session, Branch("main", "Main", simulation))
+    start = RoomStart(session, Branch("main", "Main", simulation))
+    if warning:
+        other = start.session.get("warning", {})  # The state may be unreachable as well.
+        start.session["warning"] = {
+            language: f"{text} {other.get(language, '')}".strip()
+            for language, text in serialize_error(warning)["said"].items()
+        }
+    return start

@@ -6,7 +6,7 @@
 import { fetchWhenIdle } from '../lib/idle.js';
 
 /** Characters that end a cell, including those of a Chinese keyboard. */
-const SEPARATORS = /[\s,;:=|，、；：]+/;
+const SEPARATORS = /[\s,;:=|│，、；：]+/;
 
 /** @param {Element} element */
 const inputsOf = (element) => [...element.querySelectorAll('input')];

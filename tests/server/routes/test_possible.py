@@ -17,6 +17,7 @@ from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.limits import Limits
 from raftviz.server.http.ui_texts import translate
 from raftviz.server.manager.registry import RoomRegistry
+from tests.tables import for_each
 
 
 @pytest.fixture(scope="module")
@@ -182,3 +183,36 @@ def test_sandbox_rejects_logs(kind: str, config: dict[str, object]) -> None:
 )
 def test_link_to_a_state_that_a_newer_rule_refutes_opens_with_a_warning(config) -> None:
     assert start_sandbox(config, Limits()).session["warning"].keys() == {"en", "zh"}
+
+
+@for_each(
+    ("row", "name", "log"),
+    [
+        ("S1 (leader): 1 2", "S1leader", [1, 2]),
+        ("S1 down: 1", "S1down", [1]),
+        ("S1: term=2 1 2", "S1", [1, 2]),
+        ("S1: 1 (2)", "S1", [1, 2]),
+        ("S1: 1 2 (old leader)", "S1", [1, 2]),
+        ("S1 (t1) 1 2", "S1", [1, 1, 2]),  # It is impossible with the current term 1.
+    ],
+)
+def test_link_with_a_note_opens_with_a_warning(row: str, name: str, log: list[int]) -> None:
+    start = start_sandbox({"logs": f"{row}; S2: 1; S3: 1"}, Limits())
+    assert [entry["term"] for entry in start.branch.simulation.state(name)["log"]] == log
+    assert row in start.session["warning"]["en"]
+    assert row in start.session["warning"]["zh"]
+
+
+def test_link_reads_a_current_term_as_the_page_does() -> None:
+    start = start_sandbox({"logs": "S1 (t3): 1; S2 (t3): 1; S3: 1"}, Limits())
+    assert start.branch.simulation.state("S1")["term"] == 3
+    assert "warning" not in start.session
+
+
+def test_link_with_a_note_and_an_unreachable_state_shows_both_warnings() -> None:
+    plain, noted = (
+        start_sandbox({"logs": f"A: 1 term=2; B: 1 1; C: {log}"}, Limits()).session["warning"]["en"]
+        for log in ("2", "2 (down)")
+    )
+    assert plain in noted
+    assert "(down)" in noted

@@ -1,0 +1,139 @@
+"""Everything in a node's row is read, or an error quotes the row and shows one that works."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from random import Random
+
+import pytest
+
+from raftviz import analyze
+from raftviz.errors import ClusterError
+from raftviz.i18n.narration import languages
+from raftviz.possible.analysis import _acceptor, _raft_state
+from raftviz.possible.grid import FIELDS, format_grid, parse_grid
+from raftviz.utils.pasted import clean_pasted
+from tests.errors import is_error
+from tests.possible.typed_grids import Typed, type_grid
+from tests.tables import for_each
+
+
+def read(text: str, protocol: str) -> str:
+    """Return what the page shows as *Input read as*, without searching for a run."""
+    rows = parse_grid(text, protocol)
+    for row in rows:
+        (_raft_state if protocol == "raft" else _acceptor)(row)
+    return format_grid(rows)
+
+
+def assert_helps(error: ClusterError, row: str, protocol: str) -> None:
+    for language in languages():
+        message = error.localize(language)
+        assert " ".join(clean_pasted(row).split()) in message
+        examples = re.findall(r'"(\w+: [^"]+)"', message)
+        assert examples, message
+        assert all(read(example, protocol) == example for example in examples)
+
+
+def assert_read_or_rejected(grid: Typed) -> None:
+    try:
+        found = read(grid.text, grid.protocol)
+    except ClusterError as error:
+        assert grid.read is None or (grid.form, error.kind) == ("term", "grid.note"), grid.text
+        assert_helps(error, grid.doubtful, grid.protocol)
+    else:
+        assert found == grid.read, grid.text
+
+
+def test_typed_grid_is_read_as_meant_or_rejected() -> None:
+    for seed in range(500):
+        assert_read_or_rejected(type_grid(seed))
+
+
+@pytest.mark.parametrize("protocol", FIELDS)
+def test_no_number_or_word_in_a_row_is_lost(protocol: str) -> None:
+    parts = ["{}", "{}", "{}", "t{}", "term {}", "commit={}", "promised={}", "{}, {}", "X", "down"]
+    for seed in range(500):
+        rng = Random(seed)
+        cells = [
+            rng.choice(["{}", "{}", "({})", "[{}]"]).format(
+                part.format(*rng.sample(range(3, 99), 2))
+            )
+            for part in rng.choices(parts, k=rng.randint(1, 4))
+        ]
+        cells.insert(rng.randint(0, 1), rng.choice([":", ""]))
+        row = " ".join(["A", *cells])
+        try:
+            name, _, shown = read(f"{row}\nB:\nC:", protocol).splitlines()[0].partition(":")
+        except ClusterError as error:
+            assert_helps(error, row, protocol)
+        else:
+            typed, kept = (Counter(re.findall(r"\d+|X|down", each)) for each in (row, shown))
+            assert typed == kept or re.fullmatch(r"A\d+", name), row  # "A 3:" is a name.
+
+
+@for_each(
+    ("text", "meant"),
+    [
+        ("S1 (t3) 1 2;S2 (t3)", "S1: 1 2 term=3;S2: term=3"),
+        ("S1 [T=3]: 1;Server B (t2, commit 1): 1", "S1: 1 term=3;ServerB: 1 term=2 commit=1"),
+        ("S1 (term 3): (1,1) (2,3)", "S1: 1 3 term=3"),
+        ("|node|1|2|\n|S1 (t3)|1|2|", "S1: 1 2 term=3"),
+        ("S1 (t1, t2);S2 (t1)", "S1: 1 2;S2: 1"),
+        ("S1 [t1];S2 []", "S1: 1;S2:"),
+        ("S1 | term=3 | 1 | 2;S2 (term 3) 1 2", "S1: 1 2 term=3;S2: 1 2 term=3"),
+        ("Node (A): 1;Node (B): 1", "NodeA: 1;NodeB: 1"),
+        ("(leader) 1 1;(a) 1", "leader: 1 1;a: 1"),
+        ("(1) 1 1;(2) 1", "S1: 1 1;S2: 1"),
+        ("Server 1 -> 1;Server 2 -> 2", "Server1: 1;Server2: 2"),
+        ("node 1 2\nnode 2 2", "node1: 2;node2: 2"),
+        ("node 1 2\nnode 1 2\nnode 2 2", "node1: 2;node2: 2"),
+        ("node,1.0,2.0\nS1,1.0,2.0", "S1: 1 2"),
+        ("┌──┬─┐\n│S1│1│\n└──┴─┘", "S1: 1"),
+    ],
+)
+def test_row_is_understood(text: str, meant: str) -> None:
+    assert read(text, "raft") == meant.replace(";", "\n")
+
+
+@for_each(
+    ("kind", "row", "protocol"),
+    [
+        ("note", "S1 (leader): 1", "raft"),
+        ("note", "Leader S1: 1", "raft"),
+        ("title.raft", "(leader) 1 1", "raft"),
+        ("note", "S1: t1 t2 (t3)", "raft"),
+        ("note", "(L) S1: 1", "raft"),
+        ("note", "S1 (3): 1 2", "raft"),
+        ("note", "S1 [3] 1 2", "raft"),
+        ("note", "S1 (t3)", "raft"),
+        ("note", "S1: 1 2 t3", "raft"),
+        ("note", "A (t3): 4", "paxos"),
+        ("note", "A: 4 2 (down)", "paxos"),
+        ("terms", "S1: term=3 1 2", "raft"),
+        ("terms", "S1: term: [1] [2]", "raft"),
+        ("terms", "S1: term: 1 | 1 | 2", "raft"),
+        ("terms", "S1: 1 term -> 3", "raft"),
+        ("terms", "S1: committed: [1, 1] 2", "raft"),
+        ("number", "S1: [1:a=5, 2:b=6]", "raft"),
+        ("entries", "S1:" + " 1" * 31, "raft"),
+        ("accepted", "A: 4 2", "paxos"),
+        ("value", "A: 4 2 " + "X" * 21, "paxos"),
+    ],
+)
+def test_error_quotes_the_row_and_shows_one_that_works(kind: str, row: str, protocol: str) -> None:
+    with pytest.raises(ClusterError, check=is_error(f"grid.{kind}")) as caught:
+        analyze(f"S2: 1\n{row}\nS3: 1", protocol)
+    assert_helps(caught.value, row, protocol)
+
+
+@for_each("text", ["(t3) 1 2;(t2) 1", "Follower (down): 1;Follower (t2): 1"])
+def test_note_does_not_become_a_name(text: str) -> None:
+    with pytest.raises(ClusterError):
+        analyze(text)
+
+
+def test_empty_log_with_a_letter_for_a_name_is_not_dropped_as_a_list_marker() -> None:
+    with pytest.raises(ClusterError, check=is_error("grid.note")):
+        analyze("(a) 1\n(b)\nL: 1 1")
