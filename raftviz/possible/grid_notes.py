@@ -55,7 +55,8 @@ class NoteReader:
         """Return a row's tokens without notes, the cells that its notes name, and a doubt's kind."""
         kept: list[Token] = []
         named, doubt = "", None
-        mixed = {each for each in {t.text for t in tokens if t.inner} if _has_others(tokens, each)}
+        brackets = dict.fromkeys(token.text for token in tokens if token.inner)
+        mixed = {each for each in brackets if _has_others(tokens, each)}
         for at, token in enumerate(tokens):
             after = tokens[at + 1 : at + _HEAD]
             cells = self._read_group(token, kept, after, mixed) if token.inner else None
@@ -74,7 +75,10 @@ class NoteReader:
     def _read_group(
         self, group: Token, before: Sequence[Token], after: Sequence[Token], mixed: set[str]
     ) -> str | None:
-        """Return the cells that a note names, "" for another note, or None if it is not a note."""
+        """Return the cells that a note names, "" for another note, or None if it is not a note.
+
+        `mixed` has the kinds of bracket that enclose only some of the row's numbers.
+        """
         text, head = join_tokens(group.inner), join_tokens(before[-_HEAD:]).lstrip(_BULLETS)
         if not text or _AFTER_LABEL.search(head):
             return None

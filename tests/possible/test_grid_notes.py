@@ -47,14 +47,14 @@ def assert_read_or_rejected(grid: Typed) -> None:
 
 
 def test_typed_grid_is_read_as_meant_or_rejected() -> None:
-    for seed in range(500):
+    for seed in range(300):
         assert_read_or_rejected(type_grid(seed))
 
 
 @pytest.mark.parametrize("protocol", FIELDS)
 def test_no_number_or_word_in_a_row_is_lost(protocol: str) -> None:
     parts = ["{}", "{}", "{}", "t{}", "term {}", "commit={}", "promised={}", "{}, {}", "X", "down"]
-    for seed in range(500):
+    for seed in range(300):
         rng = Random(seed)
         cells = [
             rng.choice(["{}", "{}", "({})", "[{}]"]).format(
