@@ -1,21 +1,21 @@
 """Plan a Raft run that ends with given logs and terms: who leads, who votes, and who gets what.
 
-The logs show what each term's leader wrote. Once the leaders are chosen, the nodes are independent:
-each can vote in the most elections by keeping its log as far behind as its later duties allow.
+The logs show what each term's leader wrote. A plan never overwrites an entry: a node that keeps a
+term's entries can lead that term in place of one that loses them. Once the leaders are chosen, each
+node can vote in the most elections by receiving its entries as late as possible.
 """
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from itertools import combinations, takewhile
+from itertools import combinations
 from typing import NamedTuple
 
 from raftviz.protocols.base import NodeId
 from raftviz.utils.yielding import yield_point
 
-MAX_STEPS = 60_000
+MAX_STEPS = 3000
 """The search's budget. It counts steps, not time, so that every machine gives the same verdict."""
 MAX_RELAYS = 2
 """How many leaders may append nothing, and only pass on entries from earlier terms."""
@@ -51,8 +51,8 @@ def find_plan(goals: Mapping[NodeId, Goal]) -> list[PlannedTerm] | None:
         search = _Search(ordered, schedule, budget)
         if not search.spend():
             break
-        if (leaders := search.choose_leaders(())) is not None:
-            return search.describe(leaders)
+        if (leaders := search.choose_leaders()) is not None:
+            return list(search.describe(leaders))
     return None
 
 
@@ -86,132 +86,91 @@ class _Search:
         self.budget = budget
         self.inherited = [_before(log, term) for term, log in schedule]
         self.majority = len(goals) // 2 + 1
-        self.known_votes: dict[tuple[Goal, frozenset[int]], frozenset[int] | None] = {}
 
     def spend(self) -> bool:
         """Take a step from the budget, and return whether one was left."""
         yield_point()
         return next(self.budget, None) is not None
 
-    def choose_leaders(self, chosen: tuple[NodeId, ...]) -> tuple[NodeId, ...] | None:
+    def choose_leaders(self, chosen: tuple[NodeId, ...] = ()) -> tuple[NodeId, ...] | None:
         """Return a leader for every term, given those `chosen` for the last terms, or None."""
-        duties = {node: (goal, self._led(node, chosen)) for node, goal in self.goals.items()}
-        votes = [self._possible_votes(*each) for each in duties.values()]
-        if not self.spend() or None in votes or not self._has_majorities(votes):
+        if not self.spend() or self._find_voters(chosen) is None:
             return None
         if len(chosen) == len(self.schedule):
             return chosen
         _, log = self.schedule[-len(chosen) - 1]
-        distinct = {each: node for node, each in reversed(duties.items())}.values()
-        # A node that still has the entries is the likeliest to have written them.
-        for node in sorted(distinct, key=lambda each: (-self._kept(each, log), each in chosen)):
+        holders = [node for node, goal in self.goals.items() if _starts_with(goal.log, log)]
+        # Of several nodes with the same goal and duties, one is enough to try.
+        distinct = {(self.goals[n], self._led(n, chosen)): n for n in reversed(holders)}
+        # A node that leads two terms in a row needs a restart in between, so it comes last.
+        for node in sorted(distinct.values(), key=lambda each: each in chosen[:1]):
             if (leaders := self.choose_leaders((node, *chosen))) is not None:
                 return leaders
         return None
 
-    def describe(self, leaders: Sequence[NodeId]) -> list[PlannedTerm]:
-        """Return the plan for `leaders`, in which nodes get their entries as early as they can."""
-        led = {node: self._led(node, leaders) for node in self.goals}
-        able = {node: self._possible_votes(goal, led[node]) for node, goal in self.goals.items()}
-        voters = []
-        for position, leader in enumerate(leaders):
-            others = [node for node in able if node != leader and position in (able[node] or ())]
-            log = self.schedule[position][1]
-            voters.append(sorted(others, key=lambda n: -self._kept(n, log))[: self.majority - 1])
-        paths = {}
-        for node, goal in self.goals.items():
-            votes = frozenset(position for position, each in enumerate(voters) if node in each)
-            paths[node] = self._trace(goal, led[node], votes) or []
-        return [
-            PlannedTerm(
-                term=term,
-                leader=leaders[position],
-                voters=voters[position],
-                logs={node: path[position + 1] for node, path in paths.items()},
-            )
-            for position, (term, _) in enumerate(self.schedule)
+    def describe(self, leaders: Sequence[NodeId]) -> Iterator[PlannedTerm]:
+        """Yield the plan for `leaders`, in which nodes get entries as early as their votes allow."""
+        voters = [
+            [leader, *(node for node in able if node != leader)][: self.majority]
+            for leader, able in zip(leaders, self._find_voters(leaders) or (), strict=True)
         ]
-
-    def _kept(self, node: NodeId, log: Log) -> int:
-        return len(_shared(self.goals[node].log, log))
+        logs: dict[NodeId, Log] = dict.fromkeys(self.goals, ())
+        for position, (term, offered) in enumerate(self.schedule):
+            for node, goal in self.goals.items():
+                later = [p for p in range(position + 1, len(voters)) if node in voters[p]]
+                log = offered if term <= goal.term else ()
+                while not _starts_with(goal.log, log) or not self._can_vote(log, *later):
+                    log = log[:-1]
+                logs[node] = max(logs[node], log, key=len)
+            leader, *others = voters[position]
+            yield PlannedTerm(term=term, leader=leader, voters=others, logs=dict(logs))
 
     def _led(self, node: NodeId, chosen: Sequence[NodeId]) -> frozenset[int]:
         first = len(self.schedule) - len(chosen)
         return frozenset(position for position, each in enumerate(chosen, first) if each == node)
 
-    def _has_majorities(self, votes: Sequence[frozenset[int] | None]) -> bool:
-        counts = Counter(position for each in votes for position in each or ())
-        return all(counts[position] >= self.majority for position in range(len(self.schedule)))
+    def _can_vote(self, log: Log, *positions: int) -> bool:
+        return all(_recency(log) <= _recency(self.inherited[each]) for each in positions)
 
-    def _can_vote(self, goal: Goal, log: Log, position: int) -> bool:
-        has_reached = goal.term >= self.schedule[position][0]
-        return has_reached and _recency(log) <= _recency(self.inherited[position])
-
-    def _possible_votes(self, goal: Goal, led: frozenset[int]) -> frozenset[int] | None:
-        """Return the terms in which a node can vote, or None if it cannot lead those in `led`."""
-        if (goal, led) not in self.known_votes:
-            path = self._trace(goal, led, None)
-            self.known_votes[goal, led] = path and frozenset(
-                position
-                for position, log in enumerate(path[:-1])
-                if self._can_vote(goal, log, position)
-            )
-        return self.known_votes[goal, led]
-
-    def _trace(
-        self, goal: Goal, led: frozenset[int], votes: frozenset[int] | None
-    ) -> list[Log] | None:
-        """Return a node's log before each term and at the end, or None if it cannot reach `goal`.
-
-        The log grows as early as `votes` allow. If they are None, it stays as far behind as it can.
-        """
-        dead_ends: set[tuple[int, Log]] = set()
-
-        def extend(position: int, log: Log) -> list[Log] | None:
-            if position == len(self.schedule) or self.schedule[position][0] > goal.term:
-                is_done = log == goal.log and max(led, default=-1) < position
-                return [log] * (len(self.schedule) - position + 1) if is_done else None
-            if (position, log) in dead_ends:
+    def _find_voters(self, chosen: Sequence[NodeId]) -> list[list[NodeId]] | None:
+        """Return the nodes that can vote in each term, or None if `chosen` cannot work."""
+        voters: list[list[NodeId]] = [[] for _ in self.schedule]
+        for node, goal in self.goals.items():
+            logs = self._shortest_logs(goal, self._led(node, chosen))
+            if logs is None:
                 return None
-            self.spend()
-            offered = self.schedule[position][1]
+            for position, log in enumerate(logs):
+                if self._can_vote(log, position):
+                    voters[position].append(node)
+        return voters if all(len(each) >= self.majority for each in voters) else None
+
+    def _shortest_logs(self, goal: Goal, led: frozenset[int]) -> list[Log] | None:
+        """Return the shortest log that a node can have at each election up to its final term.
+
+        Return None if it cannot both lead the terms in `led` and reach `goal`.
+        """
+        count = sum(term <= goal.term for term, _ in self.schedule)
+        needed = limit = goal.log
+        logs: list[Log] = []
+        for position in reversed(range(count)):
+            _, offered = self.schedule[position]
             if position in led:
-                choices = [offered] if log == self.inherited[position] else []
-            elif votes and position in votes and not self._can_vote(goal, log, position):
-                choices = []
-            else:
-                duty = min((each for each in led if each > position), default=None)
-                choices = _next_logs(
-                    log, offered, goal.log if duty is None else self.inherited[duty]
-                )
-            for choice in sorted(choices, key=_recency) if votes is None else choices:
-                if rest := extend(position + 1, choice):
-                    return [log, *rest]
-            dead_ends.add((position, log))
-            return None
-
-        return extend(0, ())
-
-
-def _next_logs(log: Log, offered: Log, wanted: Log) -> list[Log]:
-    """Return the useful logs that a follower can have after a leader has `offered` its own.
-
-    It can take what it wants, or nothing, or just enough to lose the entries that conflict.
-    """
-    matched = len(_shared(log, offered))
-    useful = _shared(offered, wanted)
-    logs = [useful, log] if len(useful) > matched else [log]
-    return [*logs, offered[: matched + 1]] if matched < min(len(log), len(offered)) else logs
+                if not (_starts_with(offered, needed) and _starts_with(limit, offered)):
+                    return None
+                logs = [max(log, offered, key=len) for log in logs]
+                needed = limit = self.inherited[position]
+            elif _starts_with(offered, needed):
+                needed = ()
+            logs.insert(0, needed)
+        return None if needed or max(led, default=-1) >= count else logs
 
 
 def _before(log: Log, term: int) -> Log:
     return tuple(each for each in log if each < term)
 
 
-def _shared(first: Log, second: Log) -> Log:
-    """Return the longest common prefix."""
-    pairs = takewhile(lambda pair: pair[0] == pair[1], zip(first, second, strict=False))
-    return tuple(term for term, _ in pairs)
+def _starts_with(log: Log, prefix: Log) -> bool:
+    return log[: len(prefix)] == prefix
 
 
 def _recency(log: Log) -> tuple[Log, int]:

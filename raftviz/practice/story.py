@@ -20,7 +20,6 @@ class _Term:
     voters: set[str] = field(default_factory=set)
     appended: dict[str, list[int]] = field(default_factory=dict)
     """The indexes that each node appended."""
-    truncated: set[str] = field(default_factory=set)
 
 
 def tell_elections(run: Simulation) -> dict[int, list[Text]]:
@@ -36,8 +35,6 @@ def tell_elections(run: Simulation) -> dict[int, list[Text]]:
             current.leader = node
         elif event.kind == ev.LOG_APPENDED:
             current.appended.setdefault(node, []).append(data["entry"]["index"])
-        elif event.kind == ev.LOG_TRUNCATED:
-            current.truncated.add(node)
     return {term: list(_tell_term(run, term, each)) for term, each in terms.items() if each.leader}
 
 
@@ -60,14 +57,12 @@ def _tell_term(run: Simulation, term: int, facts: _Term) -> Iterator[Text]:
     voters = [node for node in run.node_ids if node in facts.voters]
     key = "possible.story" if added else "story.relay"
     yield Text(key, term=term, leader=facts.leader, voters=voters, added=added)
-    receivers: dict[tuple[int, int, bool], list[str]] = {}
+    receivers: dict[tuple[int, int], list[str]] = {}
     for node in run.node_ids:
         if node != facts.leader and (indexes := facts.appended.get(node)):
-            receipt = indexes[0], indexes[-1], node in facts.truncated
-            receivers.setdefault(receipt, []).append(node)
-    for (first, last, is_truncated), nodes in receivers.items():
+            receivers.setdefault((indexes[0], indexes[-1]), []).append(node)
+    for (first, last), nodes in receivers.items():
         entries = Text("story.entry" if first == last else "story.entries", first=first, last=last)
-        key = "story.overwrites" if is_truncated else "story.receives"
-        yield Text(key, nodes=nodes, entries=entries)
+        yield Text("story.receives", nodes=nodes, entries=entries)
     if not receivers:
         yield Text("story.unsent", added=added)

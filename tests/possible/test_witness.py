@@ -35,7 +35,7 @@ def test_each_kind_of_sentence_is_true(text: str, key: str) -> None:
     assert key in check_witness(text)
 
 
-@pytest.mark.parametrize("budget", [10, 40, 60, 80, plan.MAX_STEPS])
+@pytest.mark.parametrize("budget", [2, 5, 6, 7, plan.MAX_STEPS])
 def test_order_of_the_rows_does_not_matter_even_if_the_search_gives_up(
     budget: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -44,7 +44,7 @@ def test_order_of_the_rows_does_not_matter_even_if_the_search_gives_up(
     rows = ("A: 1 1 1 1", "B: 1 3", "C: 1 1 1 1 4")
     (verdict,) = {analyze("; ".join(order)).verdict for order in permutations(rows)}
     assert verdict == "possible" or not is_unlimited
-    assert verdict == "no rule is broken" or budget > 10
+    assert verdict == "no rule is broken" or budget > 2
 
 
 def test_run_that_misses_the_grid_is_not_a_witness(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -96,8 +96,7 @@ def check_witness(text: str) -> set[str]:
         for receipt in rest:
             for node in receipt.params.get("nodes", ()):
                 start, end = (receipt.params["entries"].params[name] for name in ("first", "last"))
-                assert logs[node][: start - 1] == logs[leader][: start - 1], text
-                assert (receipt.key == "story.overwrites") == (len(logs[node]) >= start), text
+                assert logs[node] == logs[leader][: start - 1], text
                 logs[node] = logs[leader][:end]
         assert observed.pop(term) == {"leader": leader, "voters": {leader, *voters}, "logs": logs}
     assert not observed, text
