@@ -136,6 +136,9 @@ class Decision(Protocol):
     def explain(self) -> Value | None:
         """Return the reason for Raft's answer, if one is known."""
 
+    def explain_change(self, text: str) -> tuple[Sentence | None, set[str]]:
+        """Return the reason for the answer of the changed rule `text`, and the names that it cites."""
+
 
 def protocol(lookup: Lookup) -> str:
     """Return the name of the run's protocol."""

@@ -104,6 +104,11 @@ def parse(text: str, names: Sequence[str], where: str) -> Expression:
     return _Parser(names, where).parse(text)
 
 
+def evaluate_part(tree: ast.expr, values: Values) -> Any:
+    """Return the value of a part of a parsed expression."""
+    return _Parser(tuple(values), "").compile(tree, depth=1)(values)
+
+
 def _plain(character: str) -> str:
     """Return the ordinary form of a full-width character or a space, without moving any column."""
     if character.isspace() or unicodedata.category(character) == "Cf":
@@ -142,7 +147,7 @@ class _Parser:
         if not self._tokens:
             raise self._error("empty", 1)
         tree = self._read_tree()
-        return Expression(" ".join(text.split()), tree, self._compile(tree, depth=1))
+        return Expression(" ".join(text.split()), tree, self.compile(tree, depth=1))
 
     def _translate(self, token: re.Match[str]) -> str:
         """Return a token in Python's spelling, if the language has it."""
@@ -186,13 +191,13 @@ class _Parser:
                 raise self._error("incomplete", self._tokens[-1].end() + 1) from None
             raise self._unexpected((error.offset or 1) - 1) from None
 
-    def _compile(self, node: ast.expr, depth: int) -> Evaluator:
+    def compile(self, node: ast.expr, depth: int) -> Evaluator:
         """Return the evaluator of a syntax tree. Only the cases listed here are allowed."""
         if depth > MAX_DEPTH:
             raise self._error("deep", self._tokens[node.col_offset].start() + 1, most=MAX_DEPTH)
 
         def compile_all(*nodes: ast.expr) -> list[Evaluator]:
-            return [self._compile(each, depth + 1) for each in nodes]
+            return [self.compile(each, depth + 1) for each in nodes]
 
         match node:
             case ast.Constant(value=constant):

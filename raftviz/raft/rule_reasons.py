@@ -1,14 +1,14 @@
-"""The reason for Raft's answer to a rule: the clause of its expression that decides."""
+"""The reason for an answer to a rule, Raft's or a student's: the clause that decides."""
 
 from __future__ import annotations
 
 import ast
 import re
+from contextlib import suppress
 from typing import Any
 
 from raftviz.i18n.narration import Sentence, Value, chained, sentence
-from raftviz.protocols import expression
-from raftviz.protocols.expression import Values
+from raftviz.protocols.expression import Values, evaluate_part
 from raftviz.raft import rulebook
 
 
@@ -24,6 +24,10 @@ class RaftDecision(dict[str, Any]):
     def explain(self) -> Value | None:
         """Return the reason for Raft's answer, if one is known."""
         return explain_raft(self._rule, self.raft, self.inputs)
+
+    def explain_change(self, text: str) -> tuple[Sentence | None, set[str]]:
+        """Return the reason for the answer of the changed rule `text`, and the names that it cites."""
+        return explain_change(self._rule, text, self.inputs)
 
 
 def explain_raft(rule: str, answer: object, values: Values) -> Value | None:
@@ -46,13 +50,46 @@ def explain_raft(rule: str, answer: object, values: Values) -> Value | None:
     return chained("rule_used.clause.and", list(reasons.values()))
 
 
+def explain_change(rule: str, text: str, values: Values) -> tuple[Sentence | None, set[str]]:
+    """Quote the parts of a changed rule that decide, with their values, and return their names too.
+
+    A formula is quoted whole, and so is a condition that has no value. A constant has no reason.
+    """
+    tree = rulebook.parse_rule(rule, text).tree
+    if rulebook.RULES[rule].result == "condition":
+        with suppress(ArithmeticError, TypeError):
+            clauses = [each for each in _deciding_clauses(tree, values) if _names_in(each, values)]
+            quotes = [_quote(clause, values) for clause in clauses]
+            if not quotes:
+                return None, set()
+            said = sentence("story.own.condition", clauses=chained("rule_used.clause.and", quotes))
+            return said, {name for clause in clauses for name in _names_in(clause, values)}
+    names = _names_in(tree, values)
+    said = sentence("story.own.formula", formula=_label_names(ast.unparse(tree), values))
+    return said if names else None, names
+
+
+def _names_in(tree: ast.expr, values: Values) -> set[str]:
+    return {each.id for each in ast.walk(tree) if isinstance(each, ast.Name) and each.id in values}
+
+
+def _quote(clause: ast.expr, values: Values) -> Sentence:
+    value, text = evaluate_part(clause, values), ast.unparse(clause)
+    is_flag = isinstance(clause, ast.Name) and isinstance(value, bool)
+    key = "story.own.true" if value else "story.own.false"
+    return sentence(key, clause=text if is_flag else _label_names(text, values))
+
+
 def _deciding_clauses(tree: ast.expr, values: Values) -> list[ast.expr]:
     """Return the operand that settles an `and` or `or`, or every operand if none does alone."""
+    if isinstance(tree, ast.UnaryOp) and isinstance(tree.op, ast.Not):
+        return _deciding_clauses(tree.operand, values)
     if not isinstance(tree, ast.BoolOp):
         return [tree]
     settles = isinstance(tree.op, ast.Or)
-    settling = [each for each in tree.values if _evaluate(each, values) == settles]
-    operands = settling[:1] or tree.values
+    # The operands after the one that settles it may have no value.
+    settling = ([each] for each in tree.values if bool(evaluate_part(each, values)) == settles)
+    operands = next(settling, tree.values)
     return [clause for each in operands for clause in _deciding_clauses(each, values)]
 
 
@@ -62,7 +99,7 @@ def _describe(clause: ast.expr, values: Values, is_alone: bool) -> Sentence:
         return sentence(f"rule_used.clause.{clause.id}.{'yes' if values[clause.id] else 'no'}")
     assert isinstance(clause, ast.Compare)
     sides, sign = (clause.left, clause.comparators[0]), clause.ops[0]
-    left, right = (_evaluate(side, values) for side in sides)
+    left, right = (evaluate_part(side, values) for side in sides)
     if left == right:
         relation = "not_greater" if is_alone and isinstance(sign, ast.Gt) else "equal"
     elif isinstance(sign, ast.Eq):
@@ -72,10 +109,6 @@ def _describe(clause: ast.expr, values: Values, is_alone: bool) -> Sentence:
     return sentence(
         f"rule_used.clause.{relation}", left=_label(sides[0], left), right=_label(sides[1], right)
     )
-
-
-def _evaluate(tree: ast.expr, values: Values) -> Any:
-    return expression.parse(ast.unparse(tree), tuple(values), rulebook.OPTION).evaluate(values)
 
 
 def _label(tree: ast.expr, value: object) -> str:

@@ -38,11 +38,11 @@ def _empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 def test_failure_is_explained_and_saved_as_a_lesson_that_passes(
     rule: str, verdict: str, decision: str, capsys: Capture
 ) -> None:
-    assert main(["explore", "--rule", rule]) == 1
+    assert main(["explore", "--rule", rule, "--runs", "200"]) == 1
     out = capsys.readouterr().out
     assert out.startswith(verdict) and decision in out
     assert main(["check", str(FOUND)]) == 0
-    found = finish(search_rules(dict([rule.split("=", 1)])))
+    found = finish(search_rules(dict([rule.split("=", 1)]), runs=200))
     assert lessons.load(FOUND).summary == text(found.harm)
     headline, needed, *rest = out.splitlines()
     assert text(found.headline) in headline and rule.partition("=")[2] in needed

@@ -9,7 +9,8 @@ import yaml
 
 from raftviz.explore.rule_search import search_rules
 from raftviz.utils.generators import finish
-from tests.explore.rule_findings import assert_evidence
+from tests.explore.rule_findings import assert_evidence, replay
+from tests.explore.test_rule_stories import assert_story
 
 CHANGES = yaml.safe_load(Path(__file__).with_name("rule_changes.yaml").read_text("utf-8"))
 
@@ -46,6 +47,7 @@ def test_harmful_change_is_found(change):
     verdict = finish(search_rules(change["rules"]))
     assert verdict.kind == change["harm"]
     assert_evidence(verdict)
+    assert_story(verdict, replay(verdict.schedule))
 
 
 @pytest.mark.parametrize(("rule", "expression", "harm"), SUBTLE)
@@ -53,6 +55,7 @@ def test_subtle_change_is_found(rule, expression, harm):
     verdict = finish(search_rules({rule: expression}))
     assert verdict.kind == harm
     assert_evidence(verdict)
+    assert_story(verdict, replay(verdict.schedule))
 
 
 @pytest.mark.parametrize("change", CHANGES["harmless"], ids=lambda change: change["name"])

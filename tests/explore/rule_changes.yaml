@@ -176,6 +176,27 @@ harmful:
     rules: { truncate: "entries > 0" }
     harm: unsafe
     reason: A late, shorter request deletes an entry that the follower has acknowledged.
+  # The search has a scene for each of these five, which was written after it had missed the harm or found it late.
+  - name: add-to-match-index
+    rules: { match_index: "matchIndex + entries" }
+    harm: unsafe
+    reason: Two replies for one entry count it twice, so the leader commits an entry that only it stores.
+  - name: commit-in-last-term
+    rules: { commit: "replicas > nodes / 2 and entryTerm == myLastTerm" }
+    harm: unsafe
+    reason: A leader without an entry from its own term commits an old one, as in Figure 8.
+  - name: switch-vote-to-better-log
+    rules: { may_vote: "votedFor == None or votedFor == candidateId or lastLogTerm > myLastTerm" }
+    harm: unsafe
+    reason: The first candidate has already won with the vote that moves to the better log.
+  - name: accept-news-of-a-commit
+    rules: { accept_term: "term >= currentTerm or leaderCommit > commitIndex" }
+    harm: unsafe
+    reason: A deposed leader overwrites a committed entry on a follower whose commitIndex lags.
+  - name: never-resend-committed-entries
+    rules: { next_index: "max(nextIndex - 1, commitIndex + 1)" }
+    harm: stall
+    reason: A follower that lacks a committed entry never gets it from a new leader.
 
 harmless:
   - name: no-repeated-vote

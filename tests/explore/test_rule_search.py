@@ -32,7 +32,7 @@ EQUIVALENT = {"wins": "2 * votes > nodes"}
     ],
 )
 def test_unsafe_rule_gets_a_short_run_on_few_nodes(rules, nodes, key, params):
-    verdict = finish(search_rules(rules))
+    verdict = finish(search_rules(rules, runs=200))
     assert (verdict.kind, verdict.harm.key) == ("unsafe", key)
     assert params.items() <= verdict.harm.params.items()
     assert verdict.schedule.cluster["nodes"] == nodes
@@ -55,7 +55,7 @@ def test_unsafe_rule_gets_a_short_run_on_few_nodes(rules, nodes, key, params):
 )
 @pytest.mark.integration
 def test_verdict_shows_the_most_instructive_failure(rules, key, notes):
-    verdict = finish(search_rules(rules, runs=160))
+    verdict = finish(search_rules(rules, runs=200))
     assert verdict.harm.key == f"harm.{key}"
     assert [note.key.removeprefix("harm.note.") for note in verdict.notes] == notes
     assert_evidence(verdict)
@@ -73,10 +73,31 @@ def test_verdict_shows_the_most_instructive_failure(rules, key, notes):
     ],
 )
 def test_finding_has_only_the_rules_that_it_needs(needed, harmless):
-    verdict = finish(search_rules(needed | harmless, runs=110))
+    verdict = finish(search_rules(needed | harmless, runs=135))
     assert verdict.rules == tuple(needed)
     assert verdict.schedule.cluster["options"] == {"rules": needed}
     assert_evidence(verdict)
+
+
+@pytest.mark.parametrize(
+    ("rules", "key"),
+    [
+        ({"match_index": "matchIndex + entries"}, "harm.leader_lacks"),
+        ({"commit": "replicas > nodes / 2 and entryTerm == myLastTerm"}, "harm.leader_lacks"),
+        ({"may_vote": "votedFor == None or lastLogTerm > myLastTerm"}, "harm.two_leaders"),
+    ],
+)
+def test_scene_finds_the_harm_without_a_random_run(rules, key):
+    assert finish(search_rules(rules, runs=len(SCENES))).harm.key == key
+
+
+def test_stopped_node_does_not_shorten_the_search(monkeypatch):
+    monkeypatch.setattr("raftviz.explore.rule_search.search.RUNS_AFTER_STALL", 2)
+    progress = []
+    work = search_rules({"match_index": "myLastIndex + 1"}, runs=20, on_progress=progress.append)
+    verdict = finish(work)
+    assert (verdict.harm.key, verdict.runs) == ("harm.stopped", 20)
+    assert progress[-1].has_finding and progress[0].spent < 0.5 < progress[-1].spent
 
 
 def test_counting_old_replies_is_shown_as_a_stale_read():
@@ -86,7 +107,7 @@ def test_counting_old_replies_is_shown_as_a_stale_read():
 
 
 def test_unanimous_election_can_stall():
-    verdict = finish(search_rules({"wins": "votes == nodes"}, runs=110))
+    verdict = finish(search_rules({"wins": "votes == nodes"}, runs=135))
     assert (verdict.kind, verdict.harm.key) == ("stall", "harm.no_leader")
     assert len(verdict.schedule.commands) == 2
     assert [note.key for note in verdict.notes] == ["harm.note.stall"]
@@ -139,8 +160,9 @@ def test_random_runs_find_harm_and_repeat_with_their_seed():
 
 
 def test_search_reports_each_run_and_stops_at_its_limit():
-    progress = []
-    verdict = finish(search_rules(EQUIVALENT, runs=10), progress.append)
+    progress, states = [], []
+    verdict = finish(search_rules(EQUIVALENT, runs=10, on_progress=states.append), progress.append)
+    assert states and not any(state.has_finding for state in states)
     assert (verdict.kind, verdict.runs, verdict.schedule) == ("none", 10, None)
     assert progress == sorted(progress) and set(progress) >= set(range(1, 10))
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any
@@ -14,6 +15,7 @@ from raftviz.explore.rule_search import StoryLine, Verdict, search_rules
 from raftviz.explore.rule_search.harm import is_harm
 from raftviz.explore.rule_search.run import differs
 from raftviz.explore.rule_search.story import MAX_LINES, tell_story
+from raftviz.explore.rule_search.story_turns import Turns
 from raftviz.narrate import Sentence, context, languages, text, why
 from raftviz.raft.core import Core
 from raftviz.raft.rule_suggestions import SUGGESTIONS
@@ -43,6 +45,12 @@ CHANGES = [
 CHANGES.append(pytest.param("logs_match", "entries == 0 or myPrevTerm == prevLogTerm"))
 # Here the decision itself breaks the property.
 CHANGES.append(pytest.param("step_down", "not isLeader or commitIndex == myLastIndex"))
+# Here the node's commitIndex lags, because it has not learned of a commit or has restarted.
+CHANGES.append(pytest.param("up_to_date", "lastLogIndex >= commitIndex"))
+CHANGES.append(pytest.param("restart_log", "commitIndex + 1", marks=pytest.mark.slow))
+
+QUOTES = ("story.own.true", "story.own.false", "story.own.formula")
+LABEL = re.compile(r"(\w+) \((\w+)\)")
 
 
 def parts_of(said: Sentence) -> Iterator[Sentence]:
@@ -50,6 +58,14 @@ def parts_of(said: Sentence) -> Iterator[Sentence]:
     for value in said.params.values():
         if isinstance(value, Sentence):
             yield from parts_of(value)
+
+
+def choice_in(said: Sentence) -> Sentence | None:
+    return next((part.params["choice"] for part in parts_of(said) if "choice" in part.params), None)
+
+
+def bare(expression: str) -> str:
+    return re.sub(r"[\s()]", "", expression)
 
 
 def writes(entries: list[Any]) -> list[str]:
@@ -70,6 +86,10 @@ def assert_turn(simulation: Simulation, line: StoryLine, since: int) -> None:
         match part.key.split(".")[1]:
             case "wins":
                 assert did(to="leader", term=said["term"])
+                assert "peer" not in said or any(
+                    (row["node"], row["by"]) == (name, said["peer"]) and row["to"] < said["term"]
+                    for row in simulation.records("term_changed")
+                )
             case "votes":
                 counted = simulation.records("vote_counted")
                 assert set(said.get("peers", ())) <= {
@@ -123,29 +143,91 @@ def assert_decision(simulation: Simulation, event: Event, choice: Sentence) -> N
         assert part.key != "story.message.heartbeat" or message["entries"] == []
 
 
+def assert_own_reason(simulation: Simulation, event: Event, said: Sentence) -> None:
+    """Assert that a line quotes the changed rule, with the values that the run put into it."""
+    use = event.data.get("params", event.data)
+    rule = simulation.options["rules"][use["rule"]]
+    parts = [part for part in parts_of(said) if part.key in QUOTES]
+    quotes = [part.params.get("clause") or part.params["formula"] for part in parts]
+    assert bool(quotes) == any(re.search(rf"\b{name}\b", rule) for name in event.payload.inputs)
+    for quote in quotes:
+        assert bare(LABEL.sub(r"\1", quote)) in bare(rule)
+        assert quote.isalpha() or bare(LABEL.sub(r"\2", quote)) in bare(use["filled"])
+
+
+def assert_background(simulation: Simulation, event: Event, said: Sentence) -> None:
+    """Assert what a decision's line says about a lagging commitIndex or a missing entry."""
+    nodes = simulation.view_at(event.seq)["nodes"]
+    applied = [each for each in simulation.events[: event.seq] if each.kind == "applied"]
+    committed = writes([each.data["entry"] for each in applied])
+    known = writes([each.data["entry"] for each in applied if each.node == event.node])
+    for part in parts_of(said):
+        facts = part.params
+        if part.key == "story.commit.unknown":
+            assert facts["entry"] in committed and facts["entry"] not in known
+        elif part.key == "story.commit.forgotten":
+            assert len(set(known)) > event.payload.inputs["commitIndex"]
+        elif part.key.startswith("story.lacks"):
+            assert facts["entry"] not in writes(nodes[facts["peer"]]["log"])
+            assert writes(nodes[event.node]["log"])[facts["index"] - 1] == facts["entry"]
+            assert (facts["entry"] in committed) == part.key.endswith(".committed")
+
+
+def assert_decision_line(simulation: Simulation, line: StoryLine) -> None:
+    event, choice = simulation.events[line.decision - 1], choice_in(line.said)
+    assert_decision(simulation, event, choice)
+    assert_own_reason(simulation, event, line.said)
+    assert_background(simulation, event, line.said)
+    node = simulation.view_at(line.event)["nodes"][event.node]
+    assert set(choice.params.get("deleted", ())).isdisjoint(writes(node["log"]))
+    shown = {
+        "story.rule.wins.yes": node["state"] == "leader",
+        "story.rule.may_vote.yes": f"node{node['votedFor']}" == choice.params.get("peer"),
+        "story.rule.up_to_date.yes": f"node{node['votedFor']}" == choice.params.get("peer"),
+        "story.rule.commit.yes": node["commitIndex"] == event.data.get("index"),
+        "story.rule.follower_commit": node["commitIndex"] == event.data["value"],
+        "story.rule.restart_term": node["term"] == event.data["value"],
+        "story.rule.restart_vote.no": node["votedFor"] is None,
+    }
+    assert shown.get(choice.key, True)
+
+
+def assert_denial(simulation: Simulation, event: Event, said: Any) -> None:
+    assert (event.node, event.data["for"]) == (said["node"], said["peer"])
+    assert not event.data["granted"]
+    if "index" in said:
+        nodes = simulation.view_at(event.seq)["nodes"]
+        own, other = (nodes[said[who]]["log"] for who in ("node", "peer"))
+        assert (own[-1]["term"], len(own)) == (said["term"], said["index"])
+        last_term = other[-1]["term"] if other else 0
+        assert (last_term, len(other)) == (said["lastLogTerm"], said["lastLogIndex"])
+
+
 def assert_story(verdict: Verdict, simulation: Simulation) -> None:
     events, since = simulation.events, 0
     *lines, ending = verdict.story
+    assert len({line.event for line in lines}) == len(lines)
     for line in lines:
         event, said = events[line.event - 1], line.said.params
         assert since < line.event <= ending.event
         match line.said.key.split(".")[1]:
             case "turn":
                 assert_turn(simulation, line, since)
-            case "decision":
-                assert_decision(simulation, event, said["choice"])
+            case "decision" | "sentences":
+                assert_decision_line(simulation, line)
             case "denies":
-                assert (event.node, event.data["for"]) == (said["node"], said["peer"])
-                assert not event.data["granted"]
+                assert_denial(simulation, event, said)
             case _:
                 rest = [each.row() for each in events[since:]]
                 assert said.get("count") in (None, sum(map(differs, events[since:])))
                 terms = {row["to"] for row in rest if row.get("why") == "election"}
                 assert said.get("elections", 0) == len(terms)
                 assert "count" in said or all(row.get("to") != "leader" for row in rest)
-        since = line.event
+        since = line.decision or line.event
     assert ending.event == verdict.event and len(verdict.story) <= MAX_LINES
-    harm = ending.said.params.get("choice", ending.said)
+    harm = choice_in(ending.said) or ending.said
+    if harm is not ending.said:
+        assert_own_reason(simulation, events[ending.event - 1], ending.said)
     assert all(verdict.harm.params.get(name, each) == each for name, each in harm.params.items())
     if harm.key.endswith(".wins"):
         winner = simulation.view_at(ending.event)["nodes"][harm.params["node"]]
@@ -182,7 +264,8 @@ def test_story_is_true_and_cites_decisions_that_cause_the_harm(rule: str, versio
     for said in (verdict.headline, *(line.said for line in verdict.story)):
         assert all("{" not in text(said, lang) for lang in languages())
     events = simulation.events
-    cited = [events[line.event - 1] for line in verdict.story if "choice" in line.said.params]
+    told = [line for line in verdict.story if choice_in(line.said)]
+    cited = [events[(line.decision or line.event) - 1] for line in told]
     assert cited
     if verdict.kind == "unsafe":
         chain = why(events[verdict.event - 1], lambda seq: events[seq - 1])
@@ -209,3 +292,43 @@ def test_long_story_keeps_the_harmed_write_and_only_its_decision() -> None:
     assert len(story) == MAX_LINES
     assert any(part.key == "story.stores" and lost in part.params["entries"] for part in parts)
     assert [part.params["entry"] for part in parts if ".rule." in part.key] == [lost]
+
+
+@pytest.mark.parametrize(
+    ("rule", "version", "keys"),
+    [
+        ("restart_log", "commitIndex", {"story.commit.unknown"}),
+        ("match_index", "matchIndex + entries", {"story.message.repeated"}),
+        pytest.param(
+            "restart_log", "commitIndex + 1", {"story.commit.forgotten"}, marks=pytest.mark.slow
+        ),
+        pytest.param(
+            "next_index", "commitIndex + 1", {"story.lacks.committed"}, marks=pytest.mark.slow
+        ),
+        pytest.param(
+            "up_to_date",
+            "lastLogTerm >= myLastTerm and lastLogIndex >= myLastIndex",
+            {"story.own.false", "story.denies.too"},
+            marks=pytest.mark.slow,
+        ),
+    ],
+)
+def test_story_gives_the_background_of_a_decision(rule: str, version: str, keys: set[str]) -> None:
+    verdict = finish(search_rules({rule: version}))
+    assert_story(verdict, replay(verdict.schedule))
+    assert keys <= {part.key for line in verdict.story for part in parts_of(line.said)}
+
+
+def test_story_says_why_a_leader_had_to_win_again() -> None:
+    simulation = Simulation(nodes=3, options={"rules": "restart_log=0"})
+    commands = [{"timeout": "node1"}, {"isolate": "node3"}, {"write": {"key": "x", "value": 1}}]
+    for command in (*commands, {"timeout": "node3"}, {"heal": True}, {"timeout": "node3"}):
+        simulation.do(command)
+        simulation.do({"settle": True})
+    simulation.do({"timeout": "node1"})
+    simulation.do({"settle": True})
+    turns = Turns(simulation.events, names_voters=False)
+    for event in simulation.events:
+        turns.read(event)
+    wins = [did for turn in turns.turns for did in turn.opening]
+    assert [did.params for did in wins] == [{"term": 1}, {"term": 4, "peer": "node3"}]

@@ -7,7 +7,7 @@ from itertools import product
 import pytest
 
 from raftviz.narrate import Sentence, catalog, text
-from raftviz.raft.rule_reasons import explain_raft
+from raftviz.raft.rule_reasons import explain_change, explain_raft
 from raftviz.raft.rulebook import COMMON_NAMES, RULES, parse_rule
 from tests.narrate.stories import narrated_events, run
 
@@ -37,6 +37,31 @@ def test_reason_is_the_deciding_clause(
     rule: str, answer: object, inputs: dict[str, int], expected: list[tuple[str, ...]]
 ) -> None:
     assert clauses(explain_raft(rule, answer, STATE | inputs)) == expected
+
+
+@pytest.mark.parametrize(
+    ("rule", "version", "expected"),
+    [
+        ("wins", "votes > 9 and nodes > 1", [("false", "votes (2) > 9")]),
+        ("wins", "votes || 1 / (votes - 2) > 0", [("true", "votes (2)")]),
+        ("wins", "!(votes < 1 or 3 < votes < nodes)", [("false", "votes (2) < 1"), ("false", "3 < votes (2) < nodes (4)")]),
+        ("wins", "1 / (votes - 2) > 0", [("formula", "1 / (votes (2) - 2) > 0")]),
+        ("wins", "True and 1 < 2 or votes > 1", []),
+        ("step_down", "not isLeader", [("true", "isLeader")]),
+        ("restart_log", "min(myLastIndex,nodes)", [("formula", "min(myLastIndex (5), nodes (4))")]),
+        ("restart_log", "0", []),
+    ],
+)  # fmt: skip
+def test_changed_rule_is_quoted_where_it_decides(
+    rule: str, version: str, expected: list[tuple[str, str]]
+) -> None:
+    said, _ = explain_change(rule, version, STATE | {"votes": 2, "isLeader": True})
+    assert (clauses(said.params.get("clauses", said)) if said else []) == expected
+
+
+def test_clause_is_quoted_even_if_spacing_makes_it_longer_than_a_rule_may_be() -> None:
+    said, names = explain_change("wins", f"max(votes{',1' * 90})>1", STATE | {"votes": 2})
+    assert said and names == {"votes"}
 
 
 def test_no_reason_is_given_for_an_answer_that_the_expression_contradicts() -> None:

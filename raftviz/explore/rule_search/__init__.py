@@ -8,6 +8,6 @@ process, is bounded by work rather than time, and gives the same verdict for the
 from __future__ import annotations
 
 from raftviz.explore.rule_search.search import DEFAULT_RUNS, search_rules
-from raftviz.explore.rule_search.verdict import StoryLine, Verdict
+from raftviz.explore.rule_search.verdict import Progress, StoryLine, Verdict
 
-__all__ = ["DEFAULT_RUNS", "StoryLine", "Verdict", "search_rules"]
+__all__ = ["DEFAULT_RUNS", "Progress", "StoryLine", "Verdict", "search_rules"]

@@ -74,6 +74,14 @@ def crash_after_voting(do: Director, cast: Cast) -> Move:
     yield from do.elect(cast.b, cast.side_b)
 
 
+def better_log_asks_second(do: Director, cast: Cast) -> Move:
+    """Let a candidate with a better log ask voters that have already voted in its term."""
+    yield from do.elect(cast.b, do.nodes)
+    yield from do.write(cast.b, [cast.b], cast.gap)
+    yield from do.reboot([cast.b])
+    yield from rival_candidates(do, cast)
+
+
 def late_votes(do: Director, cast: Cast) -> Move:
     """Deliver a candidate's votes during a later election, which a rival has won."""
     votes: MessageFilter = {"type": "RequestVote", "to": cast.a, "reply": True}
@@ -169,6 +177,16 @@ def deposed_leader(do: Director, cast: Cast) -> Move:
     yield from do.lead(cast.a, cast.side_a)
 
 
+def deposed_after_commit(do: Director, cast: Cast) -> Move:
+    """Let a deposed leader reach followers that have not learned of its last commit."""
+    yield from do.elect(cast.a, do.nodes)
+    yield from do.write(cast.a, do.nodes)
+    yield from do.elect(cast.b, cast.side_b)
+    yield from do.write(cast.b, cast.side_b)
+    yield from do.write(cast.a, cast.side_a)
+    yield from do.lead(cast.voters[0], cast.side_a)
+
+
 def late_acknowledgment(do: Director, cast: Cast) -> Move:
     """Deliver an acknowledgment to a leader that has been deposed and reelected since."""
     for_a: MessageFilter = {"type": "AppendEntries", "to": cast.a, "reply": True}
@@ -216,16 +234,38 @@ def append_before_reply(do: Director, cast: Cast) -> Move:
     yield from do.lead(cast.b, cast.side_b)
 
 
-def figure_8(do: Director, cast: Cast) -> Move:
-    """Replicate an entry from an earlier term on a majority, and then overwrite it (Raft Fig. 8).
+def acknowledged_twice(do: Director, cast: Cast) -> Move:
+    """Let two replies for one entry reach a leader that has appended another, and replace it."""
+    requests: MessageFilter = {"type": "AppendEntries", "from": cast.a}
+    yield from do.elect(cast.a, do.nodes)
+    yield from do.append(cast.a)
+    yield {"heartbeat": cast.a}
+    yield {"deliver": requests}
+    yield from do.append(cast.a)
+    yield {"deliver": {"type": "AppendEntries", "to": cast.a}}
+    yield {"drop": requests}
+    yield from do.lead(cast.b, cast.side_b)
 
-    The leader has an entry from its own term too, but the followers do not get it.
-    """
+
+def _reelect_with_old_entry(do: Director, cast: Cast) -> Move:
+    """Leave each rival with an uncommitted entry, and let `a`, whose entry is older, win again."""
     yield from do.elect(cast.a, do.nodes)
     yield from do.write(cast.a, cast.minority)
     yield from do.win(cast.b, cast.side_b)
     yield from do.write(cast.b, [cast.b])
     yield from do.win(cast.a, cast.side_a)
+
+
+def figure_8(do: Director, cast: Cast) -> Move:
+    """Replicate an entry from an earlier term on a majority, and then overwrite it (Raft Fig. 8)."""
+    yield from _reelect_with_old_entry(do, cast)
+    yield from do.exchange()
+    yield from do.lead(cast.b, cast.side_b)
+
+
+def figure_8_with_own_entry(do: Director, cast: Cast) -> Move:
+    """Play Figure 8 with an entry from the leader's own term, which the followers do not get."""
+    yield from _reelect_with_old_entry(do, cast)
     yield {"advance": 30}  # The followers reject the heartbeat, and then store the old entry.
     yield from do.append(cast.a)
     yield {"drop": {"from": cast.a}}
@@ -258,6 +298,7 @@ SCENES: Sequence[Scene] = (
     rival_candidates,
     split_brain,
     crash_after_voting,
+    better_log_asks_second,
     late_votes,
     shorter_log,
     longer_stale_log,
@@ -266,10 +307,13 @@ SCENES: Sequence[Scene] = (
     lagging_follower,
     late_short_request,
     deposed_leader,
+    deposed_after_commit,
     append_before_reply,
+    acknowledged_twice,
     late_acknowledgment,
     late_confirmation,
     figure_8,
+    figure_8_with_own_entry,
     later_conflict,
     restart_all,
 )
@@ -279,6 +323,11 @@ def one_behind(do: Director, cast: Cast) -> Move:
     """Leave `b` without a committed entry."""
     yield from do.elect(cast.a, cast.side_a)
     yield from do.write(cast.a, cast.side_a)
+
+
+def one_behind_announced(do: Director, cast: Cast) -> Move:
+    """Leave `b` without an entry that all the nodes which store it know to be committed."""
+    yield from do.lead(cast.a, cast.side_a)
 
 
 def diverged(do: Director, cast: Cast) -> Move:
@@ -296,5 +345,5 @@ def restarted(do: Director, cast: Cast) -> Move:
     yield from do.reboot(do.nodes)
 
 
-UNFINISHED_SCENES: Sequence[Scene] = (one_behind, diverged, restarted)
+UNFINISHED_SCENES: Sequence[Scene] = (one_behind, diverged, restarted, one_behind_announced)
 """Scenes that end in a state from which any majority must recover."""

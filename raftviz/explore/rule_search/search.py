@@ -24,18 +24,21 @@ from raftviz.explore.rule_search.scenes import (
 )
 from raftviz.explore.rule_search.shrinking import shrink_stall, shrink_unsafe
 from raftviz.explore.rule_search.story import headline_of, tell_story
-from raftviz.explore.rule_search.verdict import Verdict
+from raftviz.explore.rule_search.verdict import Progress, Verdict
 from raftviz.explore.schedule import Schedule
 from raftviz.i18n.narration import Sentence, sentence
 from raftviz.protocols.cluster_options import RULES
 from raftviz.simulation import Simulation
 
 DEFAULT_RUNS = 1_000
-EVENTS_PER_RUN = 550
+EVENTS_PER_RUN = 520
 """The average cost at which a search uses all of its runs. With costlier runs, it ends earlier."""
 
 RUNS_AFTER_STALL = 190
-"""The number of runs that still look for better evidence after a stall or other weak evidence."""
+"""The number of runs that still look for better evidence after a stall or a wrong reply.
+
+A stopped node does not shorten the search, because it often hides a lost write.
+"""
 
 STALL_INTERVAL = 4
 """Every Nth random run probes for a stall."""
@@ -70,11 +73,14 @@ def search_rules(
     seed: int = 1,
     runs: int = DEFAULT_RUNS,
     is_late: Callable[[], bool] = lambda: False,
+    *,
+    on_progress: Callable[[Progress], object] = lambda _: None,
 ) -> Generator[int, None, Verdict]:
     """Search for a failure of Raft with the changed `rules`, in at most `runs` runs.
 
-    Yield the number of runs so far every few milliseconds. Raise OptionError if a rule is invalid.
-    Once `is_late` returns true, start no more runs, and return the best finding so far.
+    Every few milliseconds, call `on_progress` and yield the number of runs so far. Once `is_late`
+    returns true, start no more runs, and return the best finding so far. Raise OptionError if a
+    rule is invalid.
     """
     changed = Simulation(options={RULES: rules}).options.get(RULES)
     if not changed:
@@ -90,6 +96,7 @@ def search_rules(
                 return verdict
             if (progress := (search.runs, search.cost // EVENTS_PER_PAUSE)) != reported:
                 reported = progress
+                on_progress(Progress(search.spent, search.has_finding))
                 yield search.runs
 
 
@@ -146,12 +153,22 @@ class _Search:
                 yield sentence("harm.note.stopped")
 
     @property
+    def spent(self) -> float:
+        """The share of the budget that is used, in runs or in cost."""
+        return max(self.runs, self.cost / EVENTS_PER_RUN) / max(self._max_runs, 1)
+
+    @property
+    def has_finding(self) -> bool:
+        """Whether any run has failed."""
+        return bool(self._found)
+
+    @property
     def _best(self) -> Evidence:
         return max(self._found, default=Evidence.NONE)
 
     @property
     def _is_done(self) -> bool:
-        is_spent = self.runs >= self._max_runs or self.cost >= self._max_runs * EVENTS_PER_RUN
+        is_spent = self.runs >= self._max_runs or self.spent >= 1
         return is_spent or self._best is Evidence.BROKEN_SAFETY or self._is_late()
 
     def _play_scenes(
@@ -200,7 +217,7 @@ class _Search:
             self._keep(Evidence.STALL, setup)
 
     def _keep(self, evidence: Evidence, schedule: Schedule) -> None:
-        if evidence > self._best:
+        if evidence > max(self._best, Evidence.STOPPED_NODE):
             self._max_runs = min(self._allowed_runs, self.runs + RUNS_AFTER_STALL)
         self._found.setdefault(evidence, schedule)
 

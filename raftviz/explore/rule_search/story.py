@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Any
 
 from raftviz.engine.core.events import Event
 from raftviz.explore.rule_search.harm import describe_harm, violation_in
@@ -17,6 +19,9 @@ from raftviz.protocols import event_data as ev
 
 MAX_LINES = 8
 """The length above which a story leaves out turns, first those that do not involve the harm."""
+
+_PRELIMINARIES = (ev.RULE_USED, ev.PERSISTED)
+"""The events that can come between a decision and its outcome."""
 
 _HEADLINES = {
     "harm.applied": "story.headline.applied",
@@ -80,25 +85,57 @@ class _Story:
             earlier = by_rule.get(event.data["rule"])
             if earlier is None or earlier.seq < since:
                 by_rule[event.data["rule"]] = event
-        last = max((event.seq for event in by_rule.values()), default=start)
-        self._read(max(last, start), list(by_rule.values()))
+        told = list(by_rule.values())
+        told += [denial for each in told if (denial := self._find_denial_in_return(each, since))]
+        last = max((event.seq for event in told), default=start)
+        self._read(max(last, start), told)
         self._lines += _summarize(self._events[last:])
         return self._finish(self._retell_harm())
 
     def _event(self, seq: int) -> Event:
         return self._events[seq - 1]
 
-    def _read(self, last: int, decisions: Sequence[Event]) -> None:
-        """Tell the events up to number `last`, including the given decisions."""
+    def _outcome_of(self, decision: Event) -> Event:
+        """Return the event in which a node acts on a decision, or the decision if there is none."""
+        later = self._events[decision.seq : self._end.seq - 1]
+        after = next((event for event in later if event.kind not in _PRELIMINARIES), decision)
+        return (
+            after if after.node == decision.node and after.kind not in context.INPUTS else decision
+        )
+
+    def _find_denial_in_return(self, decision: Event, since: int) -> Event | None:
+        """If a decision denies a vote, return the other half of a deadlock: Raft's denial in return."""
+        vote = self._outcome_of(decision)
+        if vote.kind != ev.VOTED or vote.data["granted"]:
+            return None
+        denials = (
+            event
+            for event in self._events[since:]
+            if _denies_for_log(event)
+            and (event.node, event.data["for"]) == (vote.data["for"], vote.node)
+            and not differs(self._event(event.seq - 1))
+        )
+        return next(denials, None)
+
+    def _read(self, last: int, told: Sequence[Event]) -> None:
+        """Tell the events up to number `last`, including the decisions and denials in `told`."""
         for event in self._events[:last]:
-            if event in decisions:
-                self._tell_decision(event)
+            if event in told:
+                (self._tell_denial if event.kind == ev.VOTED else self._tell_decision)(event)
+                self._reader.interrupt()
             self._reader.read(event)
+
+    def _tell_denial(self, event: Event) -> None:
+        node, request = str(event.node), context.triggering_input(event, self._event).data
+        index = len(self._reader.logs[node])
+        own = {"node": node, "index": index, "term": self._reader.entry_terms[node, index]}
+        said = sentence("story.denies.too", **{**request, **own}, peer=request["from"])
+        self._lines.append(StoryLine(event.seq, said))
 
     def _tell_decision(self, event: Event) -> None:
         """Add the line for a decision, after that of a denied vote which prompted it."""
         before = self._event(event.seq - 1)
-        if before.kind == ev.VOTED and before.data["why"] == "refused_log_behind":
+        if _denies_for_log(before):
             said = sentence("story.denies", node=str(before.node), peer=before.data["for"])
             self._lines.append(StoryLine(before.seq, said))
         decision: object = event.payload
@@ -108,8 +145,45 @@ class _Story:
             key += ".yes" if value else ".no"
         facts = {**decision.inputs, **self._facts_of(event)}
         choice = sentence(key, **facts, value=str(value), raft=format_rule_answer(decision.raft))
-        self._lines.append(StoryLine(event.seq, _with_reason(choice, decision)))
-        self._reader.interrupt()
+        said = self._with_reasons(choice, event, event.data["rule"])
+        if event.data["rule"] == "next_index" and (gap := self._describe_gap(event)):
+            said = sentence("story.sentences", a=said, b=gap)
+        self._lines.append(StoryLine(self._outcome_of(event).seq, said, decision=event.seq))
+
+    def _with_reasons(self, choice: Sentence, event: Event, rule: str) -> Sentence:
+        """Follow a choice with Raft's reason, and then with the values that the changed rule used."""
+        decision: object = event.payload
+        assert isinstance(decision, context.Decision)
+        reason = decision.explain()
+        key = "story.decision" if reason else "story.decision.plain"
+        said = sentence(key, choice=choice, reason=reason or "")
+        own, names = decision.explain_change(context.changed_rules(self._event)[rule])
+        lag = self._describe_lag(event, decision.inputs["commitIndex"])
+        for part in (own, lag if "commitIndex" in names else None):
+            said = sentence("story.sentences", a=said, b=part) if part else said
+        return said
+
+    def _describe_lag(self, decision: Event, commit_index: int) -> Sentence | None:
+        """Say why a node's commitIndex is behind the entries that are committed, if it is."""
+        applied = [
+            event
+            for event in self._events[: decision.seq]
+            if event.kind == ev.APPLIED and event.data["index"] == commit_index + 1
+        ]
+        if not applied:
+            return None
+        knew = any(event.node == decision.node for event in applied)
+        key = "story.commit.forgotten" if knew else "story.commit.unknown"
+        return sentence(key, node=str(decision.node), entry=format_write(applied[0].data["entry"]))
+
+    def _describe_gap(self, decision: Event) -> Sentence | None:
+        """Name the first of a leader's entries that the follower who has just replied lacks."""
+        peer, reader = context.triggering_input(decision, self._event).data["from"], self._reader
+        for index, entry in enumerate(reader.logs[str(decision.node)], 1):
+            if reader.logs[peer][index - 1 : index] != [entry]:
+                key = "story.lacks.committed" if index in reader.told_commits else "story.lacks"
+                return sentence(key, peer=peer, entry=entry, index=index)
+        return None
 
     def _facts_of(self, decision: Event) -> dict[str, Value]:
         """Return what a decision is about. Its line replaces the turn for a commit or a deletion."""
@@ -136,7 +210,8 @@ class _Story:
         assert delivery.cause is not None
         entries = [format_write(entry) for entry in data.get("entries", ())]
         if data["reply"]:
-            noun = "vote" if data.get("voteGranted") else "reply"
+            entries = self._acknowledged_again(delivery)
+            noun = "vote" if data.get("voteGranted") else "repeated" if entries else "reply"
         else:
             noun = "request" if "entries" not in data else "entries" if entries else "heartbeat"
         sent = self._event(delivery.cause)
@@ -148,10 +223,30 @@ class _Story:
         key = "story.message.late" if is_late else "story.message"
         return sentence(key, peer=data["from"], what=what)
 
+    def _acknowledged_again(self, reply: Event) -> list[str]:
+        """Return the writes that a reply acknowledges, and that an earlier one on its link did too."""
+        earlier = [
+            entry
+            for event in self._events[: reply.seq - 1]
+            if event.kind == ev.MESSAGE_DELIVERED
+            and (event.node, event.data["from"]) == (reply.node, reply.data["from"])
+            for entry in self._acknowledged(event)
+        ]
+        return [format_write(entry) for entry in self._acknowledged(reply) if entry in earlier]
+
+    def _acknowledged(self, delivery: Event) -> Sequence[Any]:
+        """Return the entries of the request that a delivered message reports success for."""
+        if not delivery.data.get("success"):
+            return ()
+        request = context.triggering_input(self._event(delivery.cause or 1), self._event)
+        entries: Sequence[Any] = request.data.get("entries", ())
+        return entries
+
     def _describe_stop(self) -> Sentence:
         decision: object = self._end.payload
         assert isinstance(decision, context.Decision)
-        return _with_reason(self._retell_harm(raft=format_rule_answer(decision.raft)), decision)
+        choice = self._retell_harm(raft=format_rule_answer(decision.raft))
+        return self._with_reasons(choice, self._end, self._end.data["params"]["rule"])
 
     def _retell_harm(self, suffix: str = "", /, **facts: Value) -> Sentence:
         return sentence(f"story.{self._harm.key}{suffix}", **{**facts, **self._harm.params})
@@ -162,8 +257,12 @@ class _Story:
         excess = max(0, len(turns) + len(self._lines) + 1 - MAX_LINES)
         omitted = sorted(turns, key=self._involves_harm)[:excess]
         lines = [StoryLine(turn.event, turn.describe()) for turn in turns if turn not in omitted]
-        lines = sorted([*lines, *self._lines], key=lambda line: line.event)
-        return (*lines, StoryLine(self._end.seq, ending))
+        merged: list[StoryLine] = []
+        for line in sorted([*lines, *self._lines], key=lambda line: line.decision or line.event):
+            # A page highlights the last line that has happened, so each needs an event of its own.
+            least = min(merged[-1].event + 1, self._end.seq) if merged else 0
+            merged.append(replace(line, event=max(line.event, least)))
+        return (*merged, StoryLine(self._end.seq, ending))
 
     def _involves_harm(self, turn: Turn) -> bool:
         """Return whether a turn has a write or a term that the harm names."""
@@ -173,10 +272,8 @@ class _Story:
         return not {harm.get("entry"), harm.get("first")}.isdisjoint([*turn.copies, *turn.commits])
 
 
-def _with_reason(choice: Sentence, decision: context.Decision) -> Sentence:
-    if reason := decision.explain():
-        return sentence("story.decision", choice=choice, reason=reason)
-    return sentence("story.decision.plain", choice=choice)
+def _denies_for_log(event: Event) -> bool:
+    return event.kind == ev.VOTED and event.data["why"] == "refused_log_behind"
 
 
 def _summarize(events: Sequence[Event]) -> Iterator[StoryLine]:

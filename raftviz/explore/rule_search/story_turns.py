@@ -50,11 +50,16 @@ class Turns:
     def __init__(self, events: Sequence[Event], names_voters: bool) -> None:
         self.turns: list[Turn] = []
         self.logs: dict[str, list[str]] = defaultdict(list)
+        self.entry_terms: dict[tuple[str, int], int] = {}
+        """The term of the entry that each node last stored at each index."""
         self.roles: dict[str, str] = {}
         self.told_commits: set[int] = set()
         self._voters: dict[str, set[str]] = defaultdict(set)
         """The other nodes whose votes each node has counted in its latest election."""
         self._votes_cast: set[tuple[str, int]] = set()
+        self._last_winner = ""
+        self._deposed_by: dict[str, str] = {}
+        """The peer whose higher term has deposed the last winner, by that winner."""
         self._events = events
         self._names_voters = names_voters
         self._current: Turn | None = None
@@ -88,8 +93,10 @@ class Turns:
             case ev.VOTE_COUNTED if data["granted"]:
                 self._voters[node].add(data["from"])
             case ev.ROLE_CHANGED if data["to"] == "leader":
-                key = "story.wins.votes" if self._names_voters else "story.wins"
-                self._open(event, sentence(key, term=data["term"], votes=self.describe_votes(node)))
+                self._read_win(event)
+            case ev.ROLE_CHANGED if data["from"] == "leader" and node == self._last_winner:
+                if message := self._message_behind(event):
+                    self._deposed_by[node] = message["from"]
             case ev.TERM_CHANGED if (
                 data["why"] != "rule" and (node, data["to"]) in self._votes_cast
             ):
@@ -110,11 +117,25 @@ class Turns:
             case ev.CLOCK_CHANGED:
                 self._open(event, sentence("story.clock", rate=data["rate"]))
 
+    def _message_behind(self, event: Event) -> ev.Message | None:
+        trigger = context.triggering_input(event, lambda seq: self._events[seq - 1])
+        return trigger.data_if(ev.MESSAGE_DELIVERED)
+
+    def _read_win(self, event: Event) -> None:
+        """Tell a win, and why it was needed if the same node won the previous election too."""
+        node = self._last_winner = str(event.node)
+        peer = self._deposed_by.get(node, "")
+        self._deposed_by.clear()
+        key = "story.wins.again" if peer else "story.wins"
+        key = "story.wins.votes" if self._names_voters else key
+        votes = self.describe_votes(node)
+        self._open(event, sentence(key, term=event.data["term"], votes=votes, peer=peer))
+
     def _read_append(self, event: Event) -> None:
         node, entry = str(event.node), format_write(event.data["entry"])
         self.logs[node][event.data["index"] - 1 :] = [entry]
-        trigger = context.triggering_input(event, lambda seq: self._events[seq - 1])
-        if message := trigger.data_if(ev.MESSAGE_DELIVERED):
+        self.entry_terms[node, event.data["index"]] = event.data["entry"]["term"]
+        if message := self._message_behind(event):
             self._turn(message["from"], event).copies.setdefault(entry, []).append(node)
         else:
             self._turn(node, event).copies.setdefault(entry, [])

@@ -1,4 +1,4 @@
-"""The result of a search."""
+"""The progress and the result of a search."""
 
 from __future__ import annotations
 
@@ -16,6 +16,17 @@ class StoryLine:
 
     event: int
     said: Sentence
+    decision: int | None = field(default=None, kw_only=True)
+    """The event number of the changed rule's decision that the line tells, if any."""
+
+
+@dataclass(frozen=True, slots=True)
+class Progress:
+    """The state of a search that is still running."""
+
+    spent: float
+    """The share of its budget that the search has used."""
+    has_finding: bool
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,12 +20,13 @@ from raftviz.narrate import wire
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.jobs import Job, interruptible
 from raftviz.server.core.limits import Limits
-from raftviz.server.wire.responses import Failure, FindFailureResponse
+from raftviz.server.wire.responses import Failure, FindFailureResponse, StoryLine
 from raftviz.simulation import Simulation
 from raftviz.utils.yielding import yield_between, yield_point
 
 if TYPE_CHECKING:
-    from raftviz.explore.rule_search import Verdict
+    from raftviz.explore import rule_search
+    from raftviz.explore.rule_search import Progress, Verdict
 
 STEP_SECONDS = 0.2
 """Work time that one request adds to a search."""
@@ -35,6 +36,9 @@ WAIT_SECONDS = 0.5
 
 DEMOTION_SECONDS = (0.35, 2.5)
 """Work times after which a search goes behind newer ones. Most harm and most stalls take less."""
+
+PROVISIONAL_SHARE = 0.5
+"""Share of a search's runs or time after which it reports that it has found nothing so far."""
 
 ABANDONED_SECONDS = 2.0
 """Time without a request after which a client gives up its search's place."""
@@ -48,10 +52,17 @@ class _Search:
     def __init__(self, rules: _Rules, number: int, max_seconds: float) -> None:
         self.runs = 0
         self.is_running = False
+        self.looks_harmless = False
         self.result: FindFailureResponse | None = None
         self._number = number
         self._spent = 0.0
-        self._work = _search(dict(rules), lambda: self._spent > max_seconds)
+        self._max_seconds = max_seconds
+        self._work = _search(dict(rules), lambda: self._spent > max_seconds, self._note_progress)
+
+    def _note_progress(self, progress: Progress) -> None:
+        is_half_late = self._spent >= PROVISIONAL_SHARE * self._max_seconds
+        is_half_spent = is_half_late or progress.spent >= PROVISIONAL_SHARE
+        self.looks_harmless = is_half_spent and not progress.has_finding
 
     @property
     def rank(self) -> tuple[int, int]:
@@ -113,9 +124,12 @@ class RuleSearches:
 
     def _progress(self, search: _Search) -> FindFailureResponse:
         ahead = self._ahead_of(search)
+        response: FindFailureResponse = {"ok": True, "state": "searching", "runs": search.runs}
+        if search.looks_harmless:
+            response["provisional"] = "none"
         if ahead < self._limits.concurrent_searches:
-            return {"ok": True, "state": "searching", "runs": search.runs}
-        return {"ok": True, "state": "waiting", "runs": search.runs, "ahead": ahead}
+            return response
+        return {**response, "state": "waiting", "ahead": ahead}
 
     def _ahead_of(self, search: _Search) -> int:
         """Return the number of searches that go before `search`."""
@@ -159,12 +173,12 @@ def _parse_rules(given: Mapping[str, object]) -> _Rules:
 
 
 def _search(
-    rules: Mapping[str, str], is_late: Callable[[], bool]
+    rules: Mapping[str, str], is_late: Callable[[], bool], on_progress: Callable[[Progress], None]
 ) -> Generator[int, None, FindFailureResponse]:
     """Search under `rules`, yielding the number of runs so far, and return the final response."""
     from raftviz.explore.rule_search import search_rules  # Most visits never search.
 
-    verdict = yield from search_rules(rules, is_late=is_late)
+    verdict = yield from search_rules(rules, is_late=is_late, on_progress=on_progress)
     response: FindFailureResponse = {"ok": True, "state": verdict.kind, "runs": verdict.runs}
     if verdict.notes:
         response["notes"] = [wire(note) for note in verdict.notes]
@@ -189,6 +203,11 @@ def _serialize(verdict: Verdict) -> Failure:
         "event": verdict.event,
         "session": saved,
         "rules": list(verdict.rules),
-        "story": [{"event": line.event, "say": wire(line.said)} for line in verdict.story],
+        "story": [_serialize_line(line) for line in verdict.story],
         "headline": wire(verdict.headline or verdict.harm),
     }
+
+
+def _serialize_line(line: rule_search.StoryLine) -> StoryLine:
+    sent: StoryLine = {"event": line.event, "say": wire(line.said)}
+    return {**sent, "decision": line.decision} if line.decision else sent

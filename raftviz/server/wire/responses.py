@@ -356,6 +356,8 @@ class StoryLine(TypedDict):
 
     event: int
     say: Say
+    decision: NotRequired[int]
+    """The `rule_used` event of the decision that the line tells."""
 
 
 class Failure(TypedDict):
@@ -383,6 +385,8 @@ class FindFailureResponse(Ok):
     runs: int
     ahead: NotRequired[int]
     """The number of searches that go before a waiting one."""
+    provisional: NotRequired[Literal["none"]]
+    """Present while a search that has used half of its budget has found no failure."""
     failure: NotRequired[Failure]
     notes: NotRequired[list[Say]]
     """Caveats and hints to show beside the verdict, if it has any."""

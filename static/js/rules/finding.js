@@ -203,7 +203,8 @@ export function createFinding(context) {
 
   /** @param {Verdict|null} verdict @returns {string} */
   function detailText(verdict) {
-    if (search) return t(search.progress.ahead ? 'finding.waiting' : 'finding.searching');
+    if (search?.progress.ahead) return t('finding.waiting');
+    if (search) return t(search.progress.provisional ? 'finding.provisional.detail' : 'finding.searching');
     if (!verdict) return problem;
     if (!verdict.failure) return t('finding.none.detail', counted(verdict.runs));
     return t('finding.cluster', { nodes: verdict.failure.nodes });
@@ -217,13 +218,13 @@ export function createFinding(context) {
 
   function draw() {
     const verdict = currentVerdict();
-    const { runs = 0, ahead } = search?.progress ?? {};
+    const { runs = 0, ahead, provisional } = search?.progress ?? {};
     text(button, t(search ? 'progress.cancel' : 'finding.find'));
     attr(button, 'class', !search && !verdict && 'primary');
     hide(progress, !search);
     text(count, ahead ? t('finding.ahead', { count: ahead }) : t('finding.runs', counted(runs)));
     attr(status, 'data-verdict', verdict?.kind);
-    text(title, verdict ? titleText(verdict) : '');
+    text(title, verdict ? titleText(verdict) : provisional ? t('finding.provisional') : '');
     text(detail, detailText(verdict));
     hide(offers, !verdict?.failure);
     text(watch, t('finding.watch', { count: verdict?.failure?.steps ?? 0 }));

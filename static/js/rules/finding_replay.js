@@ -1,4 +1,4 @@
-/** Guides the replay of a failure. It stops at the first decision that differs from Raft's, and then at the harm. */
+/** Guides the replay of a failure. It stops after the first decision that differs from Raft's, and at the harm. */
 
 import { FAILURE_BRANCH as BRANCH } from '../export/links.js';
 import { claimDetour, clusterAddress } from '../lib/detour.js';
@@ -17,8 +17,9 @@ import { UNCHANGED_RAFT } from './finding_link.js';
  * @param {() => void} focusStory Takes the focus when the guide's button disappears.
  */
 export function createReplay({ uiState, dispatch }, { failure: { difference, event, story } }, eventAt, focusStory) {
-  // The story omits earlier differences that play no part in the failure.
-  const decision = story?.find((line) => eventAt(line.event)?.kind === 'rule_used')?.event ?? difference;
+  // The story omits earlier differences that play no part in the failure. In older links, a line's event is its decision.
+  const decision =
+    story?.find((line) => eventAt(line.decision ?? line.event)?.kind === 'rule_used')?.event ?? difference;
   const stops = decision === null ? [event] : [decision, event];
   uiState.stops = { branch: BRANCH, events: stops };
   // One button both skips and continues, so that it keeps the focus at a stop.

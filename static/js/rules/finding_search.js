@@ -10,7 +10,7 @@ import { pack } from '../export/links.js';
  * @typedef {object} Failure A run that shows the harm of changed rules.
  * @property {Say} harm
  * @property {Say} [headline] Links from 0.5.0 lack this, `story` and `rules`.
- * @property {Array<{event: number, say: Say}>} [story]
+ * @property {Array<{event: number, say: Say, decision?: number}>} [story] `event` shows a line's outcome.
  * @property {string[]} [rules] The changed rules that the failure needs. Its run has only these.
  * @property {number} nodes The size of the run's cluster, which the search chose.
  * @property {number} steps The number of commands.
@@ -25,7 +25,12 @@ import { pack } from '../export/links.js';
 
 /** @typedef {FailedVerdict|(Advice & {kind: 'none', runs: number, failure?: undefined})} Verdict */
 
-/** @typedef {{runs: number, ahead?: number}} Progress `ahead` is the number of searches that this one waits for. */
+/**
+ * @typedef {object} Progress
+ * @property {number} runs
+ * @property {number} [ahead] The number of searches that this one waits for.
+ * @property {'none'} [provisional] Present while a search that is half done has found no failure.
+ */
 
 /** Keeps the page's progress banner hidden. Canceling a request would restart a static site's engine. */
 const QUIET = { signal: new AbortController().signal, progress() {} };
@@ -52,11 +57,11 @@ export const rulesKey = (rules) =>
  */
 export async function searchForFailure(ask, rules, signal, report) {
   while (!signal.aborted) {
-    const { state, runs, ahead, failure, notes, rewrites } = await ask('find_failure', { rules }, QUIET);
+    const { state, runs, ahead, provisional, failure, notes, rewrites } = await ask('find_failure', { rules }, QUIET);
     if (signal.aborted) break;
     const advice = notes?.length ? { notes, rewrites } : {};
     if (state === 'waiting' || state === 'searching') {
-      report({ runs, ahead });
+      report({ runs, ahead, provisional });
     } else if (failure) {
       const { session, ...evidence } = failure;
       const run = await pack({ ...session, moment: { branch: session.branches[0].id, event: 1 } });

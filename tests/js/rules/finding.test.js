@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import { unpack, withVerdict } from '../../../static/js/export/links.js';
+import { t } from '../../../static/js/lib/i18n.js';
 import { createFinding } from '../../../static/js/rules/finding.js';
 import { linkedVerdict, replayUrl } from '../../../static/js/rules/finding_link.js';
 import { searchForFailure } from '../../../static/js/rules/finding_search.js';
@@ -82,8 +83,8 @@ test('the search asks again until it gets a verdict, and packs the run', async (
   const { signal } = new AbortController();
   const found = await searchForFailure(async () => responses.shift(), RULES, signal, reports.push.bind(reports));
   assert.deepEqual(reports, [
-    { runs: 0, ahead: 4 },
-    { runs: 2, ahead: undefined },
+    { runs: 0, ahead: 4, provisional: undefined },
+    { runs: 2, ahead: undefined, provisional: undefined },
   ]);
   assert.deepEqual({ ...found, failure: { ...found.failure, run: 'abc' } }, VERDICT);
   assert.deepEqual((await unpack(found.failure.run)).moment, { branch: 'main', event: 1 });
@@ -97,6 +98,16 @@ test('a search without a failure reports its runs, offers no replay, and survive
   assert.equal(all('button').length, 1);
   mount({ stored: page.stored });
   assert.equal(verdict(), 'none');
+});
+
+test('a provisional answer is shown while the search goes on, and is withdrawn by a finding', async () => {
+  const page = mount();
+  const title = () => all('.finding-verdict strong')[0].textContent;
+  await press('Find');
+  await page.answer({ state: 'searching', runs: 500, provisional: 'none' });
+  assert.deepEqual([title(), isSearching(), verdict()], [t('finding.provisional'), true, null]);
+  await page.answer({ state: 'searching', runs: 600 });
+  assert.deepEqual([title(), isSearching()], ['', true]);
 });
 
 test('a failure names the size of its cluster', async () => {
@@ -326,4 +337,11 @@ test('a replay stops at the decision that its story tells', () => {
   const url = replayUrl({ ...TOLD, failure: { ...TOLD.failure, difference: 2 } }, 'wins', false);
   const page = mount({ url, event: (seq) => ({ kind: [2, 5].includes(seq) ? 'rule_used' : 'voted' }) });
   assert.deepEqual(page.uiState.stops.events, [5, 20]);
+});
+
+test("a replay stops at the outcome of a line's decision", () => {
+  const story = STORY.with(1, { ...STORY[1], event: 6, decision: 5 });
+  const url = replayUrl({ ...TOLD, failure: { ...TOLD.failure, story } }, 'wins', false);
+  const page = mount({ url, event: (seq) => ({ kind: seq === 5 ? 'rule_used' : 'log_truncated' }) });
+  assert.deepEqual(page.uiState.stops.events, [6, 20]);
 });

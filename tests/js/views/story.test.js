@@ -230,6 +230,8 @@ test('a restarted node is not said to have kept an entry that never reached its 
   await run({ advance: 100 }, { pause: { disk: node } }, { write: { key: 'y', value: 2 } });
   await run({ crash: node }, { restart: node });
   assert.equal(lastAnswer(model()).params.count, 1);
+  const view = { ...model().view, options: { rules: { restart_log: '0' } } };
+  assert.equal(lastAnswer({ ...model(), view }), null, 'or what a changed rule may have deleted');
 });
 
 test('an even split has no quorum, and logs that still differ are not said to agree', async () => {

@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 
 from raftviz import session
+from raftviz.explore.rule_search import Progress
 from raftviz.protocols import event_data as ev
 from raftviz.server.core.errors import RequestError
 from raftviz.server.core.jobs import Scheduler, TaskLock, current_job
@@ -39,12 +40,16 @@ class Harness:
         monkeypatch.setattr(rule_searches, "_search", self._search)
 
     def _search(
-        self, rules: Mapping[str, str], is_late: Callable[[], bool]
+        self,
+        rules: Mapping[str, str],
+        is_late: Callable[[], bool],
+        on_progress: Callable[..., None],
     ) -> Generator[int, None, dict[str, object]]:
         self.started.append(rules)
         for runs in range(1, 41):
             self.now += RUN_SECONDS
             self.during_run()
+            on_progress(Progress(runs / 40, has_finding=runs >= 30))
             yield runs
         return {"ok": True, "state": "unsafe", "runs": runs}
 
@@ -73,6 +78,17 @@ def test_each_request_advances_the_search_briefly_without_locking_the_room(start
     harness.during_run = lambda: locked.append(harness.room_lock.locked)
     assert [harness.ask("ann", 1)["runs"] for _ in range(3)] == [2, 4, 6]
     assert locked == [False] * 6
+
+
+@pytest.mark.parametrize(("seconds", "first"), [(60, 20), (2, 10)])
+def test_search_reports_no_failure_so_far_from_half_of_its_budget_until_a_finding(
+    start: Start, seconds: int, first: int
+) -> None:
+    harness = start(search_seconds=seconds)
+    responses = [harness.ask("ann", 1) for _ in range(19)]
+    provisional = [each["runs"] for each in responses if each.get("provisional") == "none"]
+    assert provisional == list(range(first, 30, 2))
+    assert {each["state"] for each in responses} == {"searching"}
 
 
 def test_clients_with_the_same_rules_share_a_search_and_its_verdict(start: Start) -> None:
@@ -161,8 +177,8 @@ def test_time_limit_does_not_discard_a_failure_that_is_being_shrunk() -> None:
 
 
 def test_time_limit_does_not_discard_a_stall_or_its_notes() -> None:
-    response = _search_with_time_for(110, {"wins": "votes >= nodes / 2 + 1"})
-    assert (response["state"], response["runs"], len(response["notes"])) == ("stall", 111, 2)
+    response = _search_with_time_for(135, {"wins": "votes >= nodes / 2 + 1"})
+    assert (response["state"], response["runs"], len(response["notes"])) == ("stall", 136, 2)
     assert response["rewrites"] == {"wins": "votes >= nodes // 2 + 1"}
 
 

@@ -83,8 +83,10 @@ function afterCrash(model, mark) {
     : null;
 }
 
-/** @param {Model} model @param {Mark} mark @returns {Answer} */
+/** @param {Model} model @param {Mark} mark @returns {Answer|null} */
 function afterRestart(model, mark) {
+  // A changed rule replaces what the node has read from its disk.
+  if (changesRule(model.view.options, 'restart_term', 'restart_log')) return null;
   const node = String(mark.node);
   const state = nodeAt(model, mark);
   const count = snapshotIndex(state) + state.log.filter(({ gap }) => !gap).length;
