@@ -47,7 +47,7 @@ def measure() -> Iterator[Measurement]:
         f"harmful rule changes found within {MAX_SECONDS} CPU seconds",
         sum(each.kind != "none" and each.seconds <= MAX_SECONDS for each in harmful),
         f"of {len(harmful)}",
-        41,
+        46,
         Better.HIGHER,
     )
     # A miss counts as endless, so that a search cannot improve its median by giving up early.

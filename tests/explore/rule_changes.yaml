@@ -176,7 +176,7 @@ harmful:
     rules: { truncate: "entries > 0" }
     harm: unsafe
     reason: A late, shorter request deletes an entry that the follower has acknowledged.
-  # The search has a scene for each of these five, which was written after it had missed the harm or found it late.
+  # Each of these five prompted a scene, because the search missed its harm or found it late.
   - name: add-to-match-index
     rules: { match_index: "matchIndex + entries" }
     harm: unsafe
