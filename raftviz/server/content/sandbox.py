@@ -8,7 +8,7 @@ from typing import Any, TypedDict, cast
 
 from raftviz.errors import ClusterError, Error, Part
 from raftviz.possible.analysis import Analysis, analyze_rows, require_grid_protocol
-from raftviz.possible.grid import Row, format_grid, read_grid
+from raftviz.possible.grid import Row, read_grid
 from raftviz.server.core.errors import ErrorCode, RequestError, serialize_error
 from raftviz.server.core.limits import Limits
 from raftviz.server.http.ui_texts import translate
@@ -102,9 +102,8 @@ def _parse_logs(config: SandboxConfig, protocol: str) -> tuple[Analysis, Error |
             continue
         if not doubts:
             return analysis, None
-        read = format_grid(rows, "; ")
         line = doubts[0].params["line"]
-        opened.append((analysis, ClusterError(kind="grid.unread", line=line, read=read)))
+        opened.append((analysis, ClusterError(kind="grid.unread", line=line)))
     if not opened:
         raise errors[0]
     return opened[-1]
