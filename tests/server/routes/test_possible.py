@@ -163,6 +163,7 @@ def test_sandbox_starts_from_the_logs_and_can_be_saved() -> None:
     [
         ("given.branches", {"logs": "1;2;3"}),
         ("value.nodes", {"logs": "1;1"}),
+        ("value.nodes", {"logs": "4 2 X;4", "protocol": "paxos"}),
         ("grid.nodes", {"logs": "1;1;1", "nodes": 5}),
     ],
 )
