@@ -114,8 +114,10 @@ class NoteReader:
         if not match or (_KNOWN.match(match[2]) and not _SHORT_TERM.fullmatch(match[2])):
             return False
         first, second = match.groups()
-        is_complete = first[-1].isdigit() or (len(first) == 1 and not second.isdigit())
+        is_complete = re.search(r"\d", first) or (len(first) == 1 and not second.isdigit())
         has_role = _ROLE.fullmatch(first) and re.fullmatch(r"\D+\d+", second)
+        if _ROLE.fullmatch(second) and first.lower() not in ("old", "new"):
+            return True  # "Ann leader:" has a role, but "Old leader:" is only a name.
         is_unique = self._stems[split_name(first)[0]] < 2
         return bool(has_role or (is_unique and (is_complete or _SHORT_TERM.fullmatch(second))))
 

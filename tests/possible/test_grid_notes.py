@@ -85,6 +85,7 @@ def test_no_number_or_word_in_a_row_is_lost(protocol: str) -> None:
         ("S1 | term=3 | 1 | 2;S2 (term 3) 1 2", "S1: 1 2 term=3;S2: 1 2 term=3"),
         ("Node (A): 1;Node (B): 1", "NodeA: 1;NodeB: 1"),
         ("(leader) 1 1;(a) 1", "leader: 1 1;a: 1"),
+        ("Old leader: 1;New leader: 1", "Oldleader: 1;Newleader: 1"),
         ("(1) 1 1;(2) 1", "S1: 1 1;S2: 1"),
         ("Server 1 -> 1;Server 2 -> 2", "Server1: 1;Server2: 2"),
         ("node 1 2\nnode 2 2", "node1: 2;node2: 2"),
@@ -101,6 +102,8 @@ def test_row_is_understood(text: str, meant: str) -> None:
     ("kind", "row", "protocol"),
     [
         ("note", "S1 (leader): 1", "raft"),
+        ("note", "Ann leader: 1", "raft"),
+        ("note", "dc1-a down: 1", "raft"),
         ("note", "Leader S1: 1", "raft"),
         ("title.raft", "(leader) 1 1", "raft"),
         ("note", "S1: t1 t2 (t3)", "raft"),
