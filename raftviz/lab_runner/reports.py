@@ -12,7 +12,6 @@ from raftviz.checks import property_label
 from raftviz.i18n.console import console_text
 from raftviz.i18n.narration import Sentence
 from raftviz.lab_runner import course_network, stages, triage
-from raftviz.lab_runner.diagnosis.burst import describe_burst
 from raftviz.lab_runner.go_notes import notes_in
 from raftviz.lab_runner.grading import Skip, StageResult
 from raftviz.lab_runner.reproduce import Reproduction
@@ -113,10 +112,13 @@ def failure_paragraphs(found: Reproduction, lang: str) -> list[str]:
 def failure_text(found: Reproduction, lang: str) -> str:
     """Return what went wrong in a failure, and how to reproduce it."""
     reproduction = "\n".join(reproduction_lines(found, lang))
-    events = found.simulation.event_log
-    burst = describe_burst(events) if found.failure.check == "lab.burst" else None
-    notes = [printable(note.localize(lang)) for note in (burst, *notes_in(events)) if note]
-    return "\n\n".join([*failure_paragraphs(found, lang), *notes, reproduction])
+    paragraphs = failure_paragraphs(found, lang)
+    if found.exchange:
+        # The exchange says more than the goroutines' stacks, which follow the first line.
+        text, _, stacks = paragraphs.pop().partition("\n")
+        paragraphs += filter(None, (text, printable(found.exchange.localize(lang)), stacks))
+    notes = [printable(note.localize(lang)) for note in notes_in(found.simulation.event_log)]
+    return "\n\n".join([*paragraphs, *notes, reproduction])
 
 
 def stage_failure_text(result: StageResult, lang: str) -> str:

@@ -17,6 +17,7 @@ from raftviz.explore.shrink import minimize
 from raftviz.lab.faults import UNCHECKED
 from raftviz.lab_runner import stages
 from raftviz.lab_runner.diagnosis import Mistake, diagnose
+from raftviz.lab_runner.diagnosis.exchange import Exchange, find_exchange
 from raftviz.lab_runner.process import ProcessProgram
 from raftviz.lab_runner.schedules import ProgramTrial
 from raftviz.lab_runner.stages.failure import Message
@@ -78,6 +79,11 @@ class Reproduction:
         )
         return Mistake(departure.seq, text, mistake_kind(departure), is_departure=True)
 
+    @cached_property
+    def exchange(self) -> Exchange | None:
+        """The requests and replies that repeat, if the failure is a burst or a stalled write."""
+        return find_exchange(self.failure, self.simulation.event_log)
+
     @property
     def follows_warning(self) -> bool:
         """Whether the first wrong step is merely an earlier warning, which may be unrelated."""
@@ -115,11 +121,13 @@ def shorten(program: lab.Program, found: Reproduction) -> Reproduction:
 
     A failure that does not repeat is reported as nondeterminism, with the run that failed. If the
     program has a clock, it is reported as it was observed. An MIT solution's failure to make
-    progress also gets its goroutines' stacks.
+    progress also gets its goroutines' stacks, unless its leader's requests keep being rejected.
     """
     found = replace(_confirm_and_shrink(program, found), caveat=found.caveat)
     is_mit = isinstance(program, ProcessProgram) and program.is_mit
     if is_mit and found.failure.check in PROGRESS_CHECKS:
+        if found.exchange and found.exchange.is_rejected:
+            return found
         for stacks, nodes in _collect_stacks(program, found).items():
             params = {"failure": found.failure, "nodes": nodes, "stacks": stacks}
             failure = replace(found.failure, sentence=Message("lab.mit.stacks", params))

@@ -51,6 +51,21 @@ TERM_HIDDEN = [
     ),
 ]
 
+VOTE_SAVED_IN_NEW_TERM = [
+    (
+        "\trf.observeTerm(args.Term)\n",
+        "isNew := args.Term > rf.currentTerm\nrf.observeTerm(args.Term)\n",
+    ),
+    ("CandidateId, true\n\t\trf.persist()\n", "CandidateId, true\nif isNew { rf.persist() }\n"),
+]
+RETRY_WITH_HEARTBEAT = ("rf.lastIndex()+1)\n\t\trf.replicate(peer)\n", "rf.lastIndex()+1)\n")
+HINT_TOO_HIGH = [("reply.RetryAt = rf.lastIndex() + 1", "reply.RetryAt = rf.lastIndex() + 2")]
+# The leader backs up into the follower's snapshot, and is sent to the end of its log again.
+HINT_TOO_LOW = [
+    ("reply.RetryAt = min(previous, rf.commitIndex+1)", "reply.RetryAt = rf.commitIndex"),
+    ("reply.RetryAt = rf.lastIncludedIndex + 1", "reply.RetryAt = rf.lastIndex() + 1"),
+]
+
 
 def plant(edits, folder):
     """Copy the test solution into `folder`, apply `edits`, and return its package."""
@@ -101,6 +116,22 @@ def test_a_harmless_variation_passes_every_stage(lab_test, tmp_path, name):
     status, stages = lab_test(plant(VARIATIONS[name]["edits"], tmp_path))
     assert [stage["status"] for stage in stages] == ["passed"] * len(STAGES)
     assert status == 0
+
+
+def test_a_vote_that_is_saved_only_in_a_new_term_fails_a_scene(lab_test, tmp_path):
+    _, (stage,) = lab_test(plant(VOTE_SAVED_IN_NEW_TERM, tmp_path), "--stage=3")
+    assert stage["failure"]["scene"] == "vote-in-known-term"
+
+
+@pytest.mark.parametrize(
+    ("edits", "stage", "quoted"), [(HINT_TOO_HIGH, 2, 1), (HINT_TOO_LOW, 6, 2)]
+)
+def test_a_stalled_write_quotes_its_rejections(lab_test, tmp_path, edits, stage, quoted):
+    package = plant([*edits, RETRY_WITH_HEARTBEAT], tmp_path)
+    lab_test(package, f"--stage={stage}", "--junit=results.xml")
+    report = Path("results.xml").read_text("utf-8")
+    assert report.count('"success": false') == quoted
+    assert "goroutine" not in report
 
 
 def test_a_lost_snapshot_term_fails_with_a_hint_too(lab_test, tmp_path):

@@ -9,10 +9,11 @@ from dataclasses import replace
 import pytest
 
 from raftviz.lab import ProgramFault, Response
-from raftviz.lab_runner import reproduce, stages
+from raftviz.lab_runner import reports, reproduce, stages
 from raftviz.lab_runner.process import ProcessProgram
 from raftviz.lab_runner.reproduce import Reproduction, shorten
 from tests.lab_tests.nodes import clocked
+from tests.lab_tests.test_stages import SCENES
 
 
 class FakeDriver(ProcessProgram):
@@ -55,6 +56,22 @@ def test_missing_progress_gets_the_stacks_of_running_nodes(
         text = reported.failure.text(lang)
         assert text.startswith(found.failure.text(lang))
         assert [number for number in (1, 2, 3) if f"node{number}.go" in text] == shown
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("node", "scene", "has_stacks"),
+    [("no-backoff", "rejoining", False), ("ignores-commit/message", "agreement", True)],
+)
+def test_stacks_follow_the_exchange_unless_it_is_rejected(
+    node: str, scene: str, has_stacks: bool
+) -> None:
+    program = FakeDriver()
+    program.nodes = clocked.program(node)
+    found = shorten(program, Reproduction.of(stages.play_scene(program, SCENES[scene])))
+    before, exchange, after = reports.failure_text(found, "en").rpartition("AppendEntriesReply")
+    assert exchange and ".go" not in before
+    assert (".go" in after) is has_stacks
 
 
 def test_other_program_gets_no_stacks() -> None:

@@ -31,6 +31,7 @@ from tests.lab_tests import nodes
 from tests.lab_tests.nodes import clocked
 from tests.lab_tests.nodes.faulty import FAULTY
 from tests.lab_tests.nodes.raft import Json, Node
+from tests.lab_tests.nodes.snapshots import HintsAtSnapshot
 
 SCENES = {scene.name: scene for scene in stages.SCENES}
 
@@ -349,6 +350,49 @@ def test_only_mit_solutions_are_told_about_its_tests(run, only_scenes, monkeypat
     output = run("--stage 1 two-bugs")[1]
     assert console_text("lab.needs.duplicate", "en") in output
     assert ("MIT" in output) is is_mit
+
+
+class HintsTooLow(HintsAtSnapshot):
+    """Sends the leader back and forth between its snapshot and the end of its log."""
+
+    def conflict_index(self, index: int) -> int:
+        return len(self.log) + 1 if index < self.base else self.base
+
+    def back_off(self, peer: str, reply: Json) -> None:
+        self.next_index[peer] = reply["conflictIndex"]
+
+
+@pytest.mark.parametrize(
+    ("make", "scene", "quoted"),
+    [
+        (partial(nodes.make, "no-backoff"), "rejoining", 1),
+        (partial(HintsTooLow, lazy=True), "conflict-after-snapshot", 2),
+    ],
+)
+def test_stalled_write_shows_the_rejections_that_repeat(make, scene: str, quoted: int) -> None:
+    found = Reproduction.of(stages.play_scene(in_process(make), SCENES[scene]))
+    assert found.failure.check == "lab.write"
+    assert min(found.exchange.counts.values()) > 50
+    for lang in ("en", "zh"):
+        text = reports.failure_text(found, lang)
+        assert len(set(re.findall(r'AppendEntries .*"prevLogIndex": (\d+)', text))) == quoted
+        assert text.count('"success": false') == quoted
+
+
+def test_stalled_write_shows_no_exchange_that_has_ended() -> None:
+    class FallsSilent(Node):
+        def on_append_entries(self, sender: str, body: Json) -> None:
+            self.reset_election_timer()
+            if self.name != "node3" or not body["leaderCommit"]:
+                super().on_append_entries(
+                    sender, {**body, "entries": []} if self.name == "node3" else body
+                )
+
+    cluster = {"nodes": 3, "seed": 1, "timers": "auto", "timing": {"latency": [3, 6]}}
+    write = {"write": {"key": "x", "value": 1, "to": "node1"}}
+    commands = [{"timeout": "node1"}, {"advance": 70}, write, {"advance": 6001}]
+    found = Reproduction.of(stages.judge(in_process(FallsSilent), 2, "search", cluster, commands))
+    assert (found.failure.check, found.exchange) == ("lab.write", None)
 
 
 def test_endless_exchange_shows_its_request_and_reply() -> None:

@@ -84,7 +84,7 @@ def late_confirmations(d: Director) -> None:
     old = d.replicate()
     slow = d.others(old)[0]
     d.require(d.step_until(lambda: d.in_flight(slow, old)))
-    d.do(delay={"messages": {"from": slow, "to": old}, "by": d.forever})
+    d.hold({"from": slow, "to": old})
     d.do(isolate=old)
     _replace_leader(d, old)
     d.replicate()
@@ -136,6 +136,20 @@ def reads_after_restart(d: Director) -> None:
     read_back(d)
 
 
+def requests_without_leader(d: Director) -> None:
+    """Write to a follower that missed a write, and then read from it and write to it as a candidate."""
+    node = d.others(d.replicate())[0]
+    d.do(isolate=node)
+    d.write(node, "y", "cat")
+    d.replicate()
+    d.do(timeout=node)
+    d.read(node)
+    d.write(node, "y", "cat")
+    d.do(heal=True)
+    d.elect(node, d.others(node))
+    read_back(d)
+
+
 SCENES = (
     Scene(4, "operations", 3, operations),
     Scene(4, "compare-and-set", 3, compare_and_set),
@@ -147,4 +161,5 @@ SCENES = (
     Scene(4, "overwritten-write", 3, overwritten_write),
     Scene(4, "inherited-write", 3, inherited_write),
     Scene(4, "reads-after-restart", 3, reads_after_restart),
+    Scene(4, "requests-without-leader", 3, requests_without_leader),
 )

@@ -117,7 +117,7 @@ def endless_denied_votes(d: Director) -> None:
 def _repeat_denied_request(d: Director, loser: str, voter: str, winner: str) -> None:
     """Let a voter hear nothing but a request that it denies, for long enough to show any reset."""
     link, term = {"from": loser, "to": voter}, d.state(winner).term
-    d.do(delay={"messages": link, "by": d.forever})
+    d.hold(link)
     d.do(pause=loser)
     d.do(deliver={"from": winner, "to": voter})
     d.do(isolate=winner)
@@ -136,7 +136,7 @@ def late_requests(d: Director) -> None:
     """Deliver a vote request from an earlier term to a node that has not voted in its own."""
     a, b, *_, voter = d.nodes
     d.campaign(a)
-    d.do(delay={"messages": {"from": a}, "by": d.forever})
+    d.hold({"from": a})
     for selector in ({"from": b}, {"from": b, "to": voter}):
         d.campaign(b)
         d.drop_any(selector)
@@ -144,11 +144,16 @@ def late_requests(d: Director) -> None:
     d.leader()
 
 
+def campaign_in(d: Director, node: str, term: int) -> None:
+    """Make a node a candidate for `term`, and drop its requests from earlier terms."""
+    while d.state(node).term < term:
+        d.drop_any({"from": node})
+        d.campaign(node)
+
+
 def _win_term(d: Director, rival: str, term: int) -> None:
     """Make a node a candidate for `term`, and let it win among the nodes that it reaches."""
-    while d.state(rival).term < term:
-        d.drop_any({"from": rival})
-        d.campaign(rival)
+    campaign_in(d, rival, term)
     d.do(settle=True)
     d.leader()
 
@@ -158,7 +163,7 @@ def late_request_of_loser(d: Director) -> None:
     a, backer, winner, successor, voter = d.nodes
     request = {"from": a, "to": voter}
     d.campaign(a)
-    d.do(delay={"messages": {"from": a}, "by": d.forever})
+    d.hold({"from": a})
     d.do(deliver={"from": a, "to": backer})
     d.do(deliver={"from": backer, "to": a})
     for other in (backer, winner, successor):
@@ -180,7 +185,7 @@ def late_and_fresh_request(d: Director) -> None:
     a, voter, *rest = d.nodes
     request = {"from": a, "to": voter}
     d.campaign(a)
-    d.do(delay={"messages": request, "by": d.forever})
+    d.hold(request)
     for other in rest:
         d.do(drop={"from": a, "to": other})
     d.campaign(a)
@@ -226,7 +231,7 @@ def late_and_fresh_vote(d: Director) -> None:
     d.do(deliver={"from": a})
     for other in d.others(a, late):
         d.do(drop={"from": other})
-    d.do(delay={"messages": late_vote, "by": d.forever})
+    d.hold(late_vote)
     d.campaign(a)
     d.do(deliver=late_vote)
     d.do(partition=[[a, fresh], [late, rival, voter]])
@@ -282,6 +287,62 @@ def timer_resets(d: Director, *, alone: bool = False) -> None:
             d.wait(lambda: d.state(follower).term > term, (POSTPONED_WAITS + 2) * d.scale.longest)
 
 
+def challenged_leader(d: Director) -> None:
+    """Let a leader learn of a later term from a vote request that reaches nobody else."""
+    leader = d.leader()
+    candidate, other = d.others(leader)
+    d.challenge(candidate, other)
+    d.drop_any({"from": candidate, "to": other})
+    d.do(deliver={"from": candidate, "to": leader})
+    d.leader()
+
+
+def outrun_candidate(d: Director, candidate: str, rival: str) -> int:
+    """Hold a candidate's requests while a rival enters the next term unheard, and return that term."""
+    d.campaign(candidate)
+    d.hold({"from": candidate})
+    term = d.state(candidate).term + 1
+    campaign_in(d, rival, term)
+    d.drop_any({"from": rival})
+    return term
+
+
+def late_denial(d: Director) -> None:
+    """Deliver a denial from a later term to a new leader, and then ask for its vote in that term."""
+    a, voter, rival = d.nodes
+    term = outrun_candidate(d, a, rival)
+    d.do(deliver={"from": a})
+    d.do(deliver={"from": voter, "to": a})
+    d.expect(d.is_leader(a))
+    d.do(deliver={"from": rival, "to": a})
+    d.do(isolate=rival)
+    _win_term(d, voter, term)
+
+
+def hold_rivals(d: Director, term: int, *rivals: str) -> None:
+    """Make several nodes candidates for `term`, and hold all their requests."""
+    for rival in rivals:
+        # The denial of a pre-vote would bring it into that term as a follower.
+        for other in d.others(rival):
+            if d.state(other).term >= term:
+                d.do(cut={"from": rival, "to": other})
+        campaign_in(d, rival, term)
+        d.hold({"from": rival})
+        d.do(heal=True)
+        d.expect(d.state(rival).term == term)
+
+
+def defeated_candidate(d: Director) -> None:
+    """Ask a candidate for its vote after it has become the follower of that term's winner."""
+    a, b, winner, *_ = d.nodes
+    hold_rivals(d, d.state(a).term + 1, a, b, winner)
+    d.do(deliver={"from": winner})
+    d.leader()
+    d.do(deliver={"from": b, "to": a})
+    d.do(settle=True)
+    d.leader()
+
+
 SCENES = (
     Scene(1, "first-leader", 3, first_leader, sequels=(lone_candidate, split_vote)),
     Scene(1, "lost-leader", 3, lost_leader),
@@ -308,4 +369,7 @@ SCENES = (
         sequels=(partial(duplicated_votes, has_rival=True),),
     ),
     Scene(1, "timer-resets", 3, timer_resets, sequels=(partial(timer_resets, alone=True),)),
+    Scene(1, "challenged-leader", 3, challenged_leader),
+    Scene(1, "late-denial", 3, late_denial),
+    Scene(1, "defeated-candidate", 5, defeated_candidate),
 )

@@ -78,9 +78,9 @@ def _check_binding_message(
     message, node = cast("ProgramMessage", flight.message), history.node(flight.source)
     if message.TYPE == "RequestVote" and not message.REPLY:
         return None  # A candidate's own vote is checked when it wins.
-    if message.REPLY and message.TYPE != "InstallSnapshot" and message.term > node.durable.term:
-        if not message.success:
-            return None
+    if message.REPLY and message.term > node.durable.term:
+        if message.TYPE == "InstallSnapshot" or not message.success:
+            return None  # A snapshot holds only committed entries, so no commit depends on it.
         last_term = history.prefixes.term(history.prefix(node, node.last_index))
         is_old_log = message.match_index <= node.safe and last_term <= node.durable.term
         if message.TYPE == "AppendEntries" and is_old_log:

@@ -2,8 +2,18 @@
 
 from __future__ import annotations
 
-from raftviz.lab_runner.stages.elections import start_rivals
-from raftviz.lab_runner.stages.replication import diverge
+from raftviz.lab_runner.stages.elections import (
+    challenged_leader,
+    hold_rivals,
+    outrun_candidate,
+    start_rivals,
+)
+from raftviz.lab_runner.stages.replication import (
+    agreement,
+    conflicting_logs,
+    diverge,
+    outdate_candidate,
+)
 from raftviz.lab_runner.stages.scene import Director, Scene
 
 
@@ -94,6 +104,63 @@ def figure_8(d: Director) -> None:
     d.replicate()
 
 
+def vote_in_known_term(d: Director) -> None:
+    """Restart a node between two candidates' requests, in a term that it learned from a denial."""
+    voter, denier, first, second, _ = d.nodes
+    term = outrun_candidate(d, voter, denier)
+    hold_rivals(d, term, second, first)
+    d.do(deliver={"from": voter, "to": denier})
+    d.do(deliver={"from": denier, "to": voter})
+    d.expect(d.state(voter).term == term)
+    d.do(deliver={"from": first})
+    d.do(deliver={"to": first})
+    reboot(d, voter)
+    d.do(deliver={"from": second, "to": voter})
+    d.do(settle=True)
+    d.replicate()
+
+
+def vote_after_refusal(d: Director) -> None:
+    """Ask a leader for the deciding vote: in a new term, and then after it has refused a rival."""
+    challenged_leader(d)
+    voter, candidate, outdated = outdate_candidate(d)
+    d.campaign(candidate)
+    d.do(heal={"from": outdated, "to": voter})
+    d.do(deliver={"from": outdated, "to": voter})
+    d.do(isolate=outdated)
+    d.expect(d.state(voter).term == d.state(candidate).term)
+    d.expect(d.step_until(lambda: d.is_leader(candidate)))
+    reboot(d, voter)
+    d.replicate()
+
+
+def missed_election(d: Director) -> None:
+    """Let the deciding follower learn a term from entries, from a heartbeat, and by a rejection."""
+    absent = d.others(d.leader())[0]
+    d.do(crash=absent)
+    for first_request in ("entries", "heartbeat", "rejected"):
+        reboot(d, d.replicate() if first_request == "rejected" else d.leader())
+        leader = d.leader()
+        (follower,) = d.others(leader, absent)
+        d.drop_any({"to": absent})
+        d.do(crash=follower)
+        d.do(restart=absent)
+        if first_request != "entries":
+            d.leader()
+        d.write(leader, client="bob")
+        d.replicate()
+        absent = follower
+    reboot(d, leader)
+
+
+def rewritten_log(d: Director) -> None:
+    """Restart all nodes after a repair has shortened a log, and after overlapping requests."""
+    for play in (conflicting_logs, agreement):
+        play(d)
+        reboot(d, *d.nodes)
+    d.replicate()
+
+
 SCENES = (
     Scene(3, "crash-after-voting", 3, crash_after_voting),
     Scene(3, "stalled-vote", 3, stalled_vote),
@@ -101,4 +168,8 @@ SCENES = (
     Scene(3, "everybody-restarts", 3, everybody_restarts),
     Scene(3, "repaired-log", 3, repaired_log),
     Scene(3, "figure-8", 3, figure_8),
+    Scene(3, "vote-in-known-term", 5, vote_in_known_term),
+    Scene(3, "vote-after-refusal", 3, vote_after_refusal),
+    Scene(3, "missed-election", 3, missed_election),
+    Scene(3, "rewritten-log", 3, rewritten_log),
 )

@@ -120,7 +120,7 @@ def delay_entry(d: Director, leader: str, follower: str) -> dict[str, str]:
     link = {"from": leader, "to": follower}
     d.write(leader, client="bob")
     d.require(d.step_until(lambda: d.in_flight(leader, follower)))
-    d.do(delay={"messages": link, "by": d.forever})
+    d.hold(link)
     return link
 
 
@@ -274,6 +274,60 @@ def reelected_leader(d: Director) -> None:
     d.leader()
 
 
+def outdate_candidate(d: Director) -> tuple[str, str, str]:
+    """Hold a candidate's requests while the others commit an entry, which PreVote cannot prevent.
+
+    Return the leader, its follower and the candidate.
+    """
+    leader = d.leader()
+    follower, candidate = d.others(leader)
+    d.challenge(candidate, follower)
+    d.hold({"from": candidate})
+    d.do(pause=candidate)
+    d.do(isolate=candidate)
+    d.drop_any({"to": candidate})
+    d.require(d.replicate() == leader)
+    return leader, follower, candidate
+
+
+def repeated_request(d: Director) -> None:
+    """Ask a leader twice to vote for an outdated log: once with an older last term, once shorter."""
+    for _ in range(2):
+        leader, _, candidate = outdate_candidate(d)
+        request = {"from": candidate, "to": leader}
+        d.do(heal=True)
+        d.do(resume=candidate)
+        d.attempt(duplicate=request)  # Ordered links have no duplicates.
+        d.do(deliver=request)
+        d.do(settle=True)
+        d.replicate()
+
+
+def hear_leader(d: Director, leader: str, node: str) -> None:
+    """Let a node hear one of a leader's heartbeats across a partition, and lose the reply."""
+    link = {"from": leader, "to": node}
+    d.do(heal=link)
+    if not d.attempt(heartbeat=leader):
+        d.wait(lambda: d.in_flight(leader, node), d.scale.longest, closely=True)
+    d.expect(d.in_flight(leader, node) and d.do(deliver=link))
+    d.do(cut=link)
+
+
+def two_leaders(d: Director) -> None:
+    """Send a deposed leader's entry to a candidate and a leader, and then a request that it rejects."""
+    old, successor = diverge(d, 1)
+    voter = d.replicate()
+    d.challenge(successor, voter)
+    hear_leader(d, old, successor)
+    d.require(d.leader() == successor)
+    hear_leader(d, old, successor)
+    hear_leader(d, successor, old)
+    d.attempt(timeout=old)  # Now its wrong entry is below the leaderCommit of an earlier term.
+    hear_leader(d, successor, old)
+    d.do(heal=True)
+    d.replicate()
+
+
 SCENES = (
     Scene(2, "agreement", 3, agreement, sequels=(conflicting_logs,)),
     Scene(2, "no-majority", 5, no_majority),
@@ -298,4 +352,6 @@ SCENES = (
     Scene(2, "reelected-leader", 5, reelected_leader),
     Scene(2, "late-rejections", 3, late_rejections, sequels=(rejections_after_agreement,)),
     Scene(2, "shorter-log", 3, shorter_log),
+    Scene(2, "repeated-request", 3, repeated_request),
+    Scene(2, "two-leaders", 3, two_leaders),
 )

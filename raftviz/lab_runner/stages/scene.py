@@ -129,6 +129,10 @@ class Director:
         if self._messages(selector.get("from"), selector.get("to")):
             self.do(drop=selector)
 
+    def hold(self, selector: Mapping[str, str]) -> None:
+        """Keep the messages with this "from" and "to" in flight until a command delivers them."""
+        self.do(delay={"messages": selector, "by": self.forever})
+
     # Waiting.
 
     def wait(self, until: Condition, ms: float | None = None, *, closely: bool = False) -> bool:
@@ -171,6 +175,16 @@ class Director:
         term = self.state(node).term
         self.do(timeout=node)
         self.require(self.step_until(lambda: self.state(node).term > term))
+
+    def challenge(self, node: str, voter: str) -> None:
+        """Do the same while there is a leader, even if `voter` denies pre-votes out of loyalty."""
+        term = self.state(node).term
+        self.do(timeout=node)
+        if not self.step_until(lambda: self.state(node).term > term):
+            self.do(timeout=voter)
+            for sender in self.nodes:  # A heartbeat would renew the loyalty.
+                self.drop_any({"from": sender})
+            self.campaign(node)
 
     def time_out(self, node: str) -> bool:
         """Fire a node's election timer, and return whether it wins within a few round trips."""

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from raftviz import lab
 from raftviz.lab_runner.stages.clients import read_back
+from raftviz.lab_runner.stages.elections import campaign_in
 from raftviz.lab_runner.stages.persistence import reboot
 from raftviz.lab_runner.stages.replication import (
     conflicting_logs,
     delay_entry,
     diverge,
+    hear_leader,
     hold_rejections,
     send_entry,
 )
@@ -111,7 +113,7 @@ def _hold_snapshot(d: Director) -> tuple[str, str]:
     if not d.step_until(is_sent):
         d.write(leader, client="bob")  # Some leaders repair a follower only when they have news.
         d.require(d.step_until(is_sent))
-    d.do(delay={"messages": link, "by": d.forever})
+    d.hold(link)
     d.do(link={**link, "duplicate": 0})
     if not d.state(follower).snapshot:
         d.do(duplicate=link)
@@ -158,13 +160,13 @@ def needless_snapshot(d: Director) -> None:
     follower = d.others(leader)[0]
     replies = {"from": follower, "to": leader}
     send_entry(d, leader, follower)
-    d.do(delay={"messages": replies, "by": d.forever})
+    d.hold(replies)
     d.do(link={**replies, "latency": [d.forever, d.forever]})  # The leader may apply much later.
     d.require(d.step_until(lambda: d.state(leader).applied == len(d.state(leader).log)))
     _compact(d, leader)
     _await_heartbeat(d, leader, follower)
     d.expect(d.is_sending_snapshot(leader, follower))
-    d.do(delay={"messages": {"from": leader, "to": follower}, "by": d.forever})
+    d.hold({"from": leader, "to": follower})
     d.do(network={"latency": "usual"})
     d.do(deliver=replies)
     d.replicate()
@@ -227,7 +229,7 @@ def compacted_entries(d: Director) -> None:
     follower = d.others(leader)[0]
     delay_entry(d, leader, follower)
     send_entry(d, leader, follower)
-    d.do(delay={"messages": {"from": follower, "to": leader}, "by": d.forever})
+    d.hold({"from": follower, "to": leader})
     d.replicate()
     _compact(d, leader, follower)
     d.do(settle=True)
@@ -279,6 +281,60 @@ def restart_after_install(d: Director) -> None:
     read_back(d)
 
 
+def snapshot_for_old_leader(d: Director) -> None:
+    """Let a leader with conflicting entries learn of a later term from a snapshot, and restart it."""
+    old, _ = diverge(d, 4)
+    _compact(d, *d.others(old))
+    hear_leader(d, d.leader(), old)
+    d.expect(d.wait(lambda: d.state(old).snapshot, d.scale.shortest / 2))
+    d.do(heal=True)
+    d.idle(0.5)
+    reboot(d, old)
+    read_back(d)
+
+
+def snapshot_from_old_leader(d: Director) -> None:
+    """Let a deposed leader send a snapshot, and learn of a later term from the reply."""
+    old, follower = _leave_behind(d)
+    d.do(isolate=old)
+    d.drop_any({"from": old})
+    d.replicate()
+    d.do(heal={"from": follower, "to": old})
+    hear_leader(d, old, follower)
+    d.do(settle=True)
+    d.do(heal=True)
+    read_back(d)
+
+
+def snapshot_after_vote(d: Director) -> None:
+    """Ask a node for a second vote after it has installed a snapshot from its first choice."""
+    loser, voter = _leave_behind(d)
+    (winner,) = d.others(loser, voter)
+    reboot(d, loser)
+    d.drop_any({"from": loser})
+    d.campaign(loser)
+    d.hold({"from": loser})
+    campaign_in(d, winner, d.state(loser).term)
+    d.require(d.step_until(lambda: d.state(voter).snapshot))
+    d.do(deliver={"from": loser, "to": voter})
+    d.replicate()
+
+
+def entries_across_snapshot(d: Director) -> None:
+    """Send entries that start inside a follower's snapshot: some that end after it, then fewer."""
+    leader = d.replicate()
+    follower = d.others(leader)[0]
+    d.do(cut={"from": follower, "to": leader})
+    index = len(d.state(leader).log) + 1
+    delay_entry(d, leader, follower)
+    d.require(d.wait(lambda: d.state(follower).applied >= index, 2 * d.scale.longest))
+    _compact(d, follower)
+    d.do(heal=True)
+    d.replicate()
+    d.do(settle=True)
+    read_back(d)
+
+
 SCENES = (
     Scene(SNAPSHOTS, "compaction", 3, compaction),
     Scene(SNAPSHOTS, "compacted-voter", 3, compacted_voter),
@@ -295,4 +351,8 @@ SCENES = (
     Scene(SNAPSHOTS, "restart-after-install", 3, restart_after_install),
     Scene(SNAPSHOTS, "rejection-after-snapshot", 3, rejection_after_snapshot),
     Scene(SNAPSHOTS, "conflict-after-snapshot", 3, conflict_after_snapshot),
+    Scene(SNAPSHOTS, "snapshot-for-old-leader", 3, snapshot_for_old_leader),
+    Scene(SNAPSHOTS, "snapshot-from-old-leader", 3, snapshot_from_old_leader),
+    Scene(SNAPSHOTS, "snapshot-after-vote", 3, snapshot_after_vote),
+    Scene(SNAPSHOTS, "entries-across-snapshot", 3, entries_across_snapshot),
 )

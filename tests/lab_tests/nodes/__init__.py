@@ -1,16 +1,17 @@
 """Raft nodes for testing the lab: a correct one, its legal variations, and faulty variants.
 
 A name is a key of `LEGAL` or `FAULTY`, or several joined by `+`, as in `vote-twice+no-op`.
-A key of `snapshots.VARIATIONS` or `snapshots.BUGS` adds snapshots.
+A key of `snapshots.VARIATIONS` or `snapshots.BUGS` adds snapshots. A name with `/` is from `branches`.
 """
 
 from __future__ import annotations
 
 import sys
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from tests.lab_tests.nodes import snapshots
+from tests.lab_tests.nodes import branches, snapshots
 from tests.lab_tests.nodes.faulty import FAULTY
 from tests.lab_tests.nodes.raft import Node
 
@@ -40,11 +41,13 @@ LEGAL: dict[str, dict[str, Any]] = {
 
 def make(name: str = "correct") -> Node:
     """Return a new node that runs in this process."""
-    variant: type[Node] = Node
+    variant: Callable[..., Node] = Node
     switches: dict[str, Any] = {}
     for part in name.split("+"):
         if part in FAULTY:
             variant = FAULTY[part]
+        elif "/" in part:
+            variant = branches.variant(part)
         elif part in snapshots.BUGS:
             variant, _ = snapshots.BUGS[part]
         elif part in snapshots.VARIATIONS:

@@ -1,0 +1,48 @@
+"""A rule that is broken on only one branch of a handler is found by a scene of that rule's stage."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+import yaml
+
+from raftviz.lab_runner import stages
+from tests.lab_tests.nodes.departing import SavesTermLazily
+from tests.lab_tests.nodes.raft import Json
+from tests.lab_tests.nodes.snapshots import SnapshotNode
+from tests.lab_tests.test_stages import SCENES, program
+
+TABLE = yaml.safe_load(Path(__file__).with_name("branches.yaml").read_text("utf-8"))
+
+
+def test_vote_in_a_known_term_must_be_saved() -> None:
+    node = program("unsaved/RequestVote/known-term/up-to-date")
+    failure = stages.run_scene(node, SCENES["vote-in-known-term"])
+    assert failure is not None and failure.check == "One vote a term"
+
+
+def test_reply_to_a_snapshot_may_precede_the_save_of_its_term() -> None:
+    class SavesOnInstall(SavesTermLazily, SnapshotNode):
+        def saves(self) -> list[Json]:
+            return SnapshotNode.saves(self) if self.compacted else super().saves()
+
+    node = program(lambda: SavesOnInstall(applier=True, conditional=True))
+    result = stages.play_scene(node, SCENES["snapshot-for-old-leader"])
+    assert result.failure is None
+    assert [each.check for each in result.warnings] == ["lab.unsaved_term"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("scene", TABLE["fails"])
+def test_scene_fails_its_mistakes(scene: str) -> None:
+    names = TABLE["fails"][scene]
+    assert [name for name in names if not stages.run_scene(program(name), SCENES[scene])] == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("scene", TABLE["warns"])
+def test_scene_warns_about_its_departures(scene: str) -> None:
+    for name in TABLE["warns"][scene]:
+        result = stages.play_scene(program(name), SCENES[scene])
+        assert result.warnings and not result.failure, name
