@@ -51,6 +51,7 @@ INTENDED: dict[str, str] = {
     r"\[say\]\[1\]\[groups\] was ": "A partition's sides are named in words.",
     r"\[(shows|hides)\]\[anyOf\]": "A step can show or hide the verdicts.",
     r"^\[/api/(search/|lessons).*\[(body|goal)\] was ": "Lessons are reworded.",
+    r"\[stages\]\[\d\]\[scenes\]( had |\[\d+\]\[name\] was '(search|overlapping-batches)')": "Stages have more scenes.",
 }
 """Patterns of differences that break nothing, with the reason. Empty this after a release."""
 
