@@ -64,6 +64,7 @@ fails:
     - skips-log-check/known-term/other-last-term
     - skips-log-check/leader
   outdated-candidate:
+    - keeps-term/RequestVote/new-term/candidate  # Its stall needs a log.
     - skips-log-check/candidate
   conflicting-logs:
     - needs-longer-log/other-last-term
@@ -161,6 +162,8 @@ fails:
   restart-from-snapshot:
     - loses-vote/compacted
     - loses-log/compacted
+  paused-follower:
+    - keeps-term/new-term/rejected
 
 warns:
   lost-leader:
@@ -185,13 +188,11 @@ warns:
 
 passes:
   The node adopts the term from a later message:
-    - keeps-term/RequestVote/new-term/candidate
     - keeps-term/RequestVote/new-term/leader
     - keeps-term/AppendEntries/new-term/candidate
     - keeps-term/AppendEntries/new-term/leader
     - keeps-term/RequestVoteReply/new-term
     - keeps-term/new-term/outdated
-    - keeps-term/new-term/rejected
   The candidate has asked for no votes in its new term, so it cannot win:
     - keeps-role/RequestVote/new-term/candidate
     - keeps-role/RequestVoteReply/new-term/candidate

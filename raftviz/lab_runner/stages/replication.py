@@ -328,6 +328,18 @@ def two_leaders(d: Director) -> None:
     d.replicate()
 
 
+def paused_follower(d: Director) -> None:
+    """Let a follower that missed an entry and an election learn the term from a request it rejects."""
+    follower, absent = d.others(d.leader())
+    d.do(isolate=absent)
+    d.do(pause=absent)
+    d.challenge(follower, d.replicate())
+    d.leader()
+    d.do(heal=True)
+    d.do(resume=absent)
+    d.replicate()
+
+
 SCENES = (
     Scene(2, "agreement", 3, agreement, sequels=(conflicting_logs,)),
     Scene(2, "no-majority", 5, no_majority),
@@ -354,4 +366,5 @@ SCENES = (
     Scene(2, "shorter-log", 3, shorter_log),
     Scene(2, "repeated-request", 3, repeated_request),
     Scene(2, "two-leaders", 3, two_leaders),
+    Scene(2, "paused-follower", 3, paused_follower),
 )
