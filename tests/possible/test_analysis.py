@@ -10,7 +10,7 @@ import pytest
 
 from raftviz import Simulation, analyze
 from raftviz.errors import ClusterError, CommandError, OptionError
-from raftviz.possible.analysis import _rank_ballots
+from raftviz.possible.analysis import _rank_ballots, analyze_rows
 from raftviz.possible.grid import format_grid, parse_grid
 from tests.campaigns import campaign
 from tests.errors import is_error
@@ -247,6 +247,7 @@ def test_small_grids_agree_with_the_exhaustive_models() -> None:
     ("protocol", "inside", "outside"),
     [
         ("raft", "1; 1; 1", "1; 1; 1; 1"),
+        ("raft", "1; 1; 1", "1; 1"),
         ("raft", "5; 5; 5", "6; 6; 6"),
         ("raft", "1 1 1; 1; 1", "1 1 1 1; 1; 1"),
         ("raft", "1 term=3; 1; 1", "1 term=4; 1; 1"),
@@ -260,7 +261,8 @@ def test_without_a_witness_only_compared_grids_are_called_possible(
 ) -> None:
     monkeypatch.setattr("raftviz.possible.analysis.find_witness", lambda _: None)
     assert analyze(inside, protocol).verdict == "possible"
-    for analysis in (analyze(outside, protocol), analyze(inside, protocol, {"commit_quorum": 3})):
+    unpadded = analyze_rows(parse_grid(outside, protocol), protocol, {})
+    for analysis in (unpadded, analyze(inside, protocol, {"commit_quorum": 3})):
         assert (analysis.possible, analysis.verdict) == (True, "no rule is broken")
 
 
