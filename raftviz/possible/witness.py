@@ -5,7 +5,8 @@ Only the simulated run counts, so a poor plan can miss a witness but cannot inve
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import count
 from typing import Any
 
 from raftviz.engine.core.rng import stream
@@ -21,9 +22,18 @@ MAX_TERM = 30
 States = Mapping[NodeId, Mapping[str, Any]]
 
 
+def reason_not_to_search(given: States, options: Mapping[str, object]) -> str | None:
+    """Return what puts a state beyond the search: "options", "commit", "term", or nothing."""
+    if options:
+        return "options"
+    if any(each.get("commitIndex") for each in given.values()):
+        return "commit"
+    return "term" if any(each["term"] > MAX_TERM for each in given.values()) else None
+
+
 def find_witness(given: States) -> Simulation | None:
     """Return a run that ends with the terms, logs and commit indexes in `given`, if one is found."""
-    if any(each["term"] > MAX_TERM or each.get("commitIndex") for each in given.values()):
+    if reason_not_to_search(given, {}):
         return None
     goals = {node: Goal(tuple(state["log"]), state["term"]) for node, state in given.items()}
     plan = find_plan(goals)
@@ -31,9 +41,10 @@ def find_witness(given: States) -> Simulation | None:
         return None
     options = {"max_entries_per_append": 1} if _splits_inherited_entries(plan) else {}
     run = Run(stream(0, "witness"), list(given), options=options)
+    values = count(1)  # Conflicting entries must not look like the same write.
     for planned in plan:
         _elect(run, planned, [node for node in goals if goals[node].term == planned.term])
-        _write_and_replicate(run, planned)
+        _write_and_replicate(run, planned, values)
         run.drop_messages()
     for node, goal in goals.items():
         if "commitIndex" in given[node] and run.state(node).volatile.commit_index:
@@ -83,13 +94,13 @@ def _reach_term(run: Run, node: NodeId, term: int) -> None:
             run.deliver(peer, node)
 
 
-def _write_and_replicate(run: Run, planned: PlannedTerm) -> None:
+def _write_and_replicate(run: Run, planned: PlannedTerm, values: Iterator[int]) -> None:
     """Write a term's entries. Each follower is served as soon as the leader has what it needs."""
     leader = planned.leader
     inherited = len(run.log(leader))
     for length in yield_between(range(inherited, len(planned.logs[leader]) + 1)):
         if length > inherited:
-            run.write(leader)
+            run.do({"write": {"key": "x", "value": next(values), "to": leader}})
         for node in run.others(leader):
             wanted = list(planned.logs[node])
             while len(wanted) <= length and run.log(node) != wanted:

@@ -27,7 +27,13 @@ class RaftDecision(dict[str, Any]):
 
     def explain_change(self, text: str) -> tuple[Sentence | None, set[str]]:
         """Return the reason for the answer of the changed rule `text`, and the names that it cites."""
-        return explain_change(self._rule, text, self.inputs)
+        said, names = explain_change(self._rule, text, self.inputs)
+        if "value" in self and rulebook.RULES[self._rule].result == "number":
+            result = rulebook.parse_rule(self._rule, text).evaluate(self.inputs)
+            if result != self["value"]:
+                limit = sentence("story.own.limited", result=str(result), value=str(self["value"]))
+                said = sentence("story.sentences", a=said, b=limit) if said else limit
+        return said, names
 
 
 def explain_raft(rule: str, answer: object, values: Values) -> Value | None:

@@ -28,6 +28,7 @@ def test_logs_are_typed_checked_and_opened_in_a_sandbox(context, server):
     page.get_by_role("slider").press("End")
     expect(page.locator("dialog .watch-outcome")).to_be_visible()
     expect(page.locator("dialog .node")).to_have_count(5)
+    expect(page.locator("dialog .watch-rows span")).to_have_count(5)
     page.keyboard.press("Escape")
     expect(page.locator("dialog")).to_have_count(0)
     expect(page.locator("#watch")).to_be_focused()

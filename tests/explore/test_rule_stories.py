@@ -227,6 +227,7 @@ def assert_story(verdict: Verdict, simulation: Simulation) -> None:
     assert ending.event == verdict.event and len(verdict.story) <= MAX_LINES
     harm = choice_in(ending.said) or ending.said
     if harm is not ending.said:
+        assert all(verdict.harm.params["filled"] not in text(harm, lang) for lang in languages())
         assert_own_reason(simulation, events[ending.event - 1], ending.said)
     assert all(verdict.harm.params.get(name, each) == each for name, each in harm.params.items())
     if harm.key.endswith(".wins"):
@@ -317,6 +318,14 @@ def test_story_gives_the_background_of_a_decision(rule: str, version: str, keys:
     verdict = finish(search_rules({rule: version}))
     assert_story(verdict, replay(verdict.schedule))
     assert keys <= {part.key for line in verdict.story for part in parts_of(line.said)}
+
+
+@pytest.mark.parametrize(("version", "limits"), [("0", []), ("-2", ["-2"]), ("0 - nodes", ["-3"])])
+def test_story_says_when_a_result_is_limited(version: str, limits: list[str]) -> None:
+    verdict = finish(search_rules({"restart_log": version}))
+    parts = [part for line in verdict.story for part in parts_of(line.said)]
+    said = {(*part.params.values(),) for part in parts if part.key == "story.own.limited"}
+    assert said == {(result, "0") for result in limits}
 
 
 def test_story_says_why_a_leader_had_to_win_again() -> None:

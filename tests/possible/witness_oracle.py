@@ -78,6 +78,9 @@ def check_witness(text: str) -> set[str]:
     run = analysis.run
     assert run is not None, text
     observed, keys = observe(run), set()
+    stored = [entry for node in run.node_ids for entry in enumerate(run.state(node)["log"])]
+    values = {(index, entry["term"]): entry["set"]["x"] for index, entry in stored}
+    assert len(set(values.values())) == len(values), "two writes look the same"
     logs: dict[str, list[int]] = {node: [] for node in analysis.given}
     terms = dict.fromkeys(logs, 0)
     for line in tell_story(run):

@@ -11,6 +11,7 @@ from raftviz.errors import Error
 from raftviz.i18n.errors import as_full_sentence, format_hint, format_template
 from raftviz.possible.analysis import MIN_ROWS, Analysis, analyze_rows, pad_rows
 from raftviz.possible.grid import FIELDS, Row, format_grid, parse_grid
+from raftviz.possible.witness import MAX_TERM, reason_not_to_search
 from raftviz.practice.story import tell_story
 from raftviz.protocols.quorums import Quorums
 from raftviz.server.content.sandbox import DEFAULT_NODES, MIN_NODES
@@ -88,6 +89,8 @@ def build_page(text: str, protocol: str, options: Mapping[str, object], language
         _describe_impossibility(page, analysis.error, language)
     else:
         _describe_state(page, analysis, analysis.simulation, language)
+        if page.outlook:
+            _describe_run(page, analysis, options, language)
     if len(rows) < MIN_ROWS:
         page.sentences.append(translate("possible.padded", language, count=MIN_ROWS))
     return page
@@ -126,19 +129,24 @@ def _describe_state(
     if PROTOCOLS[simulation.protocol].has_outlook:
         page.outlook = simulation.outlook()
         page.entries = {} if page.quorums.unsafe else _describe_entries(page.outlook, language)
-        _describe_run(page, analysis, language)
     else:
         page.sentences[:0] = _describe_choice(analysis, simulation, language)
     if page.status == "unrefuted":
         page.sentences.insert(0, translate("possible.unrefuted", language))
 
 
-def _describe_run(page: GridPage, analysis: Analysis, language: str) -> None:
+def _describe_run(
+    page: GridPage, analysis: Analysis, options: Mapping[str, object], language: str
+) -> None:
     if analysis.run is not None:
         page.story = [line.render(language) for line in tell_story(analysis.run)]
-    if analysis.is_reached and not page.story:
-        key = "possible.how.unknown" if analysis.run is None else "possible.how.start"
-        page.sentences.append(translate(key, language))
+        if not page.story:
+            page.sentences.append(translate("possible.how.start", language))
+        return
+    if analysis.is_reached:
+        page.sentences.append(translate("possible.how.proved", language))
+    reason = reason_not_to_search(analysis.given, options) or "unknown"
+    page.sentences.append(translate(f"possible.how.{reason}", language, most=MAX_TERM))
 
 
 def _describe_entries(outlook: Outlook, language: str) -> dict[str, list[str]]:

@@ -10,7 +10,7 @@ import { watchProof } from '../practice/watch.js';
 
 /** @param {HTMLElement} button Its data attributes describe the run. */
 export async function watchRun(button) {
-  const { run = '', sheet = '', caption } = button.dataset;
+  const { run = '', sheet = '', caption, rows = '[]' } = button.dataset;
   const { lang } = document.documentElement;
   const [words] = await Promise.all([fetchOptionalJson(urlOf(`/static/words/${lang}.json`)), loadStylesheet(sheet)]);
   if (!words) throw new Error('The translations could not be loaded.');
@@ -24,7 +24,8 @@ export async function watchRun(button) {
     fetchRun: () => fetchComputed(run),
     sheet,
     caption,
-    hasTimeline: true,
+    rows: JSON.parse(rows),
+    isDetailed: true,
     onBack: close,
   });
   addEventListener('popstate', close, { once: true }); // A static site replaces the answer without a page load.

@@ -25,15 +25,16 @@ const READING_TIME = Object.freeze({ least: 900, perByte: 22, most: 4500 });
  * @param {ProofRun} run
  * @param {import('../types.js').Model['explain']} explain
  * @param {() => boolean} prefersReducedMotion If it returns true, the player jumps from step to step.
+ * @param {boolean} [isDetailed] Whether it stops at every decision.
  */
-export function createProofPlayer(run, explain, prefersReducedMotion) {
+export function createProofPlayer(run, explain, prefersReducedMotion, isDetailed) {
   const store = createStore();
   store.preview(run, 'viewer');
   const player = createPlayer(store.journal(), RATE, prefersReducedMotion);
   const lessonPlayer = createLessonPlayer(player, store.lesson, () => true);
   const uiState = createUiState();
   uiState.override = { step: -1, arrangement: 'rows', violated: true };
-  const steps = proofSteps(run, explain);
+  const steps = proofSteps(run, explain, isDetailed);
   const last = steps.length - 1;
   /** The latest step that the cursor has reached. */
   let step = 0;

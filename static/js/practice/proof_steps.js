@@ -42,12 +42,15 @@ const isDecision = ({ kind, data, say }) =>
  * Chooses the sentences for one reaction: what the node decided, or else the command or a detail.
  * @param {WireEvent[]} events
  * @param {(event: WireEvent) => boolean} isDetail
+ * @param {boolean} isDetailed Whether to keep each kind of decision, and each appended entry.
  * @returns {WireEvent[]}
  */
-function narratedIn(events, isDetail) {
+function narratedIn(events, isDetail, isDetailed) {
   const effects = events.filter((event) => event.kind !== 'command' && (isMajor(event) || isDecision(event)));
-  const latestOfKind = new Map(effects.map((event) => [`${event.kind} ${event.node}`, event]));
-  if (effects.length > 0) return [...latestOfKind.values()].slice(-MAX_SENTENCES);
+  /** @param {WireEvent} event */
+  const topicOf = ({ kind, node, seq }) => (isDetailed && kind === 'log_appended' ? seq : `${kind} ${node}`);
+  const latest = [...new Map(effects.map((event) => [topicOf(event), event])).values()];
+  if (effects.length > 0) return isDetailed ? latest : latest.slice(-MAX_SENTENCES);
   return events.filter((event) => isMajor(event) || isDetail(event)).slice(0, 1);
 }
 
@@ -55,9 +58,10 @@ function narratedIn(events, isDetail) {
  * Returns the steps of a run. The first is the starting state, and the last ends the run.
  * @param {{events: WireEvent[], start: number}} run
  * @param {(event: WireEvent) => import('../types.js').Sentence|null} explain
+ * @param {boolean} [isDetailed] Whether every decision is a step, however long the run is.
  * @returns {ProofStep[]}
  */
-export function proofSteps({ events, start }, explain) {
+export function proofSteps({ events, start }, explain, isDetailed = false) {
   /** @type {WireEvent[][]} */
   const reactions = [];
   for (const event of events.slice(start)) {
@@ -72,9 +76,9 @@ export function proofSteps({ events, start }, explain) {
   /** @param {WireEvent} event */
   const isDetail = (event) => isRefusal(event) || (isShort && Boolean(event.say) && MINOR_EFFECTS.has(event.kind));
   const steps = reactions
-    .map((each) => ({ seq: each[each.length - 1].seq, narrated: narratedIn(each, isDetail) }))
+    .map((each) => ({ seq: each[each.length - 1].seq, narrated: narratedIn(each, isDetail, isDetailed) }))
     .filter(({ narrated }) => narrated.length > 0)
-    .filter(({ narrated }, index, all) => index >= all.length - DETAILED_STEPS || narrated.some(isMajor));
+    .filter(({ narrated }, index, all) => isDetailed || index >= all.length - DETAILED_STEPS || narrated.some(isMajor));
   if (steps.at(-1)?.seq !== events.length) {
     steps.push({ seq: events.length, narrated: steps.at(-1)?.narrated ?? [] }); // The last sentences stay.
   }

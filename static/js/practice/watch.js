@@ -23,7 +23,7 @@ async function readJson(request) {
 /**
  * Creates the stage, the narration and the buttons of a proof.
  * @param {ReturnType<typeof createProofPlayer>} player
- * @param {string} outcome
+ * @param {HTMLElement[]} outcome
  * @returns {{parts: HTMLElement[], timeline: HTMLElement, buttons: HTMLElement[], stop: () => void}}
  */
 function createProofView(player, outcome) {
@@ -58,7 +58,7 @@ function createProofView(player, outcome) {
   function drawStep(step) {
     const lines = player.sentences().map(({ text: words, tone }) => html('p', { text: words, 'data-tone': tone }));
     if (step === 0) lines.push(html('p', { text: t('watch.start') }));
-    if (step === player.last) lines.unshift(html('p', { class: 'watch-outcome', text: outcome }));
+    if (step === player.last) lines.unshift(...outcome);
     narration.replaceChildren(...lines);
     narration.scrollTop = 0;
     text(count, `${step} / ${player.last}`);
@@ -109,11 +109,12 @@ function createProofView(player, outcome) {
  * @param {() => Promise<Response>} proof.fetchRun
  * @param {string} proof.sheet The URL of `watch.css`.
  * @param {string} [proof.caption] What the run shows, as plain text. It appears at the end.
- * @param {boolean} [proof.hasTimeline] Whether a slider moves through the steps.
+ * @param {string[]} [proof.rows] The final state as text, because a narrow stage cannot label every entry.
+ * @param {boolean} [proof.isDetailed] Whether every decision is a step, and a slider moves through the steps.
  * @param {() => void} proof.onBack Called when the student leaves the player, which has then removed itself.
  * @returns {{close: () => void}} `close` removes the player without calling `onBack`.
  */
-export function watchProof(host, { fetchRun, sheet, caption = '', hasTimeline = false, onBack }) {
+export function watchProof(host, { fetchRun, sheet, caption = '', rows = [], isDetailed = false, onBack }) {
   const status = html('p', { class: 'watch-picture', role: 'status', text: t('watch.loading') });
   const controls = html('div', { class: 'watch-controls row' }, [createButton(t('watch.back'), leave)]);
   const root = html('section', { class: 'watch', 'aria-label': t('watch.title'), tabindex: -1 }, [status, controls]);
@@ -137,9 +138,13 @@ export function watchProof(host, { fetchRun, sheet, caption = '', hasTimeline = 
       loadStylesheet(sheet),
     ]);
     if (!root.isConnected) return;
-    view = createProofView(createProofPlayer(run, createPhrases(phrases), prefersReducedMotion), caption);
+    const state = rows.map((row) => html('span', { text: row }));
+    view = createProofView(createProofPlayer(run, createPhrases(phrases), prefersReducedMotion, isDetailed), [
+      html('p', { class: 'watch-outcome', text: caption }),
+      ...(rows.length > 0 ? [html('p', { class: 'watch-rows' }, state)] : []),
+    ]);
     status.replaceWith(...view.parts);
-    if (hasTimeline) controls.append(view.timeline);
+    if (isDetailed) controls.append(view.timeline);
     controls.append(...view.buttons);
     root.scrollIntoView({ block: 'nearest' });
   }

@@ -34,6 +34,13 @@ test('a long run keeps its major events, and the details only near its end', () 
   assert.ok(early.every(({ narrated }) => narrated.some(({ kind }) => !['voted', 'log_appended'].includes(kind))));
 });
 
+test('a detailed run narrates every vote and every appended entry', () => {
+  const long = { events: recorded('partition').events, start: 1 };
+  const isKept = ({ kind, say }) => Boolean(say) && ['voted', 'log_appended'].includes(kind);
+  const narrated = new Set(proofSteps(long, explain, true).flatMap((step) => step.narrated));
+  assert.deepEqual([...narrated].filter(isKept), long.events.filter(isKept));
+});
+
 for (const isReduced of [false, true]) {
   test(`each step stays long enough to read, ${isReduced ? 'without' : 'with'} motion`, () => {
     const player = createProofPlayer(run, explain, () => isReduced);

@@ -106,7 +106,11 @@ def test_button_opens_the_run_that_the_story_tells(client: FlaskClient, logs: st
 @pytest.mark.parametrize(
     ("query", "key"),
     [
-        ({"logs": "1 commit=1;1;1"}, "possible.how.unknown"),
+        ({"logs": "1 commit=1;1;1"}, "possible.how.proved"),
+        ({"logs": "1 commit=1;1;1"}, "possible.how.commit"),
+        ({"logs": "1 40;1;1"}, "possible.how.term"),
+        ({"logs": "1;1;1", "election_quorum": "3"}, "possible.how.options"),
+        ({"logs": "1;1;2 2;2 3"}, "possible.how.unknown"),
         ({"logs": "1;1;2 2;2 3"}, "possible.unrefuted"),
         ({"logs": "-;-;-"}, "possible.how.start"),
         ({"logs": "4 2 X;4;4", "protocol": "paxos"}, "possible.status.possible"),
@@ -116,7 +120,8 @@ def test_answer_without_a_run_has_no_button(
     client: FlaskClient, query: dict[str, str], key: str
 ) -> None:
     text = answer(client, **query)
-    assert translate(key, "en") in text
+    assert translate(key, "en", most=30) in text
+    assert (translate("possible.how.unknown", "en") in text) == (query["logs"] == "1;1;2 2;2 3")
     assert translate("possible.watch", "en") not in text
 
 
