@@ -39,3 +39,9 @@ def test_badge_of_a_liar_is_larger_than_its_name(open_room: Open) -> None:
     page.wait_for_function(
         "document.querySelector('[data-badge=buggy] text')?.getBoundingClientRect().height >= 20"
     )
+
+
+def test_warning_about_a_link_stays_while_the_sandbox_plays(open_room: Open) -> None:
+    page = open_room("/sandbox?logs=S1 (leader): 1 2;S2: 1;S3: 1&play=yes").page
+    expect(page.get_by_role("button", name="Pause", exact=True)).to_be_visible()
+    expect(page.get_by_role("alert").filter(has_text="S1 (leader): 1 2")).to_be_visible()

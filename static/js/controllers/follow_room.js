@@ -177,7 +177,10 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     const returns = same && same.branch === response.branch && !response.playing.on;
     if (lesson && !returns && !wasPreviewed) goToStep(lesson, lessonPlayer, uiState, asked.step);
     if (response.session.replayed?.differs.length) uiState.notice = t('run.differs');
-    if (response.session.warning) uiState.notice = response.session.warning[language()];
+    const warning = response.session.warning?.[language()];
+    // A sandbox starts to play at once, which would clear a notice.
+    if (warning && response.session.kind === 'sandbox') uiState.warning ??= warning;
+    else if (warning) uiState.notice = warning;
     if (returns) {
       goTo(same.seq);
       lessonPlayer.locate(same.step);
