@@ -51,6 +51,7 @@ _SHORT_RULE = re.compile(r":?-+:? ?\|[-|: ]+")
 """Markdown's "|-|-|" under a header. Among rows without names, it is an empty row."""
 _BOX_RULE = re.compile(r"[\u2500-\u257f| ]+")
 _NAMED_COLUMN = re.compile(rf"{NAMED_CELL.pattern}[|\t]?", re.IGNORECASE)  # It leaves no hole.
+_PRIMED_NAME = re.compile(r"[^\w']*[\w-]+(?: \w+)?'(?!\w)")
 _PREFIXED_TERM = re.compile(r"[tT]\d+")
 _EMPTY = re.compile(rf"[-_–—.∅⊥]*|{EMPTY_WORDS}", re.IGNORECASE)
 _PAIR = re.compile(  # "(2, X)" or "accepted=<2, X>"
@@ -106,6 +107,7 @@ def read_grid(text: str, protocol: str, *, keep_notes: bool = False) -> Grid:
     has_markers = not columns or columns.get(0) != "value"  # Only a value can be a word.
     has_pairs = columns is None and protocol == "paxos"
     sources = _split_lines(text, protocol, has_markers=has_markers, has_pairs=has_pairs)
+    has_names = columns is not None and re.match(r"(?i)\W*(node|server|节点)", sources[0].typed)
     sources = sources[columns is not None :]
     doubts = [
         _doubt("note", Line(each.typed, ""), protocol) for each in _find_stray_markers(sources)
@@ -121,10 +123,17 @@ def read_grid(text: str, protocol: str, *, keep_notes: bool = False) -> Grid:
         lines.append(Line(typed, _format_plain(tokens)) if keep_notes or not line.plain else line)
         if doubt or (named and keep_notes):
             doubts.append(_doubt(doubt or "note", line, protocol))
+    starts = {SEPARATOR.split(line.plain)[0] for line in lines}
+    if has_names and len(starts) == len(lines) and all(map(str.isdecimal, starts)):
+        doubts.append(_doubt("numbered", lines[0], protocol))
     for position, line in enumerate(lines):
         others = [each.plain for each in lines if each is not line]
-        if may_be_title(line, position, others):
+        if _has_symbol_in_name(line):
+            doubts.append(_doubt("name", line, protocol))
+        elif may_be_title(line, position, others):
             raise ClusterError(kind=f"grid.title.{protocol}", where="logs", line=line.quoted)
+        elif protocol == "raft" and not columns and (kind := _check_separators(line, lines)):
+            doubts.append(_doubt(kind, line, protocol))
     rows = [
         _parse_row(line, number, columns or {}, protocol) for number, line in enumerate(lines, 1)
     ]
@@ -148,6 +157,26 @@ def format_grid(rows: Iterable[Row], separator: str = "\n") -> str:
 def _doubt(kind: str, line: Line, protocol: str) -> ClusterError:
     form = describe_row(protocol)
     return ClusterError(kind=f"grid.{kind}", where="logs", line=line.quoted, form=form)
+
+
+def _has_symbol_in_name(line: Line) -> bool:
+    """Return whether a row starts with a name like "**S1**" or "S1'"."""
+    has_symbol = re.match(r"[^\w\s,|]+[^\W\d]|[^\W\d]\w*[^\w\s,|:=]", line.plain)
+    return bool((has_symbol and not split_name(line.plain)[0]) or _PRIMED_NAME.match(line.typed))
+
+
+def _check_separators(line: Line, lines: Sequence[Line]) -> str | None:
+    """Return the kind of doubt that the punctuation in a Raft row leaves, if any."""
+    name, rest = split_name(line.plain)
+    has_dashes = all(re.match(r"[\w -]+ [-–—]+(?: |$)", each.plain) for each in lines)
+    has_arrow = "->" in line.typed and re.search(r"\d ?- ?t?\d", rest)
+    if has_arrow or (has_dashes and re.match(r"[-–—]+ .*\d", rest)):
+        return "dash"
+    if not name and len(lines) == 1 and re.search(r"\] *, *\[", line.typed):
+        return "lists"
+    cells = re.split("," if name and line.plain.startswith(f"{name},") else r"[|\t]", rest)
+    sizes = {len(re.findall(r"\d+", NAMED_CELL.sub("", cell))) for cell in cells}
+    return "cells" if 1 in sizes and max(sizes) > 1 else None
 
 
 def _split_lines(text: str, protocol: str, *, has_markers: bool, has_pairs: bool) -> list[_Source]:
@@ -313,5 +342,5 @@ def _read_logs(
         if len(terms) > MAX_ENTRIES:
             raise ClusterError(kind="grid.entries", where=row.name, line=row.line, most=MAX_ENTRIES)
         if terms == cells != list(row.log) and any(map(str.isdecimal, row.log)):
-            doubts.append(_doubt("note", line, "raft"))
+            doubts.append(_doubt("apart", line, "raft"))
         yield dataclasses.replace(row, log=tuple(terms))

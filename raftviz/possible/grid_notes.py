@@ -6,6 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Sequence
 from itertools import takewhile
+from string import digits
 
 from raftviz.possible.grid_syntax import (
     ANY_LABEL,
@@ -21,9 +22,12 @@ _HEAD = 12
 """The number of tokens within which a row's name ends."""
 _SHORT_TERM = re.compile(r"t ?[=:]? ?(\d+)", re.IGNORECASE)
 _TERM_BEFORE_LOG = re.compile(r"\(t ?[=:]? ?\d+\).*[\w:=>→|\t]", re.IGNORECASE)
+_TERM_AS_CELL = re.compile(r"[:=,|\t] ?\(t\d+\)[ ,|\t]*\d", re.IGNORECASE)
 _KNOWN = re.compile(rf"(?:{ANY_LABEL}|logs?|t\d+|{EMPTY_WORDS})(?![a-z])", re.IGNORECASE)
 _AFTER_LABEL = re.compile(rf"(?<!\w)(?:{ANY_LABEL})[ =:]*$", re.IGNORECASE)
 _ROLE = re.compile("leader|follower|candidate|proposer", re.IGNORECASE)
+_NAME_PREFIX = re.compile("node|server|acceptor|replica|peer|节点|服务器|old|new", re.IGNORECASE)
+_ID = re.compile(r"[a-z]|(?!t\d)\D+\d+", re.IGNORECASE)
 _TWO_WORDS = re.compile(r"((?:node |server )?[\w-]+) (\w+) ?:", re.IGNORECASE)
 _RAFT_FIELD = re.compile(rf"(?:{SPELLINGS['term']}|{SPELLINGS['commit']})[ =:]*\d+", re.IGNORECASE)
 _TERM = rf"(?<!\w)(?:{SPELLINGS['term']}|committed)[ =:]*"
@@ -41,15 +45,17 @@ class NoteReader:
     def __init__(self, rows: Sequence[Sequence[Token]], protocol: str, has_columns: bool) -> None:
         self._is_raft, self._has_columns = protocol == "raft", has_columns
         self._stems = Counter(map(_find_stem, rows))
-        starts = (join_tokens(row, "({})")[:1] for row in rows)
-        self._has_bracketed_names = sum(start == "(" for start in starts) > 1
+        texts = [join_tokens(row, "({})") for row in rows]
+        names = (_TWO_WORDS.match(join_tokens(row).lstrip(_BULLETS)) for row in rows)
+        self._long_names = [match.groups() for match in names if match]
+        self._has_one_shape = sum(" " not in first for first, _ in self._long_names) == len(rows)
+        self._has_bracketed_names = sum(text.startswith("(") for text in texts) > 1
         self._entry_brackets = {
             bracket for row in rows for bracket, count in _count_terms(row).items() if count > 1
         }
         # "S1 (t2)" can be a log too, unless some row shows a log after such a note.
-        self._has_term_notes = any(
-            _TERM_BEFORE_LOG.search(_RAFT_FIELD.sub("", join_tokens(row, "({})"))) for row in rows
-        )
+        self._has_term_notes = any(_TERM_BEFORE_LOG.search(_RAFT_FIELD.sub("", t)) for t in texts)
+        self._has_term_cells = not has_columns and any(map(_TERM_AS_CELL.search, texts))
 
     def read(self, tokens: Sequence[Token]) -> tuple[list[Token], str, str | None]:
         """Return a row's tokens without notes, the cells that its notes name, and a doubt's kind."""
@@ -64,8 +70,10 @@ class NoteReader:
                 kept.append(token)
             elif cells:
                 named += f" {cells}"
+                kept = [each for each in kept if each.kind != "separator"]  # It leaves no hole.
             else:
-                doubt = "note"
+                is_number = re.fullmatch(r"[tT]?\d+", join_tokens(token.inner))
+                doubt = "apart" if is_number and self._is_raft else "note"
         if self._has_note_in_name(join_tokens(kept).lstrip(_BULLETS)):
             doubt = "note"
         if self._is_raft and _SEVERAL.search(join_tokens(tokens, "({})")):
@@ -89,7 +97,9 @@ class NoteReader:
         following = [token for token in after if token.kind != "space"]
         is_assigned = next((t.kind for t in following if t.kind != "group"), "") == "assign"
         name, cells = split_name(head + ":" * is_assigned)
-        is_at_name = len(before) < _HEAD and name and not cells and head[-1] not in ":=,|\t"
+        is_term_cell = self._has_term_cells and group.text == "(" and _SHORT_TERM.fullmatch(text)
+        is_adjacent = is_term_cell or head[-1] not in ":=,|\t"
+        is_at_name = len(before) < _HEAD and name and not cells and is_adjacent
         rest = NAMED_CELL.sub("", text).strip(" ,")
         if is_at_name and not re.fullmatch("logs?", text, re.IGNORECASE):
             is_about_role = _ROLE.fullmatch(name) and re.fullmatch(r"\D{2,}|t\d+", text)
@@ -105,7 +115,7 @@ class NoteReader:
             is_words = len(text) > 1 and text.replace(" ", "").isalpha() and not _KNOWN.match(text)
             return "" if is_words and (group.text in mixed or is_at_name) else None
         if re.fullmatch(r"[tT]?\d+", text) and group.text in mixed and not self._has_columns:
-            return "" if is_at_name or group.text != "[" else None  # "1 1 (2)" or "S1 [3] 1 2"
+            return ""  # "1 1 (2)" or "[3] 1 2"
         return "" if rest[:1].isalpha() and not _KNOWN.match(rest) else None
 
     def _has_note_in_name(self, text: str) -> bool:
@@ -115,11 +125,22 @@ class NoteReader:
             return False
         first, second = match.groups()
         is_complete = re.search(r"\d", first) or (len(first) == 1 and not second.isdigit())
-        has_role = _ROLE.fullmatch(first) and re.fullmatch(r"\D+\d+", second)
+        firsts, seconds = zip(*self._long_names or [(first, second)], strict=True)
+        roles = {each.lower() for each in firsts if _ROLE.fullmatch(each)}
+        if _ROLE.fullmatch(first) and (len(roles) > 1 or re.fullmatch(r"\D+\d+", second)):
+            return True  # "Leader S1:", or "Leader A:" with "Follower B:"
         if _ROLE.fullmatch(second) and first.lower() not in ("old", "new"):
             return True  # "Ann leader:" has a role, but "Old leader:" is only a name.
         is_unique = self._stems[split_name(first)[0]] < 2
-        return bool(has_role or (is_unique and (is_complete or _SHORT_TERM.fullmatch(second))))
+        if self._has_one_shape:
+            if len(set(firsts)) < len(firsts) or all(map(_ID.fullmatch, seconds)):
+                return False  # "DC1 A:", "DC1 B:" and "DC2 A:"
+        elif not (_NAME_PREFIX.fullmatch(first) or second.isdigit()):
+            is_proper = second.istitle() and not _ID.fullmatch(second)  # "San Jose:"
+            is_like_others = second.rstrip(digits) in (each.rstrip(digits) for each in self._stems)
+            if is_like_others or (is_unique and not is_proper):
+                return True  # "down S1:" or "Ann crashed:"
+        return bool(is_unique and (is_complete or _SHORT_TERM.fullmatch(second)))
 
 
 def _find_stem(row: Sequence[Token]) -> str:
@@ -145,4 +166,4 @@ def _has_others(tokens: Sequence[Token], bracket: str) -> bool:
         for token in tokens
     )
     text = " ".join(_RAFT_FIELD.sub("", join_tokens(outside)).split())
-    return any(map(str.isdigit, split_name(text.lstrip(_BULLETS))[1]))
+    return any(map(str.isdigit, split_name(re.sub("=|->|→", ":", text).lstrip(_BULLETS))[1]))

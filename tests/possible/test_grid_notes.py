@@ -40,7 +40,7 @@ def assert_read_or_rejected(grid: Typed) -> None:
     try:
         found = read(grid.text, grid.protocol)
     except ClusterError as error:
-        assert grid.read is None or (grid.form, error.kind) == ("term", "grid.note"), grid.text
+        assert grid.read is None or (grid.form, error.kind) == ("term", "grid.apart"), grid.text
         assert_helps(error, grid.doubtful, grid.protocol)
     else:
         assert found == grid.read, grid.text
@@ -91,6 +91,19 @@ def test_no_number_or_word_in_a_row_is_lost(protocol: str) -> None:
         ("node 1 2\nnode 2 2", "node1: 2;node2: 2"),
         ("node 1 2\nnode 1 2\nnode 2 2", "node1: 2;node2: 2"),
         ("node,1.0,2.0\nS1,1.0,2.0", "S1: 1 2"),
+        ("DC1 A: 1 2;DC1 B: 1;DC2 A: 1", "DC1A: 1 2;DC1B: 1;DC2A: 1"),
+        ("rack1 node1: 1;rack2 node1: 1", "rack1node1: 1;rack2node1: 1"),
+        ("Leader: 1;Follower A: 1;Follower B: 1", "Leader: 1;FollowerA: 1;FollowerB: 1"),
+        ("S1 (1,1) (2,1)", "S1: 1 1"),
+        ("San Jose: 1;Tokyo: 1", "SanJose: 1;Tokyo: 1"),
+        ("S1\t(t3)\t1\t2\nS2\t(t3)", "S1: 1 2 term=3;S2: term=3"),
+        ("| S1 | (t3) | 1 | 2 |", "S1: 1 2 term=3"),
+        ("S1: (t3) 1 1 2", "S1: 1 1 2 term=3"),
+        ("S1: (t1);S2: (t1)", "S1: 1;S2: 1"),
+        ("| S1 | 1 1 2 | term=3 |", "S1: 1 1 2 term=3"),
+        ("'S1': [1, 2]", "S1: 1 2"),
+        ("S1 - 1\nS2 1 1", "S1: _ 1;S2: 1 1"),
+        ("[[1,1,2],\n[1,1],\n[1]]", "S1: 1 1 2;S2: 1 1;S3: 1"),
         ("┌──┬─┐\n│S1│1│\n└──┴─┘", "S1: 1"),
     ],
 )
@@ -106,12 +119,21 @@ def test_row_is_understood(text: str, meant: str) -> None:
         ("note", "dc1-a down: 1", "raft"),
         ("note", "Leader S1: 1", "raft"),
         ("title.raft", "(leader) 1 1", "raft"),
-        ("note", "S1: t1 t2 (t3)", "raft"),
+        ("apart", "S1: t1 t2 (t3)", "raft"),
         ("note", "(L) S1: 1", "raft"),
-        ("note", "S1 (3): 1 2", "raft"),
-        ("note", "S1 [3] 1 2", "raft"),
-        ("note", "S1 (t3)", "raft"),
-        ("note", "S1: 1 2 t3", "raft"),
+        ("apart", "S1 (3): 1 2", "raft"),
+        ("apart", "S1 [3] 1 2", "raft"),
+        ("apart", "S1 (t3)", "raft"),
+        ("apart", "S1: 1 2 t3", "raft"),
+        ("apart", "S1: [3] 1 1 2", "raft"),
+        ("apart", "S1: 1 2 [3]", "raft"),
+        ("cells", "| S1 | 1 1 2 | 3 |", "raft"),
+        ("cells", "S1,3,1 1 2", "raft"),
+        ("dash", "S1: 1 -> 2", "raft"),
+        ("name", "**S1**: 1 2", "raft"),
+        ("name", "S1': 1 2", "raft"),
+        ("note", "down S1: 1 2", "raft"),
+        ("note", "Ann crashed: 1 2", "raft"),
         ("note", "A (t3): 4", "paxos"),
         ("note", "A: 4 2 (down)", "paxos"),
         ("terms", "S1: term=3 1 2", "raft"),
@@ -129,6 +151,24 @@ def test_error_quotes_the_row_and_shows_one_that_works(kind: str, row: str, prot
     with pytest.raises(ClusterError, check=is_error(f"grid.{kind}")) as caught:
         analyze(f"S2: 1\n{row}\nS3: 1", protocol)
     assert_helps(caught.value, row, protocol)
+
+
+@for_each(
+    ("kind", "row", "grid"),
+    [
+        ("numbered", "1\t1\t1\t2", "node\t1\t2\t3\n{}\n2\t1\t1\n3\t1"),
+        ("dash", "S1 - 1 1 2", "{}\nS2 - 1 1\nS3 -"),
+        ("lists", "[[1,1,2],[1,1],[1]]", "{}"),
+        ("apart", "A (t2)", "{}\nB (t2)\nC (t2)"),
+        ("note", "Leader A: 1", "{};Follower B: 1;Follower C: 1"),
+        ("note", "crashed S1: 1", "{};crashed S2: 1;S3: 1"),
+        ("note", "S1 down: 1", "{};S2 up: 1;S3 up: 1"),
+    ],
+)
+def test_row_is_rejected_because_of_the_whole_grid(kind: str, row: str, grid: str) -> None:
+    with pytest.raises(ClusterError, check=is_error(f"grid.{kind}")) as caught:
+        analyze(grid.format(row))
+    assert_helps(caught.value, row, "raft")
 
 
 @for_each("text", ["(t3) 1 2;(t2) 1", "Follower (down): 1;Follower (t2): 1"])

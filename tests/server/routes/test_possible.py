@@ -198,6 +198,10 @@ def test_link_to_a_state_that_a_newer_rule_refutes_opens_with_a_warning(config) 
         ("S1 down: 1", "S1down", [1]),
         ("S1: term=2 1 2", "S1", [1, 2]),
         ("S1: 1 (2)", "S1", [1, 2]),
+        ("S1: 1 [2]", "S1", [1, 2]),
+        ("S1 | 1 1 | 2", "S1", [1, 1, 2]),
+        ("S1': 1 2", "S1", [1, 2]),
+        ("down S1: 1", "downS1", [1]),
         ("S1: 1 2 (old leader)", "S1", [1, 2]),
         ("S1 (t1) 1 2", "S1", [1, 1, 2]),  # It is impossible with the current term 1.
     ],
