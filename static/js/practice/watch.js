@@ -56,6 +56,7 @@ function createProofView(player, outcome) {
 
   /** @param {number} step */
   function drawStep(step) {
+    /** @type {HTMLElement[]} */
     const lines = player.sentences().map(({ text: words, tone }) => html('p', { text: words, 'data-tone': tone }));
     if (step === 0) lines.push(html('p', { text: t('watch.start') }));
     if (step === player.last) lines.unshift(...outcome);
