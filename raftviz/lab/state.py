@@ -142,7 +142,7 @@ class Log(NamedTuple):
         kept = start = first - base - 1
         if kept > len(old):
             raise WireError(
-                kind="lab.gap",
+                kind="lab.gap" if where == "state" else "lab.gap.disk",
                 where=f"{where}.logFrom",
                 first=str(first),
                 last=str(self.last_index),

@@ -153,8 +153,12 @@ def distinct_failures(results: Sequence[StageResult]) -> list[StageResult]:
 
 
 def warning_lines(result: StageResult, lang: str) -> Iterator[str]:
-    """Yield each of a stage's warnings, with the scene in which it first occurred."""
+    """Yield each warning with its first scene, unless the stage's failure starts with it."""
+    found = result.finding
+    told = found.failure.departure if found and found.follows_warning else None
     for warning in result.warnings:
+        if told and warning.check == told.check:
+            continue
         key = "lab.warning.search" if warning.scene == SEARCH else "lab.warning.scene"
         scene = stages.scene_title(warning.scene, lang)
         yield console_text(key, lang, scene=scene, text=warning.text(lang))

@@ -132,6 +132,12 @@ fails:
     - keeps-role/InstallSnapshotReply/new-term
   snapshot-after-vote:
     - clears-vote/InstallSnapshot/known-term
+  vote-install-restart:
+    - erases-vote/InstallSnapshot
+  compaction-after-vote:
+    - erases-vote/snapshot
+  compacted-vote-in-known-term:
+    - unsaved/compacted/RequestVote/known-term
   compacted-voter:
     - skips-log-check/compacted/empty-log
     - last-term-is-zero/compacted/empty-log

@@ -7,7 +7,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from raftviz.lab_runner import stages
+from raftviz.lab_runner import reports, stages
+from raftviz.lab_runner.grading import Settings, run_stages
 from tests.lab_tests.nodes.departing import SavesTermLazily
 from tests.lab_tests.nodes.raft import Json
 from tests.lab_tests.nodes.snapshots import SnapshotNode
@@ -20,6 +21,12 @@ def test_vote_in_a_known_term_must_be_saved() -> None:
     node = program("unsaved/RequestVote/known-term/up-to-date")
     failure = stages.run_scene(node, SCENES["vote-in-known-term"])
     assert failure is not None and failure.check == "One vote a term"
+
+
+def test_warning_that_starts_a_failure_is_reported_once() -> None:
+    (result,) = run_stages(program("unsaved/election/candidate"), [3], Settings(schedules=0))
+    lines = [*reports.warning_lines(result, "en"), reports.stage_failure_text(result, "en")]
+    assert "".join(lines).count(result.warnings[0].text("en")) == 1
 
 
 def test_reply_to_a_snapshot_may_precede_the_save_of_its_term() -> None:

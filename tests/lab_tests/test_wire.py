@@ -133,7 +133,7 @@ INVALID = [
     (doing({"timer": "a", "ms": [3, 2]}), "do[0].ms", "shortest"),
     (doing({"timer": "a", "ms": [0.9, 2]}), "do[0].ms", "at least 1 ms"),
     (doing({"timer": "a", "ms": [1, 1e30]}), "do[0].ms", "at most"),
-    (doing({"save": {}}, {"save": {"logFrom": 2, "log": []}}), "do[1].save.logFrom", "gap"),
+    (doing({"save": {}}, {"save": {"logFrom": 2, "log": []}}), "do[1].save.logFrom", "disk"),
     (doing({"apply": 0, "entry": entry(1)}), "do[0].apply", "from 1"),
     (doing({"apply": 1}), "do[0].entry", "missing"),
     (doing({"save": {}}, {**REPLY, "reply": "bob"}), "do[1].reply", "no client named bob"),

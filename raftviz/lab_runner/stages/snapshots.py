@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from raftviz import lab
 from raftviz.lab_runner.stages.clients import read_back
 from raftviz.lab_runner.stages.elections import campaign_in
-from raftviz.lab_runner.stages.persistence import reboot
+from raftviz.lab_runner.stages.persistence import reboot, vote_in_known_term
 from raftviz.lab_runner.stages.replication import (
     conflicting_logs,
     delay_entry,
@@ -306,7 +308,7 @@ def snapshot_from_old_leader(d: Director) -> None:
     read_back(d)
 
 
-def snapshot_after_vote(d: Director) -> None:
+def snapshot_after_vote(d: Director, *, restart: bool = False) -> None:
     """Ask a node for a second vote after it has installed a snapshot from its first choice."""
     loser, voter = _leave_behind(d)
     (winner,) = d.others(loser, voter)
@@ -316,8 +318,36 @@ def snapshot_after_vote(d: Director) -> None:
     d.hold({"from": loser})
     campaign_in(d, winner, d.state(loser).term)
     d.require(d.step_until(lambda: d.state(voter).snapshot))
+    if restart:
+        reboot(d, voter)
     d.do(deliver={"from": loser, "to": voter})
     d.replicate()
+
+
+def compaction_after_vote(d: Director) -> None:
+    """Ask a node for a second vote after it has compacted its log and restarted."""
+    loser = d.replicate()
+    voter, winner = d.others(loser)
+    reboot(d, loser, winner)
+    d.drop_any({"from": loser})
+    d.challenge(loser, voter)
+    d.hold({"from": loser})
+    campaign_in(d, winner, d.state(loser).term)
+    d.require(d.step_until(lambda: d.state(voter).vote == winner))
+    d.do(cut={"from": winner, "to": voter})  # A new entry would make it save its vote again.
+    _compact(d, voter)
+    reboot(d, voter)
+    d.do(deliver={"from": loser, "to": voter})
+    d.do(heal=True)
+    d.replicate()
+
+
+def compacted_vote_in_known_term(d: Director) -> None:
+    """Restart a node that has a snapshot, after it has voted in a term that it already knew."""
+    d.replicate()
+    _compact(d, *d.nodes)
+    reboot(d, *d.nodes)
+    vote_in_known_term(d)
 
 
 def entries_across_snapshot(d: Director) -> None:
@@ -354,5 +384,8 @@ SCENES = (
     Scene(SNAPSHOTS, "snapshot-for-old-leader", 3, snapshot_for_old_leader),
     Scene(SNAPSHOTS, "snapshot-from-old-leader", 3, snapshot_from_old_leader),
     Scene(SNAPSHOTS, "snapshot-after-vote", 3, snapshot_after_vote),
+    Scene(SNAPSHOTS, "vote-install-restart", 3, partial(snapshot_after_vote, restart=True)),
+    Scene(SNAPSHOTS, "compaction-after-vote", 3, compaction_after_vote),
+    Scene(SNAPSHOTS, "compacted-vote-in-known-term", 5, compacted_vote_in_known_term),
     Scene(SNAPSHOTS, "entries-across-snapshot", 3, entries_across_snapshot),
 )

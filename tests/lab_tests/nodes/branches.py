@@ -269,6 +269,11 @@ class Unsaved(Branching):
         return [] if self.is_on_branch else saves
 
 
+class ErasesVote(Branching):
+    def persistent_state(self) -> Json:
+        return super().persistent_state() | ({"votedFor": None} if self.is_on_branch else {})
+
+
 class LosesSaved(Branching):
     field: str
 
@@ -330,6 +335,7 @@ MISTAKES: dict[str, type[Branching]] = {
     "commits-old-terms": CommitsOldTerms,
     "no-backoff": NoBackoff,
     "unsaved": Unsaved,
+    "erases-vote": ErasesVote,
     "loses-vote": LosesVote,
     "loses-log": LosesLog,
     "reads-locally": ReadsLocally,
