@@ -48,6 +48,15 @@ test('the build is the same at another path', () => {
   assert.equal(status, 0, stderr);
 });
 
+test("only a room page's first scripts have the compile hint, and no code precedes it", () => {
+  const dist = join(ROOT, 'static/dist');
+  const { file, imports } = JSON.parse(fs.readFileSync(join(dist, 'manifest.json'), 'utf8')).assets['js/pages/main.js'];
+  const hasHint = (/** @type {string} */ name) =>
+    /^\/\*.*\*\/\n\/\/# allFunctionsCalledOnLoad\n/.test(fs.readFileSync(join(dist, name), 'utf8'));
+  const scripts = fs.readdirSync(dist).filter((name) => name.includes('-main'));
+  assert.deepEqual(scripts.filter(hasHint).sort(), [file, ...imports].sort());
+});
+
 test('the check reports stale files, and the build replaces only those', () => {
   const checkout = smallCheckout('stale');
   assert.equal(build(checkout).status, 0);
