@@ -16,6 +16,12 @@ from find_browser import FLAGS, find_browser
 
 SIZE: ViewportSize = {"width": 1440, "height": 900}
 
+#: The most that a lesson may download before its first picture.
+MAX_OPENING_KB = 104
+
+# Chromium loads its address-bar popup for each new context, which takes CPU time from the page.
+NO_POPUP = "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup"
+
 # Init script that records when the first state has been drawn.
 NOTE_FIRST_STATE = """
 (() => {
@@ -51,7 +57,9 @@ TIME_COMMAND = """
 def running_browser() -> Iterator[Browser]:
     """Start the browser that the tests use, and close it on exit."""
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=find_browser(), args=list(FLAGS))
+        browser = playwright.chromium.launch(
+            executable_path=find_browser(), args=[*FLAGS, NO_POPUP]
+        )
         with closing(browser):
             yield browser
 

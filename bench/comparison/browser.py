@@ -1,4 +1,4 @@
-"""Comparisons in a browser: a lesson's cold load, and the cost of playback."""
+"""Comparisons in a browser: cold loads, and the cost of playback."""
 
 from __future__ import annotations
 
@@ -11,15 +11,16 @@ from playwright.sync_api import Browser
 from bench import playing
 from bench.comparison.results import Metric, Result
 from bench.comparison.versions import Pair
-from bench.page import SIZE, open_page, running_browser
+from bench.page import MAX_OPENING_KB, SIZE, open_page, running_browser
 from bench.relay import Relay
 from bench.report import Better
 from bench.server import running_server
 
+LESSON = "/lesson/partition"
 ROUND_TRIP_MS = 40
 
-# Init script that acts like an impatient reader: it clicks Next once, as soon as the cluster is
-# drawn. Each time is taken in a task posted from an animation frame, so after that frame's paint.
+# Init script that acts like an impatient reader: it clicks a lesson's Next once, as soon as the
+# cluster is drawn. Each time is taken in a task posted from an animation frame, so after its paint.
 READER = """
 (() => {
   const visible = (selector, text = /^/) => [...document.querySelectorAll(selector)].find(
@@ -34,6 +35,7 @@ READER = """
   });
   const read = async () => {
     const drawn = await painted(() => visible('#stage [data-node]'));
+    if (location.pathname === '/sandbox') return { drawn };
     if (!nextButton()) await painted(nextButton);
     nextButton().click();
     const next = await painted(() => visible('.lesson-count', /Step 2 /));
@@ -41,7 +43,7 @@ READER = """
   };
   window.loadTimes = new Promise((resolve, reject) => {
     read().then(resolve, reject);
-    setTimeout(() => reject(new Error('the lesson did not reach step 2')), 60000);
+    setTimeout(() => reject(new Error('the page did not load within a minute')), 60000);
   });
 })();
 """
@@ -58,45 +60,53 @@ def _compare(
         urls = {each: stack.enter_context(running_server(each.root)) for each in pair.versions}
         browser = stack.enter_context(running_browser())
         for url in urls.values():
-            _load_lesson(browser, url)  # Only the browser's cache is meant to be cold.
+            _load(browser, url + LESSON)  # Only the browser's cache is meant to be cold.
         yield from pair.compare(metrics, lambda version: sample(browser, urls[version]), rounds)
 
 
-def _load_lesson(browser: Browser, url: str) -> Any:
-    """Open a lesson with an empty cache, and return the times that `READER` recorded."""
+def _load(browser: Browser, url: str) -> Any:
+    """Open a page with an empty cache, and return the times that `READER` recorded."""
     with closing(browser.new_context(viewport=SIZE)) as context:
         page = context.new_page()
         page.add_init_script(READER)
-        page.goto(f"{url}/lesson/partition", wait_until="commit")
+        page.goto(url, wait_until="commit")
         return page.evaluate("loadTimes")
 
 
-def _load_through_relay(browser: Browser, url: str, round_trip_ms: int) -> list[float]:
-    """Return the ms until the cluster is drawn, the KB before that, and the ms until step 2."""
+def _load_through_relay(browser: Browser, url: str, round_trip_ms: int) -> tuple[Any, float]:
+    """Return a lesson's times, and the KB that it received before the cluster was drawn."""
     with Relay(url, round_trip_ms) as relay:
-        times = _load_lesson(browser, relay.url)
-    return [times["drawn"], relay.bytes_until(times["drawnAt"]) / 1000, times["next"]]
+        times = _load(browser, relay.url + LESSON)
+    return times, relay.bytes_until(times["drawnAt"]) / 1000
 
 
 def cold_load(pair: Pair) -> Iterator[Result]:
-    """Compare a lesson's cold load, on loopback and over a slower link."""
+    """Compare a lesson's cold load, on loopback and over a slower link, and a sandbox's."""
+
+    def lesson_values(times: Any, kilobytes: float) -> list[float]:
+        return [times["drawn"], kilobytes, times["next"], times["next"] - times["drawn"]]
 
     def sample(browser: Browser, url: str) -> list[float]:
         # The relay takes CPU time from the page, so on loopback it only counts the bytes.
-        direct = _load_lesson(browser, url)
-        _, kilobytes, _ = _load_through_relay(browser, url, 0)
-        delayed = _load_through_relay(browser, url, ROUND_TRIP_MS)
-        return [direct["drawn"], kilobytes, direct["next"], *delayed]
+        direct = _load(browser, url + LESSON)
+        _, kilobytes = _load_through_relay(browser, url, 0)
+        return [
+            *lesson_values(direct, kilobytes),
+            *lesson_values(*_load_through_relay(browser, url, ROUND_TRIP_MS)),
+            _load(browser, f"{url}/sandbox")["drawn"],
+        ]
 
     metrics = [
         metric
         for link in ("on loopback", f"with a {ROUND_TRIP_MS} ms round trip")
         for metric in (
             Metric(f"cold load until the cluster is drawn, {link}", "ms", min_ratio=3),
-            Metric("… received by then", "KB", limit=102),
+            Metric("… received by then", "KB", limit=MAX_OPENING_KB),
             Metric("… until Next responds", "ms", min_ratio=1.5),
+            Metric("… from the first picture until Next responds", "ms", min_ratio=1.25),
         )
     ]
+    metrics.append(Metric("cold load of a sandbox until the cluster is drawn, on loopback", "ms"))
     return _compare(pair, metrics, sample, rounds=9)
 
 
