@@ -124,11 +124,22 @@ def _unjudged_members(members: list[tuple[str, bytes]], texts: list[str]) -> lis
 
 
 def is_single_solution(path: str) -> bool:
-    """Return whether a file holds one solution, and is not an archive."""
+    """Return whether a file holds one solution, and is not an archive.
+
+    Raise Error if it is not an archive, and is too large or has several solutions.
+    """
+    with open(path, "rb") as stream:
+        if stream.peek().startswith(extraction.ZIP_SIGNATURE) or zipfile.is_zipfile(stream):
+            return False
     try:
-        return not zipfile.is_zipfile(path) and len(read_attempts(path)) == 1
-    except Error:
+        count = len(read_attempts(path))
+    except Error as error:
+        if error.kind in ("grade.size", "grade.solutions", "solution.bytes"):
+            raise Error.of(error, path) from None
         return False
+    if count > 1:
+        raise Error(kind="grade.several", where=path, count=count)
+    return True
 
 
 def _check_count(solutions: Sized) -> None:

@@ -15,7 +15,7 @@ from unicodedata import normalize
 
 import pytest
 
-from raftviz import challenges
+from raftviz import Error, challenges
 from raftviz.challenges.students import student_names
 from raftviz.cli import main
 from raftviz.i18n.console import console_text
@@ -307,3 +307,21 @@ def test_single_solution_is_graded_but_not_a_file_of_several(run: Run) -> None:
     assert run("ann_1_100_a.json")[0] == {1: "100"}
     Path("all.tar").write_text(f"{LINK} {WRONG}")
     assert main(["grade", "all.tar"]) == 2
+
+
+@pytest.mark.parametrize(
+    ("content", "kind"),
+    [
+        (f"{LINK} {WRONG}".encode(), "grade.several"),
+        (f"{LINK}{' ' * 400_000}".encode(), "grade.size"),
+        (b"Dear teacher", "grade.download"),
+        (zipped({"a.txt": LINK})[:-30], "grade.download"),
+    ],
+    ids=["several", "large", "other", "truncated"],
+)
+def test_rejected_file_gets_its_own_reason(
+    content: bytes, kind: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    Path("work").write_bytes(content)
+    assert main(["grade", "work", "--lang=en"]) == 2
+    assert Error(kind=kind, most=1, whole=1, count=2).hint in capsys.readouterr().err
