@@ -14,7 +14,6 @@ FILE_LIST = "static/prerendered/files.txt"
 """The names of raftviz's own files, which `make build` records."""
 
 _PACKAGE = Path(__file__).resolve().parents[2]
-_BUNDLES = "static/dist/"  # Not listed, because each build renames them.
 
 
 class SourceFile(NamedTuple):
@@ -47,14 +46,14 @@ def published_files() -> Iterator[SourceFile]:
     """Yield the source files that students may have, without any that a teacher saved among them."""
     listed = set((WEB / FILE_LIST).read_text("utf-8").splitlines())
     for file in source_files():
-        if file.in_checkout in listed or file.in_checkout.startswith(_BUNDLES):
+        if file.in_checkout in listed:
             yield file
 
 
 def file_list() -> str:
     """Return the text of `FILE_LIST` for the files that exist now."""
     names = {FILE_LIST, *(file.in_checkout for file in source_files())}
-    return "".join(f"{name}\n" for name in sorted(names) if not name.startswith(_BUNDLES))
+    return "".join(f"{name}\n" for name in sorted(names))
 
 
 def _is_ignored(name: str) -> bool:

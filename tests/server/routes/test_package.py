@@ -38,6 +38,7 @@ STRAYS = (
     "raftviz/lessons/library/partition.yaml~",
     "raftviz/web/docs/exam.md",
     "raftviz/web/exam.yaml",
+    "raftviz/web/static/dist/exam.js",
 )
 SERVE_AGAIN = f"""
 import sys
