@@ -19,17 +19,18 @@ _log = logging.getLogger("raftviz.wire")
 class WirePacket(Packet):  # type: ignore[misc]
     """Socket.IO packet that uses our JSON codec and rejects binary attachments.
 
-    Our protocol has no binary packets, and one could announce a billion attachments for the server
-    to wait for.
+    Our protocol has no binary packets. Socket.IO's option rejects only those that state a number of
+    attachments, so `decode` also checks the type.
     """
 
     uses_binary_events = False
+    allow_binary_packets = False
     json = Json
 
     def decode(self, encoded_packet: str) -> int:
         """Decode a packet. Raises ValueError for a binary packet or an event without a name."""
         count: int = super().decode(encoded_packet)
-        if count or self.packet_type in (BINARY_EVENT, BINARY_ACK):
+        if self.packet_type in (BINARY_EVENT, BINARY_ACK):
             raise ValueError("binary packets are not supported")
         if self.packet_type == EVENT and not (
             isinstance(self.data, list) and self.data and isinstance(self.data[0], str)

@@ -110,6 +110,7 @@ def test_packet_round_trips() -> None:
         '51-["do",{"_placeholder":true,"num":0}]',
         '21-["do",{"_placeholder":true,"num":0}]',
         "61-[]",
+        '5["do"]',
         "2",
         "2{}",
         "2[]",
