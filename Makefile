@@ -12,7 +12,8 @@ OUT ?= build/site
 
 BIN = $(firstword $(wildcard .venv/bin) $(wildcard .venv/Scripts) .venv/bin)
 
-# scripts/node_modules.sh installs Node into .venv if the system has none.
+# scripts/node_modules.sh installs Node into .venv if the system has none. Recipes start it with `env`,
+# because Apple's make 3.81 looks for a bare command on its original PATH.
 export PATH := $(CURDIR)/.venv/bin:$(CURDIR)/.venv/Scripts:$(PATH)
 # The tests start many Python processes, and each would otherwise compile raftviz again.
 unexport PYTHONDONTWRITEBYTECODE
@@ -98,7 +99,7 @@ bench: ## Run the benchmarks (ARGS=name), or compare with a commit (BASELINE=HEA
 build: ## Bundle the browser code into static/dist, and prerender the first pictures
 	@scripts/environment.sh run
 	@scripts/node_modules.sh
-	node scripts/build.mjs
+	env node scripts/build.mjs
 	$(BIN)/python scripts/prerender.py
 
 site: ## Write a static website (OUT=build/site, ARGS="--base /raft")
@@ -108,7 +109,7 @@ site: ## Write a static website (OUT=build/site, ARGS="--base /raft")
 
 vendor: ## Regenerate the font subsets in static/vendor, then build
 	@scripts/node_modules.sh
-	node scripts/vendor.mjs
+	env node scripts/vendor.mjs
 	@$(MAKE) --no-print-directory build
 
 clean: ## Remove .venv, node_modules, caches and test output
