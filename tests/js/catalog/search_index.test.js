@@ -26,7 +26,7 @@ test('most questions from forums have their lesson in the first three results', 
   t.diagnostic(`held out: ${HELD_OUT.length - heldOut.length} of ${HELD_OUT.length}`);
   assert.ok(tuning.length <= 7, tuning.join('\n'));
   assert.ok(HELD_OUT.length > 0, 'HELD_OUT has no questions');
-  // The floor is the measured figure, which docs/teaching.md reports.
+  // The floor is the measured figure, which docs/performance.md reports.
   assert.ok(HELD_OUT.length - heldOut.length >= 12, heldOut.join('\n'));
 });
 
