@@ -27,6 +27,7 @@ _KNOWN = re.compile(rf"(?:{ANY_LABEL}|logs?|t\d+|{EMPTY_WORDS})(?![a-z])", re.IG
 _AFTER_LABEL = re.compile(rf"(?<!\w)(?:{ANY_LABEL})[ =:]*$", re.IGNORECASE)
 _ROLE = re.compile("leader|follower|candidate|proposer", re.IGNORECASE)
 _NAME_PREFIX = re.compile("node|server|acceptor|replica|peer|节点|服务器|old|new", re.IGNORECASE)
+_ROLE_INITIALS = set("LFC")
 _ID = re.compile(r"[a-z]|(?!t\d)\D+\d+", re.IGNORECASE)
 _TWO_WORDS = re.compile(r"((?:node |server )?[\w-]+) (\w+) ?:", re.IGNORECASE)
 _RAFT_FIELD = re.compile(rf"(?:{SPELLINGS['term']}|{SPELLINGS['commit']})[ =:]*\d+", re.IGNORECASE)
@@ -133,7 +134,8 @@ class NoteReader:
             return True  # "Ann leader:" has a role, but "Old leader:" is only a name.
         is_unique = self._stems[split_name(first)[0]] < 2
         if self._has_one_shape:
-            if len(set(firsts)) < len(firsts) or all(map(_ID.fullmatch, seconds)):
+            are_ids = all(map(_ID.fullmatch, seconds)) and not set(seconds) <= _ROLE_INITIALS
+            if len(set(firsts)) < len(firsts) or are_ids:
                 return False  # "DC1 A:", "DC1 B:" and "DC2 A:"
         elif not (_NAME_PREFIX.fullmatch(first) or second.isdigit()):
             is_proper = second.istitle() and not _ID.fullmatch(second)  # "San Jose:"

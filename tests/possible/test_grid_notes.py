@@ -163,6 +163,7 @@ def test_error_quotes_the_row_and_shows_one_that_works(kind: str, row: str, prot
         ("note", "Leader A: 1", "{};Follower B: 1;Follower C: 1"),
         ("note", "crashed S1: 1", "{};crashed S2: 1;S3: 1"),
         ("note", "S1 down: 1", "{};S2 up: 1;S3 up: 1"),
+        ("note", "S1 L: 1", "{};S2 F: 1;S3 F: 1"),
     ],
 )
 def test_row_is_rejected_because_of_the_whole_grid(kind: str, row: str, grid: str) -> None:
