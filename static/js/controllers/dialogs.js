@@ -11,7 +11,6 @@ import { lazyParts } from '../lib/idle.js';
  * @typedef {object} Source The page state and callbacks that the dialogs need.
  * @property {() => import('../types.js').Model} model
  * @property {() => import('../store/journal.js').Journal} journal Returns the journal of the displayed branch.
- * @property {() => import('../export/model_at.js').Span|null} window Returns the time window of the space-time diagram.
  * @property {() => string[]} lines Returns the cluster state as lines of text.
  * @property {(name: 'save'|'record'|'detour'|'variant'|'resync'|'earlier', request: Record<string, any>) => Promise<any>} ask
  * @property {import('../store/model.js').UiState} uiState

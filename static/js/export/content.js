@@ -5,14 +5,13 @@
 
 import { speedText } from '../lib/format.js';
 import { language, t } from '../lib/i18n.js';
-import { DEFAULT_WINDOW, followCursor } from '../store/time_window.js';
 import { revealLimit } from '../views/parts/reveal_limit.js';
 import { bothRuns } from './compared_run.js';
 import { createFigureRenderer, describeFigure, drawSideBySide } from './figure.js';
 import { FRAMES_PER_SECOND, LAST_FRAME_DURATION, MAX_FRAMES, encodeGif, frameCount, frameTime } from './video.js';
 import { videoRate } from './video_speed.js';
 import { actionSpan } from './action_span.js';
-import { videoWindow, modelAt, toPresentationTime, stepSpan, trimEmptyEnd } from './model_at.js';
+import { freezeRun, videoWindow, modelAt, toPresentationTime, stepSpan, trimEmptyEnd } from './model_at.js';
 import { CLIP_SECONDS, chosen, isFigure, isVideo } from './options.js';
 import { pngOf } from './raster.js';
 import { sessionFile } from './session_file.js';
@@ -26,7 +25,6 @@ import { encodeWebm } from './webm.js';
  * @typedef {object} Source The page state and callbacks that the dialog needs.
  * @property {() => Model} model
  * @property {() => Journal} journal
- * @property {() => Span|null} window Returns the displayed time window of the space-time diagram.
  * @property {(name: 'save'|'record'|'detour', request: Record<string, any>, watcher?: RequestWatcher) => Promise<any>} ask
  * @property {() => void} print
  * @property {() => import('./compared_run.js').ComparedRun|null} comparedRun
@@ -39,12 +37,12 @@ import { encodeWebm } from './webm.js';
 /**
  * Creates the functions that render the selected part of a run as an image, a video or a file.
  * @param {Source} source
- * @param {Model} model The page's model when the dialog was opened.
+ * @param {Model} opened The page's model when the dialog was opened.
  * @param {() => [from: number, to: number]|null} typedRange Returns the entered range in ms of virtual time, or null if
  *   it is invalid.
  */
-export function createExportContent(source, model, typedRange) {
-  const journal = source.journal();
+export function createExportContent(source, opened, typedRange) {
+  const { model, journal } = freezeRun(opened, source.journal());
   const comparedRun = source.comparedRun();
 
   /** @param {Span|null} span The video's time window; null if the video has a fixed duration. */
@@ -85,9 +83,8 @@ export function createExportContent(source, model, typedRange) {
     if (kind === 'here') return rangeFromHere();
     if (kind === 'whole')
       return { span: { p0: model.span[0], p1: Math.max(model.span[0] + 1, model.span[1]) }, seen: model.last };
-    const window = source.window() ?? followCursor(null, model.span, model.p, DEFAULT_WINDOW, 0);
     const seen = revealLimit(model);
-    return { span: trimEmptyEnd(model, journal, window, seen), seen };
+    return { span: trimEmptyEnd(model, journal, model.timeWindow, seen), seen };
   }
 
   /** @param {Range} range @returns {import('./figure.js').FigureOptions} */

@@ -30,8 +30,10 @@ const sizeText = (bytes) => (bytes < 1e6 ? `${Math.ceil(bytes / 1000)} KB` : `${
  */
 export function createExportDialog(source) {
   const options = createOptions(() => void refresh());
-  let model = source.model();
-  let content = createExportContent(source, model, options.typedRange);
+  /** The page's model when the dialog was last opened. @type {import('../types.js').Model} */
+  let model;
+  /** @type {ReturnType<typeof createExportContent>} */
+  let content;
   /** Cancels the export in progress. @type {AbortController|null} */
   let abortController = null;
   /** The object URL of the preview image. */

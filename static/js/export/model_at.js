@@ -8,6 +8,19 @@ import { arrowEndTime } from '../views/parts/diagram.js';
 /** @import { Journal } from '../store/journal.js' */
 
 /**
+ * Copies a run that may go on playing. The page's model shares the journal's lists, which grow and lose old events.
+ * @param {Model} model The page's current model.
+ * @param {Journal} live
+ * @returns {{model: Model, journal: Journal}}
+ */
+export function freezeRun(model, live) {
+  const journal = live.fork(model.last);
+  journal.append([], live.now());
+  const { events, marks, roles, pOf, timeAt, presentation } = journal;
+  return { model: { ...model, events, marks, roles, pOf, timeAt, arrows: presentation.arrows }, journal };
+}
+
+/**
  * @param {Model} model The page's model of the same branch.
  * @param {Journal} journal
  * @param {number} p Presentation time.

@@ -7,7 +7,6 @@ import { html } from '../lib/dom.js';
 import { sharedPageUrl } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { shownStep } from '../lib/shown_step.js';
-import { DEFAULT_WINDOW, followCursor } from '../store/time_window.js';
 import { notationLines, lineText } from '../views/notation.js';
 import { revealLimit } from '../views/parts/reveal_limit.js';
 import { richText } from '../views/parts/rich_text.js';
@@ -21,8 +20,6 @@ import { modelAt, trimEmptyEnd } from './model_at.js';
  * @typedef {object} PrintSource The page state that printing needs.
  * @property {() => Model} model
  * @property {() => import('../store/journal.js').Journal} journal
- * @property {() => import('./model_at.js').Span|null} window Returns the displayed time window of the space-time
- *   diagram.
  * @property {() => string[]} lines Returns the cluster state as lines of text.
  * @property {() => import('./compared_run.js').ComparedRun|null} comparedRun
  */
@@ -69,7 +66,6 @@ function sheetOf(source) {
   const model = source.model();
   const journal = source.journal();
   const seen = revealLimit(model);
-  const window = source.window() ?? followCursor(null, model.span, model.p, DEFAULT_WINDOW, 0);
   /** @type {import('./compared_run.js').Run} */
   const run = {
     model: { ...modelAt(model, journal, model.p, model.seq), flights: model.flights },
@@ -78,7 +74,7 @@ function sheetOf(source) {
       what: 'both',
       theme: 'light',
       legend: true,
-      span: trimEmptyEnd(model, journal, window, seen),
+      span: trimEmptyEnd(model, journal, model.timeWindow, seen),
       seen,
     },
   };

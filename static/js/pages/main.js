@@ -362,7 +362,6 @@ const dialogs = createDialogs(
   {
     model,
     journal: () => player.journal(),
-    window: () => model().timeWindow,
     lines: stateLines,
     ask: autosave.ask,
     draft,
