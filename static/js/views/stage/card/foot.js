@@ -75,7 +75,7 @@ export function drawFoot(card, line) {
   const needed = fields.filter(({ name }) => required.includes(name));
   const fits = (/** @type {number} */ form) =>
     needed.reduce((sum, { widths }) => sum + widths[form] + GAP, -GAP) <= line.width;
-  while (!fits(3)) needed.pop();
+  while (needed.length > 0 && !fits(3)) needed.pop();
   const form = [0, 1, 2].find(fits) ?? 3;
   /** @type {Map<string, number>} */
   const shares = new Map();
