@@ -16,6 +16,23 @@ def chain(room: Room) -> Locator:
     return room.page.locator(".why-chain").get_by_role("listitem")
 
 
+SAFARI_FOCUS = """addEventListener('mousedown', (event) => {
+  if (!event.target.closest('button:not([tabindex])')) return;
+  event.preventDefault();
+  document.activeElement.blur();
+})"""
+"""Script that imitates Safari, where pressing a button without a tabindex does not focus it."""
+
+
+def test_entry_on_a_card_has_a_why_menu_that_works_in_safari(open_room: Open) -> None:
+    room = open_room("/lesson/partition?step=12")
+    room.page.evaluate(SAFARI_FOCUS)
+    room.node("node1").locator(".card-cell[data-index='1']").click(button="right")
+    room.page.get_by_role("menuitem", name="Why?").click()
+    room.wait_for("model.question?.kind === 'entry'")
+    assert room.model("question") == {"kind": "entry", "node": "node1", "index": 1}
+
+
 def test_entries_events_and_values_trace_back_to_a_command(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=9")
     page = room.page

@@ -38,7 +38,8 @@ export const captionTopic = (page) => topicAt(page.querySelector('.caption-event
  * @param {Dispatch} dispatch
  */
 export function listenToQuestions(dispatch) {
-  const item = html('button', { class: 'menu-verb', type: 'button', role: 'menuitem' });
+  // Without a tabindex, Safari takes the focus from a button that is pressed, which would close the menu.
+  const item = html('button', { class: 'menu-verb', type: 'button', role: 'menuitem', tabindex: 0 });
   const menu = html('div', { class: 'ask-menu overlay', role: 'menu', popover: 'manual', 'aria-label': t('tab.why') }, [
     item,
   ]);

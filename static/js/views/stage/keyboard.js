@@ -86,8 +86,8 @@ export function createStageKeyboard(root, svgRoot, clients, messageLayer, open) 
 
   root.addEventListener('contextmenu', (event) => {
     const hit = selectionAt(event.target);
-    // A value next to a node has its own menu.
-    if (!hit || (event.target instanceof Element && event.target.closest('.ask'))) return;
+    // A card's values and log entries have their own menu.
+    if (!hit || (event.target instanceof Element && event.target.closest('.ask, .card-cell[data-ask]'))) return;
     event.preventDefault();
     open(hit.selection);
   });
