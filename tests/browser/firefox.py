@@ -13,12 +13,12 @@ import re
 import subprocess
 import tempfile
 import threading
-import time
 from pathlib import Path
 from typing import IO, Any
 
 import websocket
 
+from tests.browser.window import Window
 from tests.conventions.files import ROOT
 from tests.server.process import DEADLINE
 
@@ -32,30 +32,13 @@ QUIET = {
 }
 """Preferences that disable background traffic and allow a custom download folder."""
 
-BUTTON = """
-(name) => {
-  const label = (each) => each.getAttribute('aria-label') ?? [...each.childNodes]
-    .filter((part) => !part.ariaHidden).map((part) => part.textContent).join('');
-  const called = (each) => label(each).trim().replace(/^(Next step): .+/, '$1') === name;
-  const enabled = (each) => !each.disabled && each.ariaDisabled !== 'true';
-  const all = [...document.querySelectorAll('button, label')];
-  const button = all.find((each) => called(each) && each.checkVisibility() && enabled(each));
-  if (!button) return null;
-  button.scrollIntoView({ block: 'nearest' });
-  const { left, top, width, height } = button.getBoundingClientRect();
-  const [x, y] = [Math.round(left + width / 2), Math.round(top + height / 2)];
-  return button.contains(document.elementFromPoint(x, y)) ? [x, y] : null;
-}
-"""
-"""Script that returns the center of a visible, enabled button, or null if none is clickable."""
-
 
 def _drain(output: IO[str]) -> None:
     with output:
         output.read()
 
 
-class Firefox:
+class Firefox(Window):
     """One window of a new Firefox process. `console_errors` collects console errors and warnings."""
 
     def __init__(self, path: str, width: int = 1440, height: int = 900) -> None:
@@ -140,29 +123,9 @@ class Firefox:
         assert answer["type"] == "success", answer["exceptionDetails"]["text"]
         return json.loads(answer["result"]["value"])
 
-    def wait_for(self, script: str) -> Any:
-        """Wait until an expression is truthy, and return its value."""
-        deadline = time.monotonic() + DEADLINE
-        while not (found := self.evaluate(script)):
-            assert time.monotonic() < deadline, f"timed out waiting for {script}"
-        return found
-
-    def expect(self, script: str, value: Any) -> None:
-        """Wait until an expression equals `value`."""
-        deadline = time.monotonic() + DEADLINE
-        while (found := self.evaluate(script)) != value:
-            assert time.monotonic() < deadline, f"{script} is {found!r}, not {value!r}"
-
-    def press(self, name: str) -> None:
-        """Click the button with this exact name. "Next step" may be followed by a move."""
-        x, y = self.wait_for(f"({BUTTON})({json.dumps(name)})")
-        mouse = [
-            {"type": "pointerMove", "x": x, "y": y},
-            {"type": "pointerDown", "button": 0},
-            {"type": "pointerUp", "button": 0},
-        ]
-        pointer = {"type": "pointer", "id": "mouse", "actions": mouse}
-        self.command("input.performActions", context=self._page, actions=[pointer])
+    def perform(self, actions: list[dict[str, Any]]) -> None:
+        """Perform WebDriver input actions."""
+        self.command("input.performActions", context=self._page, actions=actions)
 
     def screenshot(self) -> bytes:
         """Return a screenshot as PNG."""

@@ -13,8 +13,6 @@ from tests.server.process import Server
 
 LESSON = lessons.run(lessons.find("election"))
 
-LINES = "[...document.querySelectorAll('[data-node-line]')].map((each) => each.textContent)"
-
 AT_FULL_SPEED = """(() => {
   const speed = document.querySelector('.takeaway select');
   speed.value = '1';
@@ -37,11 +35,7 @@ def test_lesson_plays_and_exports_video(window: Firefox, server: Server) -> None
     window.expect("document.querySelector('#opener *') !== null", True)
     window.evaluate("document.fonts.ready.then(() => true)")
     window.open(f"{server.url}/lesson/{LESSON.lesson.id}")
-    for step in LESSON.steps:
-        window.expect("document.querySelector('.lesson h2')?.textContent", step.title)
-        window.expect(LINES, step.lines)
-        if step is not LESSON.steps[-1]:
-            window.press("Skip question" if step.ask or step.predict else "Next step")
+    window.follow(LESSON)
 
     window.press("More options")
     window.press("Export")

@@ -1,0 +1,77 @@
+"""A sandbox, a lesson and a reachability run in WebKit. Each leaves a screenshot in test-output."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from raftviz import Simulation, lessons
+from tests.browser.webkit import WebKit
+from tests.browser.window import LINES
+from tests.conventions.files import ROOT
+from tests.server.process import Server
+
+SETTLED = "window.raftviz?.model().connection === 'open' && raftviz.settled().then(() => true)"
+COMMANDS = (
+    "raftviz.model().events.flatMap((each) => (each.kind === 'command' ? [each.data.command] : []))"
+)
+
+
+@pytest.fixture
+def window(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[WebKit]:
+    with contextlib.closing(WebKit(tmp_path / "console.log")) as window:
+        window.start()
+        yield window
+        (ROOT / "test-output").mkdir(exist_ok=True)
+        (ROOT / f"test-output/webkit-{request.node.name}.png").write_bytes(window.screenshot())
+
+
+def run(window: WebKit, command: dict[str, object]) -> None:
+    """Run a command after any that are pending, and show its result."""
+    window.wait_for(SETTLED)
+    window.evaluate(f"raftviz.dispatch({json.dumps({'type': 'command', 'command': command})})")
+    window.wait_for(SETTLED)
+    window.evaluate("raftviz.seekSeq(raftviz.last)")
+
+
+def test_sandbox_elects_writes_and_partitions(window: WebKit, server: Server) -> None:
+    window.open(f"{server.url}/sandbox?nodes=5&seed=3&play=no")
+    window.wait_for(SETTLED)
+    window.evaluate("raftviz.dispatch({type: 'rate', value: 1})")
+    run(window, {"run_until": {"leader": True}})
+    window.press(window.evaluate("document.querySelector('[data-tool=write]').textContent"))
+    run(window, {"advance": 200})
+    window.press("Partition")
+    run(window, {"advance": 1000})
+
+    expected = Simulation(nodes=5, seed=3, timers="auto")
+    _start, *commands = window.evaluate(COMMANDS)
+    assert {"write", "partition"} <= {name for command in commands for name in command}
+    for command in commands:
+        expected.do(command)
+    window.expect(LINES, expected.state_lines())
+    assert window.console_errors() == []
+
+
+def test_partition_lesson_plays_to_its_end(window: WebKit, server: Server) -> None:
+    window.open(f"{server.url}/lesson/partition")
+    window.wait_for(SETTLED)
+    window.evaluate("raftviz.dispatch({type: 'rate', value: 1})")
+    window.follow(lessons.run(lessons.find("partition")))
+    assert window.console_errors() == []
+
+
+def test_possible_logs_can_be_watched(window: WebKit, server: Server) -> None:
+    window.open(f"{server.url}/possible?logs=S1:1,1,2;S2:1,1;S3:1")
+    window.press("Watch it")
+    window.wait_for("document.querySelectorAll('[data-node]').length === 3")
+    assert window.console_errors() == []
+
+
+def test_script_errors_are_noticed(window: WebKit) -> None:
+    window.open("data:text/html,<script>missing()</script>")
+    assert len(window.console_errors()) == 1
