@@ -46,8 +46,9 @@ _WAITS_SHARE = 0.6
 _MEDIA_TYPES = {".js": "text/javascript", ".svg": "image/svg+xml", ".woff2": "font/woff2"}
 
 _STYLE = re.compile(r'<link rel="stylesheet" href="([^"]+)">')
+_BROWSER_CHECK = re.compile(r'(<script defer src=")([^"]+)(")')
 _SCRIPT_OR_PRELOAD = re.compile(
-    r'[ \t]*(<script [^>]*></script>|<link rel="(module)?preload"[^>]*>)\n?'
+    r'[ \t]*(<script type="module"[^>]*></script>|<link rel="(module)?preload"[^>]*>)\n?'
 )
 _ICON = re.compile(r'(<link rel="icon" href=")([^"]+)(")')
 _URL = re.compile(r"""url\((['"]?)(?!#)([^'")]+)\1\)""")
@@ -222,14 +223,15 @@ def _compress(responses: dict[str, Any]) -> str:
 
 
 def _inline_assets(page: str, static: Path, resources: dict[str, str]) -> str:
-    """Return the page with its styles, icon and script inlined, and `resources` embedded by URL."""
+    """Return the page with its styles, icon and scripts inlined, and `resources` embedded by URL."""
 
     def path_of(url: str) -> Path:
         return static / url.removeprefix("/static/")
 
     page = _SCRIPT_OR_PRELOAD.sub("", page)
     page = _STYLE.sub(lambda match: f"<style>{_inline_css(path_of(match[1]))}</style>", page)
-    page = _ICON.sub(lambda match: f"{match[1]}{_data_url(path_of(match[2]))}{match[3]}", page)
+    for link in (_ICON, _BROWSER_CHECK):
+        page = link.sub(lambda match: f"{match[1]}{_data_url(path_of(match[2]))}{match[3]}", page)
     page = page.replace('<body class="room"', '<body class="room" data-recorded', 1)
     embedded = "".join(
         f'<script type="application/json" data-baked="{url}">{_escape_script(text)}</script>\n'

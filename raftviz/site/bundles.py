@@ -60,9 +60,10 @@ def room_bundle(msgspec: Files, lessons: Sequence[Path], notes: bool) -> Files:
 def http_bundle() -> Files:
     """Return what forwarded routes add: Flask, the templates, and what an exported page embeds."""
     static = WEB / "static"
-    script = read_manifest(static)["offline"]["file"]
+    manifest = read_manifest(static)
+    scripts = [manifest[source]["file"] for source in ("offline", "js/pages/old_browser.js")]
     built = [
-        path for path in static.glob("dist/[!.]*") if path.suffix != ".js" or path.name == script
+        path for path in static.glob("dist/[!.]*") if path.suffix != ".js" or path.name in scripts
     ]
     return {
         **_web_files([*WEB.glob("templates/**/*.html"), static / "icon.svg", *built]),

@@ -1,4 +1,7 @@
-// Types for imports that come without any.
+// Types for the globals and imports that come without any.
+
+/** The oldest supported version of each browser in `browserslist`. The build defines it. */
+declare const OLDEST_BROWSERS: Record<string, string>;
 
 declare module '*.woff2' {
   /** The file's URL, relative to the bundle. */

@@ -18,6 +18,7 @@ from raftviz.practice.payload import question_payload
 from tests.browser.room import Room
 from tests.browser.test_challenges import download_in_new_tab
 from tests.browser.test_lesson import STEPS, expect_shown
+from tests.browser.test_old_browser import expect_notice, open_in_old_browser
 from tests.engine.runs import dump
 from tests.engine.test_recorded_events import DIGESTS, FAULTS, digest, faulty_run
 from tests.lessons.test_document import document_lines, missing
@@ -170,3 +171,11 @@ def test_a_solved_challenge_is_accepted_by_the_grader(
     assert main(["grade", str(tmp_path)]) == 0
     (row,) = csv.DictReader(capsys.readouterr().out.splitlines())
     assert row["result"] == "solved"
+
+
+@pytest.mark.parametrize("path", ["", "lesson/partition/", "zh/sandbox/"])
+def test_old_browser_is_told_which_versions_work(
+    context: Callable[..., BrowserContext], built_site: HostedSite, path: str
+) -> None:
+    page = open_in_old_browser(context, f"{built_site.url}/{path}")
+    expect_notice(page, "zh" if path.startswith("zh") else "en")

@@ -72,9 +72,10 @@ const functions = {};
 
 /**
  * @param {string} line A line of a style sheet: a declaration, or a part of a selector.
+ * @param {string} [previous] The line before it, which may be its fallback.
  * @returns {[string, any][]} The features that it uses.
  */
-function cssFeatures(line) {
+function cssFeatures(line, previous = '') {
   const [, property, value = ''] = /^\s*([\w-]+):\s+([^{]*);$/.exec(line) ?? [];
   /** @type {[string, any][]} */
   const found = [...(property ? value : line).matchAll(/(?<![\w-])([a-z][a-z-]*)\(/g)].map(([, name]) => [
@@ -89,6 +90,9 @@ function cssFeatures(line) {
         ([word]) => /** @type {[string, any]} */ ([`${property}: ${word}`, entry?.[word]]),
       ),
     );
+    const hasAltText = property === 'content' && value.replace(/(['"]).*?\1|\(.*?\)/g, '').includes('/');
+    const hasFallback = line.startsWith(previous.replace(/;$/, ' / ')) && previous.endsWith(';');
+    if (hasAltText && !hasFallback) found.push(['content with alternative text', entry.alt_text]);
   } else {
     if (line.includes('&')) found.push(['nesting', compat.css.selectors.nesting]);
     for (const [, name] of line.matchAll(/:(nth-(?:last-)?child)\([^)]* of /g)) {
@@ -118,7 +122,7 @@ const stripOptional = (text) =>
 /**
  * @param {string} folder
  * @param {string} extension
- * @param {(line: string) => [string, any][]} find
+ * @param {(line: string, previous?: string) => [string, any][]} find
  * @returns {string[]} The locations that use something which a browser does not support.
  */
 function findUnsupported(folder, extension, find) {
@@ -129,8 +133,8 @@ function findUnsupported(folder, extension, find) {
   return files.flatMap((name) =>
     stripOptional(readFileSync(new URL(folder + name, STATIC), 'utf8'))
       .split('\n')
-      .flatMap((line, i) =>
-        find(line)
+      .flatMap((line, i, lines) =>
+        find(line, lines[i - 1])
           .filter(([what]) => !(what in OPTIONAL || what.split(':')[0] in OPTIONAL))
           .flatMap(([what, entry]) =>
             unsupportedIn(entry).map((browser) => `${folder}${name}:${i + 1}: ${browser} has no ${what}`),
@@ -156,4 +160,27 @@ test('the oldest browsers support the web APIs in use', () => {
   const apiFeatures = (/** @type {string} */ line) =>
     [...line.matchAll(/(?<![.\w'])[A-Z]\w+/g)].map(([name]) => /** @type {[string, any]} */ ([name, compat.api[name]]));
   assert.deepEqual(findUnsupported('js/', '.js', apiFeatures), []);
+});
+
+test('alternative text in `content` needs a plain `content` before it', () => {
+  const failsInSafari = (/** @type {string} */ line, previous = 'a::before {') =>
+    cssFeatures(line, previous).some(([, entry]) => unsupportedIn(entry).includes('safari 16.4'));
+  assert.ok(failsInSafari("  content: '✓' / '';"));
+  assert.ok(failsInSafari("  content: attr(data-mark) / 'done';", '  color: red;'));
+  assert.ok(!failsInSafari("  content: '✓' / '';", "  content: '✓';"));
+  assert.ok(!failsInSafari("  content: ' / ';"));
+});
+
+test('the browser check accepts exactly the supported versions', () => {
+  const features = {
+    DecompressionStream: compat.api.DecompressionStream,
+    toSorted: compat.javascript.builtins.Array.toSorted,
+    registerProperty: compat.api.CSS.registerProperty_static,
+  };
+  const check = readFileSync(new URL('js/pages/old_browser.js', STATIC), 'utf8');
+  assert.deepEqual(check.match(/(?<=')\w+(?=' in )/g), Object.keys(features));
+  for (const [name, version] of OLDEST) {
+    const versions = Object.values(features).map((entry) => supportedSince(entry.__compat.support[name]));
+    assert.equal(Math.max(...versions), version, name);
+  }
 });

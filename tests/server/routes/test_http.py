@@ -241,7 +241,7 @@ def test_files_that_pages_load_are_hashed_compressed_and_immutable(server: Serve
     inlined = ["offline", "opening"]
     static_site = ["engine", "outdated", "worker"]
     stems = (name.partition("-raftviz-")[2].removesuffix(".js") for name in scripts - reached)
-    unreached = sorted(stem for stem in stems if not stem.endswith("_site"))
+    unreached = sorted(stem for stem in stems if "_site" not in stem)
     assert unreached == sorted(inlined + static_site)
     for path in ("dist/manifest.json", "vendor/fonts.css", "words/en.json"):
         assert get(server, f"/static/{path}").headers["Cache-Control"] == "public, max-age=60"

@@ -1,0 +1,21 @@
+/**
+ * Tells the user of a browser that is too old which versions work. Every page loads this script. It is written in ES5,
+ * which the build enforces, and styles its notice itself, because such a browser may misread the style sheets.
+ */
+
+/** Each of the oldest supported versions is the first to have all three features. */
+var isSupported = 'DecompressionStream' in window && 'toSorted' in Array.prototype && 'registerProperty' in CSS;
+
+if (!isSupported) {
+  var script = /** @type {HTMLScriptElement} */ (document.currentScript);
+  var notice = document.createElement('p');
+  notice.id = 'old-browser';
+  notice.setAttribute('role', 'alert');
+  notice.textContent = String(script.getAttribute('data-text')).replace(/\{(\w+)\}/g, function (_, browser) {
+    return OLDEST_BROWSERS[browser];
+  });
+  notice.style.cssText = 'margin: 0; padding: 24px; background: #fff; color: #000; font: 18px/1.5 sans-serif';
+  // The notice is outside the body, so that the page's own scripts can neither replace it nor report other causes.
+  document.documentElement.insertBefore(notice, document.body);
+  if (!script.hasAttribute('data-readable')) document.body.style.setProperty('display', 'none', 'important');
+}

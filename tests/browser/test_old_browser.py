@@ -1,0 +1,69 @@
+"""The notice that a browser which is too old gets on every kind of page."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import BrowserContext, Page, expect
+
+from raftviz.cli import main
+from tests.conventions.files import ROOT
+from tests.server.process import Server
+
+Context = Callable[..., BrowserContext]
+
+
+def open_in_old_browser(context: Context, url: str, feature: str = "DecompressionStream") -> Page:
+    """Open a page in a browser that lacks a feature, and that loads neither modules nor styles."""
+    page = context(may_log="Failed to load").new_page()
+    page.add_init_script(f"delete window.{feature}")
+    page.route("**/*.css", lambda route: route.abort())
+    page.route("**/*-main*.js", lambda route: route.abort())
+    page.goto(url, wait_until="domcontentloaded")
+    return page
+
+
+def expect_notice(page: Page, language: str = "en", is_readable: bool = False) -> None:
+    """Check that the page names the supported versions, and shows nothing else that is broken."""
+    oldest = json.loads((ROOT / "package.json").read_text("utf-8"))["browserslist"]
+    words = json.loads((ROOT / f"static/words/{language}.json").read_text("utf-8"))
+    notice = page.locator("#old-browser")
+    expect(notice).to_have_text(words["browser.old"].format(**dict(map(str.split, oldest))))
+    expect(notice).to_be_in_viewport(ratio=1)
+    expect(page.locator("body")).to_be_visible(visible=is_readable)
+
+
+@pytest.mark.parametrize(
+    ("path", "is_readable"),
+    [
+        ("/", False),
+        ("/lesson/partition", False),
+        ("/lesson/partition?step=3&lang=zh", False),
+        ("/sandbox", False),
+        ("/embed?lesson=election", False),
+        ("/docs/", True),
+        ("/glossary?lang=zh", True),
+        ("/nowhere", True),
+    ],
+)
+def test_served_page_names_the_versions_that_work(
+    context: Context, server: Server, path: str, is_readable: bool
+) -> None:
+    page = open_in_old_browser(context, server.url + path)
+    expect_notice(page, "zh" if "lang=zh" in path else "en", is_readable)
+
+
+@pytest.mark.parametrize("feature", ["Array.prototype.toSorted", "CSS.registerProperty"])
+def test_old_chrome_and_firefox_are_detected(
+    context: Context, server: Server, feature: str
+) -> None:
+    expect_notice(open_in_old_browser(context, f"{server.url}/lesson/election", feature))
+
+
+def test_exported_page_names_the_versions_that_work(context: Context, tmp_path: Path) -> None:
+    file = tmp_path / "election.html"
+    assert main(["export", "election", "-o", str(file)]) == 0
+    expect_notice(open_in_old_browser(context, file.as_uri()))
