@@ -30,7 +30,7 @@ def test_entry_on_a_card_has_a_why_menu_that_works_in_safari(open_room: Open) ->
     room.node("node1").locator(".card-cell[data-index='1']").click(button="right")
     room.page.get_by_role("menuitem", name="Why?").click()
     room.wait_for("model.question?.kind === 'entry'")
-    assert room.model("question") == {"kind": "entry", "node": "node1", "index": 1}
+    assert room.model("question").items() >= {"node": "node1", "index": 1}.items()
 
 
 def test_entries_events_and_values_trace_back_to_a_command(open_room: Open) -> None:

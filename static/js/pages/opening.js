@@ -47,7 +47,7 @@ function draw() {
   const [stage, text] = [find('#stage'), find('.lesson-body')];
   const drawPicture = createPicture(stage, still);
   function fit() {
-    if (!stage.isConnected) return;
+    if (stage.clientWidth === 0) return; // It is hidden, or has been replaced.
     if (page.kind === 'lesson') fitLessonText(text);
     drawPicture(stageSize(stage, stage.clientWidth, stage.clientHeight));
   }
