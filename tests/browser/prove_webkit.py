@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import json
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
@@ -13,17 +13,45 @@ from raftviz import Simulation, lessons
 from tests.browser.webkit import WebKit
 from tests.browser.window import LINES
 from tests.conventions.files import ROOT
-from tests.server.process import Server
+from tests.server.process import RUN_APP, Server
 
 SETTLED = "window.raftviz?.model().connection === 'open' && raftviz.settled().then(() => true)"
 COMMANDS = (
     "raftviz.model().events.flatMap((each) => (each.kind === 'command' ? [each.data.command] : []))"
 )
 
+RECORD_ERRORS = """window.errors = [];
+addEventListener('error', (event) => errors.push(event.message ?? event.target.outerHTML), true);
+addEventListener('unhandledrejection', (event) => errors.push(String(event.reason)));
+addEventListener('securitypolicyviolation', (event) => errors.push(event.violatedDirective));
+console.error = (...parts) => errors.push(parts.join(' '));"""
+
+RECORDING_APP = f"""
+import app, flask, jinja2
+
+get_source, send_static_file = jinja2.FileSystemLoader.get_source, flask.Flask.send_static_file
+
+def with_recorder(*arguments):
+    text, *rest = get_source(*arguments)
+    return text.replace('<head>', '<head><script src="/static/errors.js"></script>'), *rest
+
+def send(self, filename):
+    return {RECORD_ERRORS!r} if filename == 'errors.js' else send_static_file(self, filename)
+
+jinja2.FileSystemLoader.get_source, flask.Flask.send_static_file = with_recorder, send
+{RUN_APP}
+"""
+"""A server whose pages first load `RECORD_ERRORS`, because WebKit's driver has no console log."""
+
+
+@pytest.fixture
+def server(start_server: Callable[..., Server]) -> Server:
+    return start_server(script=RECORDING_APP)
+
 
 @pytest.fixture
 def window(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[WebKit]:
-    with contextlib.closing(WebKit(tmp_path / "console.log")) as window:
+    with contextlib.closing(WebKit(tmp_path / "driver.log")) as window:
         window.start()
         yield window
         (ROOT / "test-output").mkdir(exist_ok=True)
@@ -54,7 +82,7 @@ def test_sandbox_elects_writes_and_partitions(window: WebKit, server: Server) ->
     for command in commands:
         expected.do(command)
     window.expect(LINES, expected.state_lines())
-    assert window.console_errors() == []
+    assert window.evaluate("errors") == []
 
 
 def test_partition_lesson_plays_to_its_end(window: WebKit, server: Server) -> None:
@@ -62,16 +90,17 @@ def test_partition_lesson_plays_to_its_end(window: WebKit, server: Server) -> No
     window.wait_for(SETTLED)
     window.evaluate("raftviz.dispatch({type: 'rate', value: 1})")
     window.follow(lessons.run(lessons.find("partition")))
-    assert window.console_errors() == []
+    assert window.evaluate("errors") == []
 
 
 def test_possible_logs_can_be_watched(window: WebKit, server: Server) -> None:
     window.open(f"{server.url}/possible?logs=S1:1,1,2;S2:1,1;S3:1")
     window.press("Watch it")
     window.wait_for("document.querySelectorAll('[data-node]').length === 3")
-    assert window.console_errors() == []
+    assert window.evaluate("errors") == []
 
 
-def test_script_errors_are_noticed(window: WebKit) -> None:
-    window.open("data:text/html,<script>missing()</script>")
-    assert len(window.console_errors()) == 1
+def test_script_errors_are_recorded(window: WebKit, server: Server) -> None:
+    window.open(f"{server.url}/glossary")
+    window.evaluate("setTimeout(() => missing())")
+    window.expect("errors.length", 1)

@@ -18,15 +18,14 @@ import requests
 from tests.browser.window import Window
 from tests.server.process import DEADLINE
 
-DRIVER = ["xvfb-run", "-a", "-s", "-screen 0 1600x1100x24", "stdbuf", "-oL", "WebKitWebDriver"]
-"""The driver's command. Without stdbuf, the console's lines would stay in the browser's buffer."""
+DRIVER = ["xvfb-run", "-a", "-s", "-screen 0 1600x1100x24", "WebKitWebDriver"]
 
 EVALUATE = """const done = arguments[0];
 (async () => ({script}))().then((value) => done({{ value }}), (error) => done({{ error: String(error) }}));"""
 
 
 class WebKit(Window):
-    """One window of a new WebKit process on a virtual display. Its console goes to the file `log`."""
+    """One window of a new WebKit process on a virtual display. Its output goes to the file `log`."""
 
     def __init__(self, log: Path) -> None:
         browser = next(Path("/usr/lib").glob("*/webkit2gtk-4.*/MiniBrowser"), None)
@@ -54,8 +53,9 @@ class WebKit(Window):
                 self._log.read_text()
             )
             time.sleep(0.05)
-        arguments = ["--automation", "--enable-write-console-messages-to-stdout=true"]
-        options = {"webkitgtk:browserOptions": {"binary": str(self._browser), "args": arguments}}
+        options = {
+            "webkitgtk:browserOptions": {"binary": str(self._browser), "args": ["--automation"]}
+        }
         session = self._command("POST", "session", capabilities={"alwaysMatch": options})
         self._url += f"/session/{session['sessionId']}"
         self._command("POST", "window/rect", width=1440, height=950)
@@ -91,11 +91,6 @@ class WebKit(Window):
     def screenshot(self) -> bytes:
         """Return a screenshot as PNG."""
         return base64.b64decode(self._command("GET", "screenshot"))
-
-    def console_errors(self) -> list[str]:
-        """Return the errors that pages have logged or thrown so far."""
-        lines = self._log.read_text("utf-8").splitlines()
-        return [line for line in lines if "CONSOLE" in line and "ERROR" in line]
 
     def close(self) -> None:
         """End the browser, the driver and the display."""
