@@ -11,7 +11,7 @@ import tempfile
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
-from bench.comparison import browser, classroom, lab, processes, rooms
+from bench.comparison import browser, classroom, lab, processes, rooms, website
 from bench.comparison.results import Result, markdown_table
 from bench.comparison.versions import Pair, Version, unpack
 from bench.server import ROOT
@@ -29,6 +29,7 @@ PARTS: dict[str, Callable[[Pair], Iterator[Result]]] = {
     "explore": processes.explore,
     "stages": lab.lab_test,
     "session": rooms.saved_session,
+    "website": website.first_command,
 }
 
 
