@@ -82,6 +82,47 @@ assert load_builtin.cache_info().currsize == 1
     assert loaded & {"redis", "requests", "websocket"} == set()
 
 
+UNUSED_BY_A_SANDBOX = {
+    "raftviz.challenges.rules",
+    "raftviz.drawing",
+    "raftviz.lab",
+    "raftviz.lessons",
+    "raftviz.paxos.waiting",
+    "raftviz.possible.analysis",
+    "raftviz.practice.question",
+    "raftviz.server.content.drafts",
+    "raftviz.server.content.library",
+    "raftviz.server.room.attempt",
+    "raftviz.server.room.variants",
+    "raftviz.server.sockets.class_requests",
+    "raftviz.variants",
+    "raftviz.zab.waiting",
+    "yaml",
+}
+
+
+def test_a_websites_raft_sandbox_imports_only_what_it_uses() -> None:
+    loaded = modules_after("""
+import json
+from raftviz.server.single_user import Host
+host = Host(lambda _: None, "{}")
+for name, message in [
+    ("open", {"protocol": 1, "sandbox": json.loads(host.sandbox(""))["sandbox"]}),
+    ("do", {"command": {"timeout": "node1"}}),
+    ("do", {"command": {"advance": 500}}),
+]:
+    assert json.loads(host.handle(name, json.dumps(message)))["ok"]
+    host.tick()
+""")
+    assert loaded & {*UNUSED_BY_A_SANDBOX, "raftviz.explore"} == set()
+
+
+@pytest.mark.integration
+def test_the_server_imports_at_startup_what_a_website_defers() -> None:
+    loaded = modules_after("from raftviz.server import create_app; create_app()")
+    assert UNUSED_BY_A_SANDBOX - loaded == set()
+
+
 @pytest.mark.integration
 def test_the_server_starts_silently_with_one_lock_that_eventlet_cannot_replace() -> None:
     script = """

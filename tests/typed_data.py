@@ -14,13 +14,21 @@ from typing import (
     is_typeddict,
 )
 
-field_types = cache(get_type_hints)
+from raftviz.challenges.rules import Rules
+
+_DEFERRED = {"Rules": Rules}
+"""The names that wire types import only for the type checker."""
+
+
+@cache
+def field_types(hint: Any) -> dict[str, Any]:
+    return get_type_hints(hint, localns=_DEFERRED)
 
 
 @cache
 def required_keys(hint: Any) -> set[str]:
     """Return the required keys. `__required_keys__` misses `NotRequired` in postponed annotations."""
-    hints = get_type_hints(hint, include_extras=True)
+    hints = get_type_hints(hint, localns=_DEFERRED, include_extras=True)
     return {key for key in hint.__required_keys__ if get_origin(hints[key]) is not NotRequired}
 
 

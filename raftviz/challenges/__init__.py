@@ -9,10 +9,8 @@ verdict.status, verdict.moves, verdict.goals_met
 
 from __future__ import annotations
 
-from raftviz.challenges.authoring import best_solution, check
-from raftviz.challenges.catalog import builtin
-from raftviz.challenges.replay import Verdict, verify
-from raftviz.challenges.rules import MAX_COMMANDS, MAX_EVENTS
+from typing import TYPE_CHECKING
+
 from raftviz.challenges.solutions import (
     MAX_SOLUTION_BYTES,
     Solution,
@@ -21,6 +19,23 @@ from raftviz.challenges.solutions import (
     parse_solution,
     read_solution,
 )
+from raftviz.utils.lazy import lazy_exports
+
+if TYPE_CHECKING:
+    from raftviz.challenges.authoring import best_solution, check
+    from raftviz.challenges.catalog import builtin
+    from raftviz.challenges.replay import Verdict, verify
+    from raftviz.challenges.rules import MAX_COMMANDS, MAX_EVENTS
+else:  # These import the lessons, which the solution format does not need.
+    __getattr__, __dir__ = lazy_exports(
+        __name__,
+        {
+            **dict.fromkeys(("best_solution", "check"), f"{__name__}.authoring"),
+            "builtin": f"{__name__}.catalog",
+            **dict.fromkeys(("Verdict", "verify"), f"{__name__}.replay"),
+            **dict.fromkeys(("MAX_COMMANDS", "MAX_EVENTS"), f"{__name__}.rules"),
+        },
+    )
 
 __all__ = [
     "MAX_COMMANDS",

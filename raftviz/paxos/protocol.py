@@ -10,7 +10,7 @@ from types import MappingProxyType
 from typing import Any, ClassVar, Self
 
 from raftviz.errors import ClusterError
-from raftviz.paxos import assigning, bugs, reachability, role_options, view, waiting, wire
+from raftviz.paxos import assigning, bugs, reachability, role_options, view, wire
 from raftviz.paxos import given as givens
 from raftviz.paxos.ballots import AssignedBallots
 from raftviz.paxos.decision import SLOT, SingleDecreeNode
@@ -159,6 +159,8 @@ class MultiPaxosRules(DefaultRules[NodeState, PersistentState]):
 
     def waits(self, situation: Situation) -> Iterable[Wait]:
         """Return everything that is blocked in `situation`, with the reason for each."""
+        from raftviz.paxos import waiting
+
         return waiting.multi_paxos_waits(self.resume, situation)
 
 
@@ -192,4 +194,6 @@ class PaxosRules(MultiPaxosRules):
 
     def waits(self, situation: Situation) -> Iterable[Wait]:
         """Return a diagnosis of everything that is blocked in the cluster state `situation`."""
+        from raftviz.paxos import waiting
+
         return waiting.single_decree_waits(self.resume, situation)

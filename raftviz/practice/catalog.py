@@ -5,9 +5,12 @@ from __future__ import annotations
 import importlib
 from dataclasses import dataclass, replace
 from types import ModuleType
+from typing import TYPE_CHECKING
 
 from raftviz.i18n.practice_text import Text
-from raftviz.practice.question import Question
+
+if TYPE_CHECKING:
+    from raftviz.practice.question import Question
 
 FIRST_VERSION = 1
 """The version of a link, a command or a call that names a seed but no version."""

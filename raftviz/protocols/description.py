@@ -18,6 +18,7 @@ from raftviz.protocols.fields import Field, ValueType
 from raftviz.protocols.option_spec import OptionSpecs
 from raftviz.protocols.rules import Rules
 from raftviz.registry import REGISTERED
+from raftviz.utils.immutable import Immutable
 from raftviz.validation import Schema
 
 LEADER = "leader"
@@ -33,8 +34,7 @@ class RoleKind(Enum):
     LEADING = "leading"
 
 
-@dataclass(frozen=True, slots=True)
-class Role:
+class Role(Immutable):
     """A node role, identified by its wire name.
 
     `required_option` is the option that enables the role. A `tentative` role only tests whether a
@@ -116,8 +116,7 @@ Terms = Mapping[Category, Mapping[str, str]]
 """For each category, what to write and the terms, separated by spaces, that it replaces."""
 
 
-@dataclass(frozen=True, slots=True)
-class Vocabulary:
+class Vocabulary(Immutable):
     """Terms that papers and other implementations use for a protocol (see `protocols.vocabulary`)."""
 
     tables: Sequence[Terms] = ()
@@ -126,8 +125,7 @@ class Vocabulary:
     """Names for only some of the messages of a type. Accepting them would select too many."""
 
 
-@dataclass(frozen=True, slots=True)
-class Question:
+class Question(Immutable):
     """A decision about a request, which a "be the node" challenge can ask for.
 
     The answer is yes if the node replies, with a true `verdict_field` if there is one. `answer`
@@ -141,8 +139,7 @@ class Question:
     wording: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class EditableRule:
+class EditableRule(Immutable):
     """A rule that a user can rewrite as an expression.
 
     `names` are its own inputs, `original` is the protocol's version, and `suggestions` are other
@@ -155,8 +152,7 @@ class EditableRule:
     suggestions: Mapping[str, str]
 
 
-@dataclass(frozen=True, slots=True)
-class Rulebook:
+class Rulebook(Immutable):
     """The rules that the option `rules` can change.
 
     Every rule can use `common_names`. While one is changed, the options in `fixed_options` must
@@ -237,7 +233,7 @@ class Description:
     """
     event_kinds: Sequence[str] = ()
     """Kinds of event that its nodes emit besides those in `protocols.event_data`."""
-    vocabulary: Vocabulary = Vocabulary()
+    vocabulary: Vocabulary = field(default_factory=Vocabulary)
     questions: Mapping[str, Question] = field(default_factory=dict)
     """The questions that a "be the node" challenge can ask about requests, by name."""
     verdict_fields: Mapping[str, str] = field(default_factory=dict)

@@ -14,6 +14,7 @@ from raftviz.i18n.narration import Cause, catalog
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Message, NodeId
 from raftviz.protocols.command_types import Command
+from raftviz.utils.immutable import Immutable
 
 Topic = tuple[str | int, ...]
 """The subject of a wait.
@@ -142,8 +143,7 @@ class InFlight(Protocol):
         ...
 
 
-@dataclass(frozen=True, slots=True)
-class LastRequest:
+class LastRequest(Immutable):
     """A client's most recent request.
 
     `outcome` is "waiting" until a reply arrives, or "gave_up" if the client stopped waiting.
@@ -159,8 +159,7 @@ class LastRequest:
     location: str
 
 
-@dataclass(frozen=True, slots=True)
-class CommittedEntry:
+class CommittedEntry(Immutable):
     """A permanently committed entry: its term, and the node and term that first committed it.
 
     In Paxos an entry is committed once a majority has accepted it, even if no node knows that.
@@ -171,8 +170,7 @@ class CommittedEntry:
     commit_term: int
 
 
-@dataclass(frozen=True, slots=True)
-class Situation:
+class Situation(Immutable):
     """The state of a whole cluster: every node's state, plus global information that no node has.
 
     - `node_rules`: the rules of nodes that have per-node options.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import importlib
 import time
 from collections.abc import Sequence
 
@@ -57,6 +58,13 @@ PING_TIMEOUT_SECONDS = 8
 It is short so that a class learns quickly when the presenter's laptop goes to sleep.
 """
 
+_PRELOADED = (
+    "raftviz.paxos.waiting",
+    "raftviz.zab.waiting",
+    "raftviz.server.sockets.class_requests",
+)
+"""Modules that room code imports on first use, and no route imports. That would stall other rooms."""
+
 
 def create_app(
     limits: Limits | None = None,
@@ -81,6 +89,8 @@ def create_app(
     The Socket.IO server is at `app.extensions["socketio"]`. Raises LessonError if a lesson cannot
     be loaded.
     """
+    for module in _PRELOADED:
+        importlib.import_module(module)
     limits = limits or Limits()
     lesson_library = LessonLibrary(files=LessonFiles(lesson_files))
     rooms = RoomRegistry(limits, time.perf_counter, disk)

@@ -6,7 +6,8 @@ and routes. Arguments and results are JSON text, which crosses to JavaScript che
 It gives the dispatcher another `Transport`, and has no tasks, so a JavaScript timer calls `tick`.
 Rate limits do not apply, class messages are rejected, and a room closes when the page leaves it.
 
-Every import delays the first command, so Flask is imported only for the first HTTP request.
+Every import delays the first command, so Flask is imported only for the first HTTP request, and
+the lesson library only for the first request that needs it.
 """
 
 from __future__ import annotations
@@ -16,16 +17,13 @@ import math
 import threading
 import time
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import replace
 from functools import cached_property
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 from urllib.parse import parse_qs
 
 from raftviz.errors import Error
 from raftviz.i18n.catalogs import DEFAULT_LANGUAGE
-from raftviz.server.content.library import LessonLibrary
-from raftviz.server.content.reload import LessonFiles
-from raftviz.server.content.sandbox import start_sandbox
+from raftviz.server.content.sandbox import sandbox_title, start_sandbox
 from raftviz.server.content.sandbox_query import parse_sandbox_query
 from raftviz.server.core.counters import Counters
 from raftviz.server.core.errors import ErrorCode, RequestError, error_response, query_error
@@ -42,9 +40,11 @@ from raftviz.server.wire.broadcasts import Broadcast, BroadcastName, Progress
 from raftviz.server.wire.frames import FramePacker
 from raftviz.server.wire.responses import Response
 from raftviz.server.wire.serialize import Json
+from raftviz.utils.immutable import replace
 from raftviz.utils.json_depth import guard_stack
 
 if TYPE_CHECKING:
+    from raftviz.server.content.library import LessonLibrary
     from raftviz.server.forwarded import ForwardedRoutes
 
 LESSON_LIST = "lessons.json"
@@ -82,7 +82,6 @@ class Host:
         self._assets: str = settings.get("assets", "")
         self._limits = limits = _for_one_user(limits or Limits())
         self._clock = clock
-        self._library = LessonLibrary(files=LessonFiles(_lesson_files()))
         self._rooms = RoomRegistry(limits, clock)
         transport = self._transport = _PageTransport(post, self.tick)
         self._scheduler = Scheduler(
@@ -92,7 +91,7 @@ class Host:
         self._dispatcher = Dispatcher(
             transport,
             self._rooms,
-            self._library,
+            cast("LessonLibrary", _Proxy(lambda: self._library)),
             limits,
             clock,
             FramePacker(),
@@ -144,7 +143,7 @@ class Host:
         except Error as error:
             first_values = {name: each[0] for name, each in values.items()}
             return _to_json(error_response(query_error(error, first_values)))
-        title = self._library.title(session, self._language)
+        title = sandbox_title(len(session["nodes"]), session["cluster"]["protocol"], self._language)
         return _to_json({"ok": True, "sandbox": config, "title": title})
 
     def http(self, method: str, path: str, content_type: str = "", body: str = "") -> str:
@@ -154,6 +153,13 @@ class Host:
         is encoded, and `base64` is true.
         """
         return _to_json(self._routes.request(method, path, content_type, _encode(body or "")))
+
+    @cached_property
+    def _library(self) -> LessonLibrary:
+        from raftviz.server.content.library import LessonLibrary
+        from raftviz.server.content.reload import LessonFiles
+
+        return LessonLibrary(files=LessonFiles(_lesson_files()))
 
     @cached_property
     def _routes(self) -> ForwardedRoutes:
@@ -172,6 +178,16 @@ class Host:
     def _report_http(self, job: Job) -> None:
         progress = Progress(job=job.id, request="http", fraction=job.fraction)
         self._transport.emit("progress", progress, to=_PAGE)
+
+
+class _Proxy:
+    """Stand-in for the object that `target` returns, which need not exist until it is used."""
+
+    def __init__(self, target: Callable[[], object]) -> None:
+        self._target = target
+
+    def __getattr__(self, name: str) -> object:
+        return getattr(self._target(), name)
 
 
 class _PageTransport:

@@ -1,7 +1,5 @@
 """The schema of a session file, and the static types of a file that matches it."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any, TypedDict
 

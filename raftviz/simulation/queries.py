@@ -12,7 +12,6 @@ from raftviz.checks.linearizability import checking_linearizability
 from raftviz.diagnosis.answers import IncrementalDiagnosis, WaitAnswer, diagnose
 from raftviz.diagnosis.situation import CommitLookup, situation
 from raftviz.diagnosis.summary import Summary, summarize
-from raftviz.drawing import svg
 from raftviz.engine.actions.leader import LEADER
 from raftviz.engine.changes import View, advance, copy_view, empty_view
 from raftviz.engine.core import view as visible
@@ -377,6 +376,8 @@ class SimulationQueries:
         return "\n".join([head, *self.state_lines()])
 
     def _repr_svg_(self) -> str:
+        from raftviz.drawing import svg
+
         return svg(self.view(), self.description)
 
     def save_svg(self, file: str | Path, at: int | None = None) -> None:
@@ -385,6 +386,8 @@ class SimulationQueries:
         An existing file is overwritten. Raise `raftviz.Error` if there is no such event or the file
         cannot be written.
         """
+        from raftviz.drawing import svg
+
         image = svg(self.view() if at is None else self.view_at(at), self.description)
         files.write(str(file), image, force=True)
 

@@ -13,7 +13,7 @@ from raftviz.protocols.cluster_options import TIE_BREAK, TIMEOUTS
 from raftviz.protocols.default_rules import DefaultRules
 from raftviz.protocols.table import Row
 from raftviz.protocols.waits import Situation, Wait
-from raftviz.zab import bugs, view, waiting, wire
+from raftviz.zab import bugs, view, wire
 from raftviz.zab.given import completions, effects_to_reach, parse_states
 from raftviz.zab.messages import ZabMessage
 from raftviz.zab.node import ZabNode
@@ -78,4 +78,6 @@ class ZabRules(DefaultRules[NodeState, PersistentState]):
 
     def waits(self, situation: Situation) -> Iterable[Wait]:
         """Return a diagnosis of everything that is blocked in the cluster state `situation`."""
+        from raftviz.zab import waiting
+
         return waiting.waits(self.resume, situation)

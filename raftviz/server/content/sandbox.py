@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Mapping, Sequence
-from typing import Any, TypedDict, cast
+from typing import TYPE_CHECKING, Any, TypedDict, cast
 
 from raftviz.errors import ClusterError, Error, Part
-from raftviz.possible.analysis import Analysis, analyze_rows, require_grid_protocol
-from raftviz.possible.grid import Row, read_grid
 from raftviz.server.core.errors import ErrorCode, RequestError, serialize_error
 from raftviz.server.core.limits import Limits
 from raftviz.server.http.ui_texts import translate
@@ -17,6 +15,10 @@ from raftviz.server.room.start import RoomStart, describe_session
 from raftviz.server.wire.messages import validate_fields
 from raftviz.simulation import DEFAULT_PROTOCOL, Simulation, require_known_protocol
 from raftviz.validation import any_fields, fields, integer, of_type
+
+if TYPE_CHECKING:
+    from raftviz.possible.analysis import Analysis
+    from raftviz.possible.grid import Row
 
 MIN_NODES, MAX_NODES = 3, 9
 DEFAULT_NODES = 5
@@ -90,6 +92,9 @@ def _parse_logs(config: SandboxConfig, protocol: str) -> tuple[Analysis, Error |
     Old links have notes that were read as part of a name or as cells. They still open that way,
     unless every note is now understood and the state opens. Raises Error if no reading opens.
     """
+    from raftviz.possible.analysis import require_grid_protocol
+    from raftviz.possible.grid import read_grid
+
     require_grid_protocol(protocol)
     errors: list[Error] = []
     opened: list[tuple[Analysis, Error | None]] = []
@@ -111,6 +116,8 @@ def _parse_logs(config: SandboxConfig, protocol: str) -> tuple[Analysis, Error |
 
 def _analyze_logs(grid: Sequence[Row], config: SandboxConfig, protocol: str) -> Analysis:
     """Return the analysis of a grid. Raises Error if it is invalid or impossible."""
+    from raftviz.possible.analysis import analyze_rows
+
     analysis = analyze_rows(grid, protocol, config.get("options") or {})
     if analysis.error is not None and not analysis.opens_in_sandbox:
         raise analysis.error

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Generator, Mapping
+from typing import TYPE_CHECKING
 
 from raftviz import validation
 from raftviz.errors import SessionError
-from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import sandbox_title
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.jobs import set_progress
@@ -15,6 +15,9 @@ from raftviz.server.room.branches import Branch, sanitize_name
 from raftviz.server.room.start import RoomStart, describe_session
 from raftviz.session import SavedBranch, Session, digest, events_in, replay
 from raftviz.session.schema import DIAGNOSIS_SCHEMA, Diagnosis
+
+if TYPE_CHECKING:
+    from raftviz.server.content.library import LessonLibrary
 
 
 def start_saved(

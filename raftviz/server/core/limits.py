@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 
 from raftviz.errors import Part
 from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.utils.immutable import Immutable
 
 
-@dataclass(frozen=True, slots=True)
-class Limits:
+class Limits(Immutable):
     """All configurable limits of the server. Sizes are in bytes and times in seconds.
 
     Work time is CPU time.

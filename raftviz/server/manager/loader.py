@@ -5,14 +5,17 @@ from __future__ import annotations
 import threading
 from collections.abc import Callable
 from dataclasses import dataclass
+from typing import TYPE_CHECKING
 
-from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.jobs import interruptible, set_progress, wait_for
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.manager.registry import RoomRegistry, room_gone_error
 from raftviz.server.room.room import Room
+
+if TYPE_CHECKING:
+    from raftviz.server.content.library import LessonLibrary
 
 EVENTS_PER_SECOND = 80_000
 """Replay speed on a typical machine, for estimating load times."""

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from concurrent.futures import Future
 from functools import partial
+from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary
 
 from raftviz.errors import Error
-from raftviz.server.content.program import LocalProgram
 from raftviz.server.core.jobs import wait_for
 from raftviz.server.core.limits import Limits
 from raftviz.server.manager.registry import RoomRegistry
@@ -17,6 +17,9 @@ from raftviz.server.room.reload import Reload
 from raftviz.server.room.room import RequestResult, Room
 from raftviz.server.room.start import RoomStart
 from raftviz.server.wire.broadcasts import TaskTransport, notice
+
+if TYPE_CHECKING:
+    from raftviz.server.content.program import LocalProgram
 
 POLL_SECONDS = 0.2
 

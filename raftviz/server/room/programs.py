@@ -3,16 +3,27 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import TYPE_CHECKING, TypeGuard
 
 from raftviz.engine.core.events import Event
 from raftviz.errors import CommandError
-from raftviz.lab import Program, ProgramSimulation
 from raftviz.server.wire.broadcasts import Coverage
 from raftviz.server.wire.responses import ProgramInfo
 from raftviz.simulation import Simulation
 
+if TYPE_CHECKING:
+    from raftviz.lab import Program, ProgramSimulation
+
 NEED_SAVES = ("crash", "wipe", "backup", "restore")
 """Commands that make sense only for a program that saves its state."""
+
+
+def _has_program(simulation: Simulation) -> TypeGuard[ProgramSimulation]:
+    if simulation.description.program is None:
+        return False
+    from raftviz.lab import ProgramSimulation
+
+    return isinstance(simulation, ProgramSimulation)
 
 
 def program_info(simulation: Simulation) -> ProgramInfo | None:
@@ -34,7 +45,7 @@ def program_info(simulation: Simulation) -> ProgramInfo | None:
 
 def coverage(simulation: Simulation) -> Coverage | None:
     """Return what a program's reports so far allow. Return None for a built-in protocol."""
-    if not isinstance(simulation, ProgramSimulation):
+    if not _has_program(simulation):
         return None
     reported = simulation.reported
     return {
@@ -51,12 +62,12 @@ def is_trace(simulation: Simulation) -> bool:
 
 def live_program(simulation: Simulation) -> Program | None:
     """Return the running program that answers a run's inputs, if there is one."""
-    return simulation.tree.program if isinstance(simulation, ProgramSimulation) else None
+    return simulation.tree.program if _has_program(simulation) else None
 
 
 def faults(simulation: Simulation) -> list[Event]:
     """Return the events at which a run's program failed."""
-    return list(simulation.faults) if isinstance(simulation, ProgramSimulation) else []
+    return list(simulation.faults) if _has_program(simulation) else []
 
 
 def problems(simulation: Simulation) -> list[Event]:

@@ -12,6 +12,7 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from contextlib import nullcontext
 from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
 
 from raftviz.engine.suggestions import parse_commands
 from raftviz.errors import Error
@@ -20,7 +21,6 @@ from raftviz.server.core.errors import ErrorCode, RequestError, internal_error
 from raftviz.server.core.jobs import Job, TaskLock, current_job, interruptible
 from raftviz.server.core.limits import Limits, ServerQuota, check_command_size, check_command_span
 from raftviz.server.core.logs import room_extra
-from raftviz.server.room.attempt import Attempt
 from raftviz.server.room.branches import Branch, Branches
 from raftviz.server.room.classroom import Classroom, apply_class_request
 from raftviz.server.room.detour import StartDetour, Waiting
@@ -66,6 +66,9 @@ from raftviz.server.wire.responses import (
     public_session,
 )
 from raftviz.session import Moment
+
+if TYPE_CHECKING:
+    from raftviz.server.room.attempt import Attempt
 
 _log = logging.getLogger("raftviz.room")
 
@@ -600,4 +603,8 @@ class Room:
 
 
 def _new_attempt(session: SessionInfo) -> Attempt | None:
-    return Attempt(session["challengeKey"]) if "challengeKey" in session else None
+    if "challengeKey" not in session:
+        return None
+    from raftviz.server.room.attempt import Attempt
+
+    return Attempt(session["challengeKey"])

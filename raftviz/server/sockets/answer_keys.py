@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import weakref
 from collections.abc import Sequence
+from typing import TYPE_CHECKING
 
-from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.manager.registry import RoomRegistry
@@ -24,6 +24,9 @@ from raftviz.server.wire.lessons import (
 )
 from raftviz.server.wire.requests import Answer
 from raftviz.server.wire.responses import AnswerResponse, SessionInfo, public_session
+
+if TYPE_CHECKING:
+    from raftviz.server.content.library import LessonLibrary
 
 _latest_outcomes: weakref.WeakKeyDictionary[Room, tuple[WireStep, Outcome]] = (
     weakref.WeakKeyDictionary()

@@ -9,9 +9,9 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Iterable
+from typing import TYPE_CHECKING
 
 from raftviz.errors import Error
-from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core import errors
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.counters import Counters
@@ -35,6 +35,9 @@ from raftviz.server.wire.frames import FramePacker
 from raftviz.server.wire.requests import MESSAGE_KINDS, Cancel, Open
 from raftviz.server.wire.responses import Ok, Response, pack
 from raftviz.server.wire.serialize import encode_long_lists
+
+if TYPE_CHECKING:
+    from raftviz.server.content.library import LessonLibrary
 
 MAX_PENALTY_SECONDS = 1.0
 LOG_QUIET_SECONDS = 10.0

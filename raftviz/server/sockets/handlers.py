@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from functools import cached_property
+from typing import TYPE_CHECKING
 
-from raftviz import lessons, narrate
+from raftviz import narrate
 from raftviz.errors import Error
-from raftviz.server.content.drafts import DraftRunner
-from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.content.sandbox_query import expand_query
 from raftviz.server.content.saved_session import start_saved, with_draft
@@ -28,10 +28,8 @@ from raftviz.server.room.report import class_csv, class_report
 from raftviz.server.room.room import Change, RequestResult, Room
 from raftviz.server.room.rule_searches import RuleSearches
 from raftviz.server.room.start import RoomStart, copy_of, edition_id, library_lesson_id
-from raftviz.server.room.variants import VariantCache
 from raftviz.server.room.worker import RoomTasks
 from raftviz.server.sockets import answer_keys
-from raftviz.server.sockets.class_requests import ClassRequests
 from raftviz.server.sockets.client import ConnectedClient
 from raftviz.server.sockets.lesson_match import matches_library
 from raftviz.server.sockets.permissions import has_teacher_access_in
@@ -77,6 +75,13 @@ from raftviz.server.wire.untrusted import inflate_json
 from raftviz.session.migrations import missing_fixes
 from raftviz.utils.yielding import yield_between
 
+if TYPE_CHECKING:
+    from raftviz.lessons import Lesson
+    from raftviz.server.content.drafts import DraftRunner
+    from raftviz.server.content.library import LessonLibrary
+    from raftviz.server.room.variants import VariantCache
+    from raftviz.server.sockets.class_requests import ClassRequests
+
 RESPONSE_TIMEOUT_SECONDS = 30.0
 LOAD_NOTICE_SECONDS = 4
 
@@ -106,11 +111,27 @@ class Handlers:
         self._loader = loader
         self._on_open = on_open
         self._make_event = transport.create_event
-        self._drafts = DraftRunner(limits, clock, transport.sleep)
-        self._variants = VariantCache(limits, clock, transport.sleep, self._make_event)
         self._waits = DiagnosisCache(clock, transport.sleep)
         self._searches = RuleSearches(limits, clock)
-        self._class_requests = ClassRequests(rooms, lesson_library, self._drafts, limits, clock)
+
+    @cached_property
+    def _drafts(self) -> DraftRunner:
+        from raftviz.server.content.drafts import DraftRunner
+
+        return DraftRunner(self._limits, self._clock, self._io.sleep)
+
+    @cached_property
+    def _variants(self) -> VariantCache:
+        from raftviz.server.room.variants import VariantCache
+
+        return VariantCache(self._limits, self._clock, self._io.sleep, self._make_event)
+
+    @cached_property
+    def _class_requests(self) -> ClassRequests:
+        from raftviz.server.sockets.class_requests import ClassRequests
+
+        library = self._lesson_library
+        return ClassRequests(self._rooms, library, self._drafts, self._limits, self._clock)
 
     def open(self, client: ConnectedClient, request: Open, job: Job) -> Welcome:
         """Add a client to the room that it names, or to a newly created one, and return the welcome response."""
@@ -290,6 +311,8 @@ class Handlers:
 
     def _record(self, room: Room, request: Record) -> RecordResponse:
         """Convert a branch to lesson source text in time slices, and return it in a response."""
+        from raftviz import lessons
+
         branch = room.branches.get(request.branch)
         title = sanitize_name(request.title, self._limits) or room.session["title"]
         name = lessons.id_of(title)
@@ -309,7 +332,7 @@ class Handlers:
         )
         return {"ok": True, "id": name, "lesson": text}
 
-    def _source_lesson(self, room: Room) -> lessons.Lesson | None:
+    def _source_lesson(self, room: Room) -> Lesson | None:
         """Return the library lesson that the room was created from, or None."""
         library = self._lesson_library
         if not library.offers(library_lesson_id(room.session)):

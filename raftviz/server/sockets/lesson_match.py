@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from raftviz.errors import Error
-from raftviz.server.content.library import LessonLibrary
 from raftviz.server.room.polls import step_poll
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import edition_id, library_lesson_id
 from raftviz.server.wire.lessons import StepTexts, WireStep
 from raftviz.session import digest
+
+if TYPE_CHECKING:
+    from raftviz.server.content.library import LessonLibrary
 
 
 def matches_library(room: Room, library: LessonLibrary) -> bool:

@@ -3,8 +3,6 @@
 Virtual times are in microseconds. The browser's counterparts are in static/js/types.js.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Iterable, Mapping
 from typing import Literal, NotRequired, Protocol, TypedDict

@@ -5,14 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from copy import deepcopy
 from pathlib import Path
-from typing import NotRequired, TypedDict, TypeVar
+from typing import TYPE_CHECKING, NotRequired, TypedDict, TypeVar
 
 from raftviz.engine.core.events import Event
-from raftviz.lessons import Failure, Lesson, Run, StepResult
-from raftviz.lessons.format import template
-from raftviz.lessons.model import Screen
 from raftviz.server.wire.serialize import Encoded, encode_event
 from raftviz.simulation import Simulation
+
+if TYPE_CHECKING:
+    from raftviz.lessons import Failure, Lesson, Run, StepResult
+    from raftviz.lessons.model import Screen
 
 
 class LessonLink(TypedDict):
@@ -209,19 +210,23 @@ def _step_without_answers(step: _Step) -> _Step:
     return redacted
 
 
+def _html(text: str) -> str:
+    from raftviz.lessons.format import template
+
+    return template.html(text)
+
+
 def closing_texts(lesson: Lesson) -> ClosingTexts:
     """Return a lesson's closing texts as HTML: the recap and the suggestions to try."""
     return {
-        "recap": template.html(lesson.recap),
-        "try": template.html(lesson.try_it),
+        "recap": _html(lesson.recap),
+        "try": _html(lesson.try_it),
     }
 
 
 def notes(run: Run) -> list[StepNotes]:
     """Return each step's presenter notes as HTML, with the step's planned duration."""
-    return [
-        {"html": template.html(step.notes), "seconds": step.seconds} for step in run.lesson.steps
-    ]
+    return [{"html": _html(step.notes), "seconds": step.seconds} for step in run.lesson.steps]
 
 
 def wire_step(step: StepResult) -> WireStep:
@@ -245,7 +250,7 @@ def wire_step(step: StepResult) -> WireStep:
 
 
 def _experiment(step: StepResult) -> _Experiment:
-    return {"experiment": template.html(step.try_it)} if step.try_it else {}
+    return {"experiment": _html(step.try_it)} if step.try_it else {}
 
 
 def step_texts(step: StepResult) -> StepTexts:

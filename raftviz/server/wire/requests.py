@@ -4,9 +4,6 @@ A field that is annotated with a `WireField` comes from the browser, and is opti
 default. Only the server fills in the other fields. A request's base class says how it is routed.
 """
 
-from __future__ import annotations
-
-import inspect
 from collections.abc import Callable, Mapping, Sequence
 from typing import (
     Annotated,
@@ -17,8 +14,9 @@ from typing import (
     TypedDict,
     TypeVar,
     get_args,
-    get_type_hints,
 )
+
+import msgspec
 
 from raftviz.challenges import MAX_SOLUTION_BYTES
 from raftviz.engine.core.commands import COMMANDS
@@ -117,16 +115,14 @@ def message(name: str, required_role: Role, cost: float) -> Callable[[type[R]], 
     """Return a decorator that adds a request class to `MESSAGE_KINDS`."""
 
     def register(cls: type[R]) -> type[R]:
-        parameters = inspect.signature(cls).parameters
         required: dict[str, Schema] = {}
         optional: dict[str, Schema] = {}
         sent = []
-        for attribute, hint in get_type_hints(cls, include_extras=True).items():
-            for field in getattr(hint, "__metadata__", ()):
-                key = field.name or attribute
-                is_required = parameters[attribute].default is inspect.Parameter.empty
-                (required if is_required else optional)[key] = field.schema
-                sent.append((attribute, key, field.convert))
+        for attribute in msgspec.structs.fields(cls):
+            for field in getattr(attribute.type, "__metadata__", ()):
+                key = field.name or attribute.name
+                (required if attribute.required else optional)[key] = field.schema
+                sent.append((attribute.name, key, field.convert))
 
         def build(data: Mapping[str, object]) -> Request:
             return cls(**{to: convert(data[key]) for to, key, convert in sent if key in data})

@@ -1,7 +1,5 @@
 """The responses to a browser's requests. Virtual times are in microseconds."""
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Mapping
 from typing import Literal, NotRequired, TypedDict

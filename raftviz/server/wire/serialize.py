@@ -13,7 +13,6 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any, NoReturn, NotRequired, TypedDict
 
 from raftviz.engine.core.events import Event
-from raftviz.lab.faults import fault_problem
 from raftviz.narrate import describe_event, languages, wire
 from raftviz.protocols import event_data as ev
 from raftviz.utils.yielding import yield_between, yield_point, yielding_slices
@@ -92,6 +91,8 @@ def wire_event(event: Event, lookup: Callable[[int], Event]) -> WireEvent:
     if sentence is not None:
         payload["say"] = wire(sentence)
     if fault := event.data_if(ev.PROGRAM_FAILED):
+        from raftviz.lab.faults import fault_problem
+
         error = fault_problem(fault)
         payload["data"] = {**fault, "said": {lang: error.localize(lang) for lang in languages()}}
     return payload

@@ -29,12 +29,14 @@ const INTERPRETER = 'pyodide.asm.wasm';
 const STANDARD_LIBRARY = 'python_stdlib.zip';
 const WASM_TYPE = 'application/wasm';
 const NEWLINE = 10;
+// Imports leave little garbage, and their objects last as long as the engine, so the collector skips them.
+const IMPORT_HOST = 'import gc; gc.disable(); import raftviz.server.single_user; gc.freeze(); gc.enable()';
 
 /** @type {WeakMap<Pyodide, {url: URL, installed?: Promise<void>}>} */
 const httpBundles = new WeakMap();
 
 /**
- * Starts Python with raftviz installed. Rejects if a download fails or the browser cannot run it.
+ * Starts Python with raftviz's host imported. Rejects if a download fails or the browser cannot run it.
  * @param {string | URL} engineUrl The folder's absolute URL, with a trailing slash. Under Node, a `file:` URL.
  * @param {{onProgress?: (fraction: number) => void}} [options] `onProgress` gets the share that has been downloaded.
  * @returns {Promise<Pyodide>}
@@ -75,6 +77,7 @@ export async function boot(engineUrl, { onProgress } = {}) {
 
   const [pyodide, bundle] = await Promise.all([start(), downloadFile(index.room).then(decompress)]);
   install(pyodide, bundle);
+  pyodide.runPython(IMPORT_HOST);
   httpBundles.set(pyodide, { url: new URL(index.http, folder) });
   return pyodide;
 }
