@@ -11,6 +11,14 @@ from raftviz.server.wire.broadcasts import PlaybackState
 TICK = 1 / 25
 """Seconds between two advances of a playing room's virtual time."""
 
+SLOW_TICK = 1 / 11
+"""The tick at slow rates, where each tick is sent as a frame.
+
+It stays just under the frame rate limit, which leaves room for the frames of commands.
+"""
+
+MAX_SLOW_RATE = 0.5
+
 DEFAULT_RATE = 0.1
 
 MEASURE_SECONDS = 1.0
@@ -27,7 +35,16 @@ class Playback:
     which playback last started, changed rate or fell behind.
     """
 
-    __slots__ = ("_last_sample", "_real", "_virtual", "actual_rate", "next_tick", "on", "rate")
+    __slots__ = (
+        "_hurry_until",
+        "_last_sample",
+        "_real",
+        "_virtual",
+        "actual_rate",
+        "next_tick",
+        "on",
+        "rate",
+    )
 
     def __init__(self, rate: float = DEFAULT_RATE) -> None:
         self.on = False
@@ -38,12 +55,12 @@ class Playback:
         self._real = 0.0
         self._virtual = 0
         self._last_sample = (0.0, 0)
+        self._hurry_until = 0.0
 
     def start(self, now: float, virtual_us: int, rate: float | None = None) -> None:
         """Start playing from `virtual_us`, or change the rate if already playing."""
         self.rate = self.rate if rate is None else rate
-        if not self.on:
-            self.next_tick = now
+        self.next_tick = min(self.next_tick, now + TICK) if self.on else now
         self.on = True
         self.actual_rate = None
         self._last_sample = now, virtual_us
@@ -58,6 +75,14 @@ class Playback:
         self._real = now
         self._virtual = virtual_us
 
+    def fall_behind(self, now: float, virtual_us: int) -> None:
+        """Drop the lag of a tick that ran out of its budget, and use short ticks for a while.
+
+        The budget is per tick, so long ticks would lower the speed that a busy room can reach.
+        """
+        self.anchor(now, virtual_us)
+        self._hurry_until = now + MEASURE_SECONDS
+
     def target(self, now: float) -> int:
         """Return the virtual time, in microseconds, that playback should have reached at `now`."""
         return self._virtual + int(max(0.0, now - self._real) * self.rate * 1_000_000)
@@ -71,7 +96,8 @@ class Playback:
 
         A late tick delays the following ones; missed ticks are not made up.
         """
-        self.next_tick = max(self.next_tick + TICK, now + TICK / 2)
+        tick = SLOW_TICK if self.rate <= MAX_SLOW_RATE and now >= self._hurry_until else TICK
+        self.next_tick = max(self.next_tick + tick, now + tick / 2)
 
     def measure_rate(self, now: float, virtual_us: int) -> None:
         """Measure the actual playback rate and update `actual_rate`."""

@@ -91,10 +91,14 @@ class RoomPlayer:
         if self._playback.on:
             self._playback.anchor(now, branch.simulation.now_us)
 
-    def after_command(self, branch: Branch, violated: bool, now: float) -> None:
-        """Sync the playback clock after a command, and stop playback on a safety violation."""
+    def after_command(self, branch: Branch, now: float, *, jumped: bool, violated: bool) -> None:
+        """Sync the playback clock if a command `jumped` in time, and stop on a safety violation.
+
+        Syncing drops the time since the last tick, so frequent commands would slow playback.
+        """
         if self._playback.on:
-            self._playback.anchor(now, branch.simulation.now_us)
+            if jumped:
+                self._playback.anchor(now, branch.simulation.now_us)
             if violated:
                 self._stop("violation")
 
@@ -122,7 +126,6 @@ class RoomPlayer:
             self._outbox.queue_notice("warn", Error(kind="stopped.full", why=Part("full.server")))
 
     def _play(self, now: float, started: float) -> None:
-        self._playback.schedule_tick(now)
         if self._is_unwatched(now):
             self._stop(None)
             return
@@ -151,7 +154,8 @@ class RoomPlayer:
             ):
                 break
         if simulation.now_us < target:
-            self._playback.anchor(now, simulation.now_us)
+            self._playback.fall_behind(now, simulation.now_us)
+        self._playback.schedule_tick(now)
         self._playback.measure_rate(now, simulation.now_us)
         if why is not None:
             self._stop(why)

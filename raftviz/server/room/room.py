@@ -407,7 +407,7 @@ class Room:
         self._release(removed)
         if problems(branch.simulation):
             self._player.pause()
-        self._player.after_command(branch, False, now)
+        self._player.after_command(branch, now, jumped=True, violated=False)
         self._outbox.queue_notice("info", message)
         return {"ok": True, "branch": branch.id}
 
@@ -534,6 +534,7 @@ class Room:
             if forks:
                 branch = self.branches.fork(branch, at)
             violations_before = len(branch.simulation.violations)
+            time_before = branch.simulation.now_us
             is_first_command = branch.first_command is None and branch.parent is not None
             events = branch.simulation.do(request.command)
         if forks:
@@ -544,7 +545,10 @@ class Room:
         elif is_first_command:
             self._outbox.queue_branch(branch)
         self._player.after_command(
-            branch, len(branch.simulation.violations) > violations_before, now
+            branch,
+            now,
+            jumped=branch.simulation.now_us != time_before,
+            violated=len(branch.simulation.violations) > violations_before,
         )
         if request.by_student:
             position = self.classroom.position

@@ -52,6 +52,15 @@ def test_missed_ticks_are_skipped() -> None:
     assert playback.is_due(100.0 + TICK)
 
 
+def test_higher_rate_shortens_the_pending_tick() -> None:
+    playback = Playback()
+    playback.start(0.0, 0, 0.05)
+    playback.schedule_tick(0.0)
+    assert not playback.is_due(TICK)
+    playback.start(0.0, 0, 10.0)
+    assert playback.is_due(TICK)
+
+
 def test_no_tick_is_due_while_paused() -> None:
     playback = Playback()
     assert not playback.is_due(1e9)

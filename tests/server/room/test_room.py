@@ -15,9 +15,17 @@ from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.room import player
 from raftviz.server.room.room import Room
-from raftviz.server.wire.requests import HistoryPoint, Pause, Play
+from raftviz.server.wire.requests import Do, HistoryPoint, Pause, Play
 from raftviz.simulation import Simulation
-from tests.server.room_helpers import Screen, manual, sandbox, screen_of, wire, write_request
+from tests.server.room_helpers import (
+    RoomHarness,
+    Screen,
+    manual,
+    sandbox,
+    screen_of,
+    wire,
+    write_request,
+)
 from tests.server.room_helpers import make_harness as around
 
 
@@ -196,6 +204,64 @@ def test_playback_does_not_catch_up_on_missed_time(monkeypatch: pytest.MonkeyPat
     at = harness.room.active.simulation.now_us
     harness.update(after=0.1)
     assert harness.room.active.simulation.now_us - at == pytest.approx(1_000_000, abs=1_000)
+
+
+def run_for(harness: RoomHarness, seconds: float) -> int:
+    """Update a playing room whenever it asks, as its task does, and return the number of updates."""
+    end, updates = harness.now + seconds, 0
+    while (wait := harness.room.wait(harness.now)) is not None and harness.now + wait < end:
+        harness.update(after=wait)
+        updates += 1
+    harness.now = end
+    return updates
+
+
+@pytest.mark.parametrize("rate", [0.01, 0.05, 0.5])
+def test_slow_playback_updates_the_room_once_per_frame(rate: float) -> None:
+    harness = sandbox()
+    harness.request(Play(rate))
+    harness.messages.clear()
+    updates = run_for(harness, 3.0)
+    assert 30 <= updates == len(harness.sent("frame"))
+
+
+@pytest.mark.parametrize("rate", [0.5, 10])
+def test_busy_room_gets_25_ticks_per_second(rate: float) -> None:
+    ticks = itertools.count()  # Each tick uses up its time slice in one step.
+    start = start_sandbox({"nodes": 3, "seed": 7}, Limits())
+    harness = around(start.branch, start.session, Limits(), stopwatch=lambda: float(next(ticks)))
+    harness.request(Play(rate))
+    run_for(harness, 4.0)
+    assert harness.room.active.simulation.now_us >= 97 * player.SLICE_US
+
+
+def test_top_speed_is_reached_within_the_event_limit(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(player, "EVENTS_PER_TICK", 150)  # Enough for a short tick only.
+    harness = sandbox()
+    harness.request(Play(10))
+    run_for(harness, 1.0)
+    assert harness.room.active.simulation.now_us >= 9_590_000
+
+
+def test_commands_are_sent_at_once_and_do_not_delay_slow_playback() -> None:
+    harness = sandbox()
+    harness.do({"run_until": {"leader": True, "within": 5_000}})
+    harness.request(Play(0.05))
+    simulation = harness.room.active.simulation
+    start = simulation.now_us
+    for value in range(10):
+        run_for(harness, 1.05)
+        harness.room.submit(Do({"write": {"key": "x", "value": value}}, None), lambda _: None)
+        assert "frame" in [message.name for message in harness.update()]
+    assert simulation.now_us - start == pytest.approx(10.5 * 50_000, abs=5_000)
+
+
+def test_playback_continues_from_a_command_that_skips_time() -> None:
+    harness = sandbox()
+    harness.request(Play(0.05))
+    harness.do({"advance": 1_000})
+    run_for(harness, 1.0)
+    assert harness.room.active.simulation.now_us == pytest.approx(1_050_000, abs=5_000)
 
 
 def test_update_stops_at_the_end_of_its_time_slice() -> None:
