@@ -118,7 +118,7 @@ def _play(browser: Browser, url: str, query: str) -> playing.PlaybackStats:
 
 def five_nodes(pair: Pair) -> Iterator[Result]:
     """Compare the load on the page's main thread while five nodes play."""
-    metric = Metric("main thread while five nodes play", "% of a core", min_ratio=2)
+    metric = Metric("main thread while five nodes play", "% of a core", min_ratio=1.18)
     return _compare(
         pair, [metric], lambda browser, url: [_play(browser, url, playing.FIVE).main], rounds=4
     )

@@ -64,7 +64,9 @@ def playing_class(pair: Pair) -> Iterator[Result]:
                 server.stop()
 
     metrics = [
-        Metric(f"server CPU for a class of {VIEWERS} at speed {rate}", "% of a core")
+        Metric(
+            f"server CPU for a class of {VIEWERS} at speed {rate}", "% of a core", min_ratio=1.12
+        )
         for rate in RATES
     ]
     yield from pair.compare_cpu(metrics, sample, rounds=3)

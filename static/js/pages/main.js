@@ -67,6 +67,7 @@ import { createPhrases } from '../ui/phrases.js';
 import { createProgressBanner } from '../ui/progress.js';
 import { createTheme } from '../ui/theme.js';
 import { createViews } from '../views/index.js';
+import { skipBetweenEvents } from '../views/parts/between_events.js';
 import { notationLines, lineText } from '../views/notation.js';
 import { stepText } from '../views/parts/last_step.js';
 import { prefersReducedMotion } from '../views/parts/when_visible.js';
@@ -434,7 +435,7 @@ const parts = [
         }),
       ]
     : []),
-  ...(region ? [createAnnouncer(region, undefined, shownSuggestion, shownSituation, stepText)] : []),
+  ...(region ? [skipBetweenEvents(createAnnouncer(region, undefined, shownSuggestion, shownSituation, stepText))] : []),
 ];
 
 guardCharacterKeys();

@@ -245,10 +245,9 @@ export function createScrub(root, dispatch) {
     text(clock, model.lesson || model.live || length <= 0 ? '' : milliseconds(model.time));
     const limit = Math.max(model.reveal, model.seq);
     const count = model.lesson || length <= 0 ? 0 : firstAtLeast(model.marks, limit + 1, (each) => each.seq);
-    // While the run grows, the marks are placed again only when they have moved by about a pixel.
-    const key = count
-      ? [model.branch, bar.p0, Math.round(Math.log(length) * width), count, isPast, model.screen.hidden].join()
-      : '';
+    // While the run grows, the marks are placed again only when the last one, which moves fastest, has moved by a pixel.
+    const lastX = count && Math.round(toX(bar, model.marks[count - 1].p, width));
+    const key = count ? [model.branch, bar.p0, lastX, count, isPast, model.screen.hidden].join() : '';
     if (all || key !== layoutKey) {
       layoutKey = key;
       placeMarks(model, count);

@@ -18,6 +18,14 @@ test('only time has passed if a live run advances and nothing else changes', () 
   assert.equal(hasOnlyTimePassed(modelAt(2, { error: 'failed' }), modelAt(1)), false);
 });
 
+test('a frame from the server redraws the still views only if they could show its changes', () => {
+  const before = modelAt(1, { last: 5, branches: [{ now: 1 }], reached: null, situation: null });
+  const after = (fields) => ({ ...before, p: 2, last: 9, branches: [{ now: 2 }], ...fields });
+  assert.equal(hasOnlyTimePassed(after({}), before), true);
+  for (const fields of [{ branches: [{}, {}] }, { reached: 0.5 }, { situation: {} }])
+    assert.equal(hasOnlyTimePassed(after(fields), before), false, Object.keys(fields)[0]);
+});
+
 test('a comparison is reused only for the same two models', () => {
   const [first, second] = [modelAt(1), modelAt(2)];
   assert.equal(hasOnlyTimePassed(second, first), true);

@@ -74,6 +74,20 @@ test("a timeline mark's name is a sentence that contains its label", async () =>
   }
 });
 
+test("a growing timeline's marks move once they are a pixel off", async () => {
+  const model = (await committed()).model();
+  const root = document.createElement('div');
+  const scrub = createScrub(root, () => {});
+  const mark = model.marks.find(({ kind }) => kind === 'leader');
+  const positions = Array.from({ length: 100 }, (_, i) => {
+    scrub.update({ ...model, marks: [mark], scrub: { p0: 0, p1: mark.p * (10 + i / 50) } });
+    return Number(/[\d.]+/.exec(root.querySelector('.scrub-mark').style.transform));
+  });
+  const distance = positions[0] - positions[99];
+  assert.ok(distance > 1);
+  assert.ok(new Set(positions).size <= distance + 3);
+});
+
 test('the focused timeline keeps its value during playback', async () => {
   const room = await committed();
   const root = document.body.appendChild(document.createElement('div'));

@@ -9,6 +9,7 @@ import { stopFraction, wallBetween } from '../../../static/js/geometry/wall.js';
 import { svg } from '../../../static/js/lib/dom.js';
 import { ARRIVAL_GAP } from '../../../static/js/lib/presentation_gaps.js';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
+import { KEYFRAME_INTERVAL } from '../../../static/js/store/keyframes.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { createModel, createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
@@ -20,6 +21,7 @@ import { createStage } from '../../../static/js/views/stage/stage.js';
 import { createWall } from '../../../static/js/views/stage/wall.js';
 import { reducedMotion, useHappyDom } from '../happy_dom.js';
 import { recorded } from '../recorded.js';
+import { openRoom, request } from '../room_page.js';
 
 const never = () => 0;
 
@@ -256,4 +258,24 @@ test("the wall's label leaves free the places where messages stop", () => {
     const stop = routePoint(route, stopFraction(route, wall, layout.scale));
     assert.ok(!overlap(labelBox, { ...stop, width: 1, height: 1 }), lane);
   }
+});
+
+test('a heartbeat redraws no card, wherever the cursor is among the events that have arrived', async () => {
+  const room = await openRoom({ sandbox: { nodes: 5, seed: 1 } });
+  await room.run({ run_until: { leader: true } }, { write: { key: 'x', value: 1 } }, { advance: 200 });
+  const journal = room.store.journal();
+  let drawn = 0;
+  const cards = createNodes(svg('g'), svg('g'), never, (card) => (drawn += 1) && card.id);
+  const layout = computeLayout(room.model().nodes, { width: 1000, height: 700 });
+  const model = room.model();
+  const show = (seq) => cards.update({ ...model, view: journal.viewAt(seq), seq }, layout);
+  show(journal.last());
+  const start = journal.last();
+  assert.equal(drawn, 5);
+  while (journal.last() <= start + KEYFRAME_INTERVAL) {
+    const from = journal.last();
+    (await request({ command: { advance: 50 } })).frames.forEach(room.store.frame);
+    for (let seq = from + 1; seq <= journal.last(); seq += 1) show(seq);
+  }
+  assert.equal(drawn, 5);
 });
