@@ -44,6 +44,7 @@ def expect_notice(page: Page, language: str = "en", is_readable: bool = False) -
         ("/lesson/partition?step=3&lang=zh", False),
         ("/sandbox", False),
         ("/embed?lesson=election", False),
+        ("/possible?logs=S1:1,1,2;S2:1,1;S3:1", False),
         ("/docs/", True),
         ("/glossary?lang=zh", True),
         ("/nowhere", True),
