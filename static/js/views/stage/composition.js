@@ -58,6 +58,17 @@ export function composeStage(root, nameOf, interaction) {
   const messages = interaction?.createMessages(air) ?? createMessages(air, noop, noop);
   const chosen = createChosen(layers.chosen);
   const stops = createWallStops();
+  /** @type {Layout|null} */
+  let fitted = null;
+
+  /** Sizes the layers for a new layout. @param {Layout} layout */
+  function fit(layout) {
+    fitted = layout;
+    for (const each of [picture, dials]) attr(each, 'viewBox', `0 0 ${layout.width} ${layout.height}`);
+    for (const each of [picture, dials, air]) style(each, '--k', layout.scale);
+    style(root, '--min-height', `${layout.minHeight}px`);
+    attr(picture, 'data-arrangement', layout.arrangement);
+  }
 
   /**
    * @param {Model} model
@@ -66,10 +77,7 @@ export function composeStage(root, nameOf, interaction) {
    */
   function draw(model, size) {
     const layout = layouts(model, size);
-    for (const each of [picture, dials]) attr(each, 'viewBox', `0 0 ${layout.width} ${layout.height}`);
-    for (const each of [picture, dials, air]) style(each, '--k', layout.scale);
-    style(root, '--min-height', `${layout.minHeight}px`);
-    attr(picture, 'data-arrangement', layout.arrangement);
+    if (layout !== fitted) fit(layout);
     const partition = sides(
       model,
       layout,
