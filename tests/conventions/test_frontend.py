@@ -355,6 +355,40 @@ def test_spacing_font_sizes_and_radii_use_design_tokens() -> None:
     )
 
 
+CONDITION = re.compile(r":(?:has|not|nth-child)\([^()]*\)|:(?:is|where)\(([^()]*)\)")
+UNNAMED_TARGET = re.compile(r"HAS[^,]*[\s>+~][*:]")
+
+
+def flatten_selectors(selectors: str) -> str:
+    """Remove the parentheses from a selector list, and write HAS for each `:has()`."""
+
+    def flatten(found: re.Match[str]) -> str:
+        if found[1] is not None:
+            return found[1].strip().replace(",", " ")
+        return ":HAS" if re.search(":has|HAS", found[0]) else ":condition"
+
+    while CONDITION.search(selectors):
+        selectors = CONDITION.sub(flatten, selectors)
+    return selectors
+
+
+def test_selectors_name_the_elements_that_depend_on_has() -> None:
+    """One rule like `.a:has(.b) > *` makes Chromium restyle the page whenever a node is added."""
+    rarely_active = {"reflow.css", "report.css"}  # At 400% zoom, and in print.
+    assert_no_violations(
+        [
+            format_violation(
+                path, text.count("\n", 0, found.end()) + 1, "use a class or a tag after :has()"
+            )
+            for path in sheets()
+            if path.name not in rarely_active
+            for text in [code_of(path)]
+            for found in re.finditer(r"[^{};]+\{", text)
+            if UNNAMED_TARGET.search(flatten_selectors(found[0]))
+        ]
+    )
+
+
 def test_no_css_class_is_unused() -> None:
     """Scripts may build a class name from a fixed prefix, as in `layer-${name}`."""
     sources = [*page_files(), *(ROOT / "raftviz" / "drawing").glob("*.py")]
