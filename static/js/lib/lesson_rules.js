@@ -1,7 +1,7 @@
 /** The rule that each course lesson teaches. Its completion screen links to that rule. */
 
 /** @type {Readonly<Record<string, string>>} */
-export const LESSON_RULES = Object.freeze({
+export const LESSON_RULES = /* @__PURE__ */ Object.freeze({
   election: 'may_vote',
   'leader-crash': 'up_to_date',
   'two-sides': 'accept_term',

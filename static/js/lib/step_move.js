@@ -43,11 +43,11 @@ function heal(target) {
 }
 
 /**
- * The commands that count as a move, most notable first: faults and repairs, then whatever changes a log or a leader,
- * then reads.
- * @type {Array<Record<string, Describe>>}
+ * Lists the commands that count as a move, most notable first: faults and repairs, then whatever changes a log or a
+ * leader, then reads. They are in a function so that the first picture's script can leave them out.
+ * @returns {Array<Record<string, Describe>>}
  */
-const RANKS = [
+const rankedMoves = () => [
   {
     crash: onNode('lesson.move.crash'),
     restart: onNode('lesson.move.restart'),
@@ -91,7 +91,7 @@ export function stepMove({ start, end }, eventAt) {
     if (!event) return null; // A page has only the end of a very long run.
     if (event.kind === 'command') commands.push(event);
   }
-  for (const rank of RANKS) {
+  for (const rank of rankedMoves()) {
     for (const { seq, data } of commands) {
       const [[name, argument]] = Object.entries(data.command);
       if (Object.hasOwn(rank, name)) return rank[name](argument, eventAt(seq + 1)?.node ?? '');
