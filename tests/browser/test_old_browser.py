@@ -30,10 +30,10 @@ def expect_notice(page: Page, language: str = "en", is_readable: bool = False) -
     """Check that the page names the supported versions, and shows nothing else that is broken."""
     oldest = json.loads((ROOT / "package.json").read_text("utf-8"))["browserslist"]
     words = json.loads((ROOT / f"static/words/{language}.json").read_text("utf-8"))
-    notice = page.locator("#old-browser")
+    notice = page.locator("body > #old-browser")
     expect(notice).to_have_text(words["browser.old"].format(**dict(map(str.split, oldest))))
     expect(notice).to_be_in_viewport(ratio=1)
-    expect(page.locator("body")).to_be_visible(visible=is_readable)
+    assert bool(page.locator("body > :not(#old-browser):visible").count()) == is_readable
 
 
 @pytest.mark.parametrize(
@@ -55,6 +55,12 @@ def test_served_page_names_the_versions_that_work(
 ) -> None:
     page = open_in_old_browser(context, server.url + path)
     expect_notice(page, "zh" if "lang=zh" in path else "en", is_readable)
+
+
+def test_notice_outlasts_the_pages_own_scripts(context: Context, server: Server) -> None:
+    page = open_in_old_browser(context, f"{server.url}/lesson/election")
+    page.evaluate("document.body.innerHTML = '<p>The server is not responding.</p>'")
+    expect_notice(page)
 
 
 @pytest.mark.parametrize("feature", ["Array.prototype.toSorted", "CSS.registerProperty"])

@@ -44,7 +44,8 @@ def test_reason_is_the_deciding_clause(
     [
         ("wins", "votes > 9 and nodes > 1", [("false", "votes (2) > 9")]),
         ("wins", "votes || 1 / (votes - 2) > 0", [("true", "votes (2)")]),
-        ("wins", "!(votes < 1 or 3 < votes < nodes)", [("false", "votes (2) < 1"), ("false", "3 < votes (2) < nodes (4)")]),
+        ("wins", "!(votes < 1 or 3 < votes < nodes)",
+         [("false", "votes (2) < 1"), ("false", "3 < votes (2) < nodes (4)")]),
         ("wins", "1 / (votes - 2) > 0", [("formula", "1 / (votes (2) - 2) > 0")]),
         ("wins", "True and 1 < 2 or votes > 1", []),
         ("step_down", "not isLeader", [("true", "isLeader")]),

@@ -15,7 +15,16 @@ if (!isSupported) {
     return OLDEST_BROWSERS[browser];
   });
   notice.style.cssText = 'margin: 0; padding: 24px; background: #fff; color: #000; font: 18px/1.5 sans-serif';
-  // The notice is outside the body, so that the page's own scripts can neither replace it nor report other causes.
-  document.documentElement.insertBefore(notice, document.body);
-  if (!script.hasAttribute('data-readable')) document.body.style.setProperty('display', 'none', 'important');
+  var body = document.body;
+  var showNotice = function () {
+    if (notice.parentNode !== body) body.insertBefore(notice, body.firstChild);
+    if (script.hasAttribute('data-readable')) return;
+    body.style.setProperty('display', 'block', 'important');
+    Array.prototype.forEach.call(body.children, function (/** @type {HTMLElement} */ child) {
+      if (child !== notice) child.style.setProperty('display', 'none', 'important');
+    });
+  };
+  showNotice();
+  // The page's own scripts may still replace the body's contents, or report another cause.
+  new MutationObserver(showNotice).observe(body, { childList: true });
 }

@@ -20,7 +20,7 @@ from raftviz.server.room import branches, event_store
 from raftviz.server.room.room import Room
 from raftviz.server.storage import Database
 from raftviz.server.storage.sqlite import SCHEMA_VERSION
-from raftviz.server.wire.requests import Assign, Do, EndDetour, Fork, HistoryPoint
+from raftviz.server.wire.requests import Assign, Do, EndDetour, Fork, HistoryPoint, Pause
 from raftviz.server.wire.serialize import encode_event
 from tests.campaigns import campaign
 from tests.cleanup import close_later
@@ -87,6 +87,7 @@ def test_restart_after_a_kill_restores_everything_that_was_broadcast(
         next_server = stored.restart_after_kill(tmp_path / str(number))
         assert observable_state(next_server.load(room.id)) == observable_state(room)
     again = next_server.load(room.id)
+    stored.request(room, Pause())  # A restored room is paused.
     for request in (Do({"advance": 100}, None), Do(WRITE, None)):
         assert str(next_server.request(again, request)) == str(stored.request(room, request))
     assert list(again.active.encoded) == list(room.active.encoded)
