@@ -73,3 +73,15 @@ def test_phone_shows_the_strip_on_a_lessons_branch_and_beside_inspect(
             assert strip and sheet
             upper, lower = sorted((strip, sheet), key=lambda box: box["y"])
             assert upper["y"] + upper["height"] <= lower["y"] + 1
+
+
+def test_strip_leaves_a_phones_table_of_logs_room_for_an_entry(
+    open_room: Callable[..., Room],
+) -> None:
+    room = open_room("/sandbox")
+    room.resize(390, 664)
+    room.do("timeout: 'node1'", "advance: 100", "write: {key: 'x', value: 1}", "advance: 100")
+    room.page.keyboard.press("i")
+    room.page.get_by_role("tab", name="State").click()
+    for part in (".log-name", ".log-index"):
+        expect(room.page.locator(f"#panel-logs {part}").first).to_be_in_viewport(ratio=0.9)
