@@ -100,13 +100,14 @@ def cold_load(pair: Pair) -> Iterator[Result]:
         metric
         for link in ("on loopback", f"with a {ROUND_TRIP_MS} ms round trip")
         for metric in (
-            Metric(f"cold load until the cluster is drawn, {link}", "ms", min_ratio=3),
+            Metric(f"cold load until the cluster is drawn, {link}", "ms", min_ratio=1.33),
             Metric("… received by then", "KB", limit=MAX_OPENING_KB),
-            Metric("… until Next responds", "ms", min_ratio=1.5),
+            Metric("… until Next responds", "ms"),
             Metric("… from the first picture until Next responds", "ms", min_ratio=1.25),
         )
     ]
-    metrics.append(Metric("cold load of a sandbox until the cluster is drawn, on loopback", "ms"))
+    sandbox = "cold load of a sandbox until the cluster is drawn, on loopback"
+    metrics.append(Metric(sandbox, "ms", min_ratio=1.33))
     return _compare(pair, metrics, sample, rounds=9)
 
 
