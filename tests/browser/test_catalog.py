@@ -83,7 +83,8 @@ def test_lessons_can_be_searched_and_filtered(context: Contexts, server: Server)
     expect(page.get_by_role("link", name="选票瓜分", exact=True).first).to_be_visible()
     expect(field).to_have_value("split")
     scripts = [url for url in asked if re.search(r"\.js\b", url)]
-    assert [url for url in scripts if not re.search("-raftviz-(home|demo|site)", url)] == []
+    own = re.compile("-raftviz-(home|demo|site|old_browser)")
+    assert [url for url in scripts if not own.search(url)] == []
     assert [url for url in asked if "socket.io" in url] == []
 
 
