@@ -2,9 +2,9 @@
 
 1. At build time, `scripts/prerender.py` runs the page's own views in a simulated DOM, and writes
    the markup and the cluster's state to `static/prerendered/`.
-2. This module sends them with inline styles and one inline script, which the Content Security
-   Policy allows by hash.
-3. That script, `static/js/pages/opening.js`, applies the saved theme and lays out its own copy of
+2. This module sends them with inline styles and scripts, which the Content Security Policy
+   allows by hash.
+3. One script, `static/js/pages/opening.js`, applies the saved theme and lays out its own copy of
    the stage. It then requests the other scripts, the translations and the run, all at once.
 4. `static/js/opening/handover.js` replaces the markup with the views within one frame, and replays
    the clicks and key presses so far.

@@ -7,18 +7,18 @@
 var isSupported = 'DecompressionStream' in window && 'toSorted' in Array.prototype && 'registerProperty' in CSS;
 
 if (!isSupported) {
-  var script = /** @type {HTMLScriptElement} */ (document.currentScript);
+  var meta = /** @type {HTMLMetaElement} */ (document.querySelector('meta[name="old-browser"]'));
   var notice = document.createElement('p');
   notice.id = 'old-browser';
   notice.setAttribute('role', 'alert');
-  notice.textContent = String(script.getAttribute('data-text')).replace(/\{(\w+)\}/g, function (_, browser) {
+  notice.textContent = meta.content.replace(/\{(\w+)\}/g, function (_, browser) {
     return OLDEST_BROWSERS[browser];
   });
   notice.style.cssText = 'margin: 0; padding: 24px; background: #fff; color: #000; font: 18px/1.5 sans-serif';
   var body = document.body;
   var showNotice = function () {
     if (notice.parentNode !== body) body.insertBefore(notice, body.firstChild);
-    if (script.hasAttribute('data-readable')) return;
+    if (meta.hasAttribute('data-readable')) return;
     body.style.setProperty('display', 'block', 'important');
     Array.prototype.forEach.call(body.children, function (/** @type {HTMLElement} */ child) {
       if (child !== notice) child.style.setProperty('display', 'none', 'important');

@@ -43,7 +43,7 @@ def test_responses_have_security_headers(server: Server) -> None:
         headers = get(server, path).headers
         policy = headers["Content-Security-Policy"]
         assert "default-src 'self'" in policy
-        assert re.search(r"script-src 'self'( 'sha256-[^']+')?;", policy)
+        assert re.search(r"script-src 'self'( 'sha256-[^']+')*;", policy)
         assert "object-src 'none'" in policy
         assert "frame-ancestors 'self'" in policy
         assert f"ws://127.0.0.1:{server.port}" in policy
