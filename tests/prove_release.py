@@ -52,6 +52,8 @@ INTENDED: dict[str, str] = {
     r"\[(shows|hides)\]\[anyOf\]": "A step can show or hide the verdicts.",
     r"^\[/api/(search/|lessons).*\[(body|goal)\] was ": "Lessons are reworded.",
     r"\[stages\]\[\d\]\[scenes\]( had |\[\d+\]\[name\] was '(search|overlapping-batches)')": "Stages have more scenes.",
+    r"\[results\.xml\] had 34 items, and has 40": "Each of them is a test case.",
+    r"raftviz quiz .*\[feedback\] was .*wins with votes from": "One voter gives “a vote”.",
 }
 """Patterns of differences that break nothing, with the reason. Empty this after a release."""
 
