@@ -139,6 +139,8 @@ class NoteReader:
                 return False  # "DC1 A:", "DC1 B:" and "DC2 A:"
         elif not (_NAME_PREFIX.fullmatch(first) or second.isdigit()):
             is_proper = second.istitle() and not _ID.fullmatch(second)  # "San Jose:"
+            if first.istitle() and len(second) == 1 and second not in _ROLE_INITIALS:
+                is_proper = second.isupper() and all(len(each) > 1 for each in self._stems)
             is_like_others = second.rstrip(digits) in (each.rstrip(digits) for each in self._stems)
             if is_like_others or (is_unique and not is_proper):
                 return True  # "down S1:" or "Ann crashed:"

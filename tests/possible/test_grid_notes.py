@@ -163,6 +163,8 @@ def test_error_quotes_the_row_and_shows_one_that_works(kind: str, row: str, prot
         ("note", "Leader A: 1", "{};Follower B: 1;Follower C: 1"),
         ("note", "crashed S1: 1", "{};crashed S2: 1;S3: 1"),
         ("note", "S1 down: 1", "{};S2 up: 1;S3 up: 1"),
+        ("note", "Down A: 1", "{};B: 1;C: 1"),
+        ("note", "Ann L: 1", "{};Bob: 1;Cy: 1"),
         ("note", "S1 L: 1", "{};S2 F: 1;S3 F: 1"),
     ],
 )
@@ -170,6 +172,10 @@ def test_row_is_rejected_because_of_the_whole_grid(kind: str, row: str, grid: st
     with pytest.raises(ClusterError, check=is_error(f"grid.{kind}")) as caught:
         analyze(grid.format(row))
     assert_helps(caught.value, row, "raft")
+
+
+def test_lone_name_can_end_in_a_letter() -> None:
+    assert list(analyze("Site A: 1 1;Bob: 1;Cy: 1").given) == ["SiteA", "Bob", "Cy"]
 
 
 @for_each("text", ["(t3) 1 2;(t2) 1", "Follower (down): 1;Follower (t2): 1"])
