@@ -9,7 +9,7 @@ import pytest
 from raftviz import challenges
 from raftviz.challenges.judge import Judge
 from raftviz.challenges.rules import prepare
-from tests.challenges.test_builtin import (
+from tests.challenges.solutions import (
     BUILTIN,
     OTHER_SOLUTIONS,
     SETTLE,
