@@ -10,7 +10,7 @@ from typing import Any, NotRequired, TypedDict
 
 from raftviz.challenges.decisions import answer_of, find_message
 from raftviz.challenges.solutions import Solution, SolutionError
-from raftviz.engine.actions import RUNS_ALL, RUNS_MESSAGES_ONLY
+from raftviz.engine.core.commands import TIME_COMMANDS
 from raftviz.errors import Error, LessonError, LimitError
 from raftviz.lessons import Lesson
 from raftviz.lessons.challenge_reader import ROOT
@@ -27,9 +27,6 @@ MAX_COMMANDS = 1_000
 
 MAX_EVENTS = 20_000
 """Maximum number of events in an attempt, and in a challenge's own script."""
-
-WAITING = (*RUNS_MESSAGES_ONLY, *RUNS_ALL)
-"""The commands that only let time pass. They are always allowed, and are not moves."""
 
 
 class Question(TypedDict):
@@ -82,7 +79,7 @@ def as_solved(lesson: Lesson, solution: Solution) -> Lesson:
 
 def count_moves(commands: Iterable[Mapping[str, object]]) -> int:
     """Count the commands that do more than let time pass."""
-    return sum(next(iter(command)) not in WAITING for command in commands)
+    return sum(next(iter(command)) not in TIME_COMMANDS for command in commands)
 
 
 def best_moves(challenge: Challenge) -> int:
@@ -95,7 +92,7 @@ def check_allowed(rules: Rules, name: str) -> None:
     if rules["questions"]:
         if name != "decide":
             raise SolutionError(kind="solution.forbidden.node", name=name)
-    elif name not in (*rules["allow"], *WAITING, "run_to"):
+    elif name not in (*rules["allow"], *TIME_COMMANDS, "run_to"):
         raise SolutionError(kind="solution.forbidden", name=name, names=rules["allow"])
 
 

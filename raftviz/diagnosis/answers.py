@@ -18,6 +18,7 @@ from raftviz.diagnosis.situation import CommitLookup, situation
 from raftviz.diagnosis.summary import ClusterWait
 from raftviz.diagnosis.trials import Forecast, Trials
 from raftviz.engine.core.cluster import Cluster
+from raftviz.engine.core.commands import TIMER_COMMANDS, commands_where
 from raftviz.engine.core.events import Event
 from raftviz.protocols.bugs import OPTION as BUGS
 from raftviz.protocols.command_types import Command
@@ -32,10 +33,10 @@ from raftviz.protocols.waits import (
     phrase,
 )
 
-AUTOMATIC_COMMANDS = ("heartbeat", "timeout", "timer", "advance")
+AUTOMATIC_COMMANDS = (*TIMER_COMMANDS, "advance")
 """Commands whose effect also occurs on its own when timers are automatic."""
 
-REPAIR_COMMANDS = frozenset({"heal", "restart", "resume"})
+REPAIR_COMMANDS = frozenset(commands_where(lambda spec: spec.ends))
 
 HEAL: Command = {"heal": True}
 

@@ -11,9 +11,9 @@ from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, TypedDict, cast
 
-from raftviz.engine.actions import ACTIONS, RUNS_ALL, RUNS_MESSAGES_ONLY, STEPWISE
+from raftviz.engine.actions import ACTIONS, STEPWISE
 from raftviz.engine.core.cluster import NEVER, Cluster, StopReached
-from raftviz.engine.core.commands import ValidCommand
+from raftviz.engine.core.commands import COMMANDS, TIME_COMMANDS, ValidCommand
 from raftviz.engine.core.events import Event
 from raftviz.engine.core.loop import run_next, run_next_message, steps_until
 from raftviz.errors import CommandError, translatable_name
@@ -380,7 +380,7 @@ class Journal:
         be resumed from a keyframe alone.
         """
         name = entry.command.name if entry.command else None
-        if name is None or name in RUNS_ALL or name in RUNS_MESSAGES_ONLY:
+        if name is None or name in TIME_COMMANDS:
             return lambda: self.save_keyframe(cluster, in_progress=True)
         return None
 
@@ -460,7 +460,7 @@ def _resume(cluster: Cluster, entry: CommandLogEntry, until: int) -> None:
     Stop early on reaching event number `until`.
     """
     name = entry.command.name if entry.command else None
-    run = run_next_message if name in RUNS_MESSAGES_ONLY else run_next
+    run = run_next_message if name and COMMANDS[name].runs == "messages" else run_next
     while cluster.steps < entry.end_steps and cluster.last_seq < until:
         run(cluster)
 

@@ -7,7 +7,7 @@ import json
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, TypeVar, cast
 
-from raftviz.engine.actions.clients import CLIENT_COMMANDS
+from raftviz.engine.core.commands import CLIENT_COMMANDS, SELECTOR_COMMANDS
 from raftviz.explore.extensions import SIZED_OPTIONS
 from raftviz.explore.plan import plan_for
 from raftviz.explore.schedule import Schedule
@@ -116,11 +116,10 @@ def _variants(command: Command) -> Iterator[Command]:
     """Yield simpler or more general versions of `command`, for shrinking a failing schedule."""
     if "deliver" in command or "advance" in command:
         yield SETTLE
-    for kind in ("deliver", "drop", "duplicate"):
-        for selector in _broader(command[kind]) if kind in command else ():
-            variant = command.copy()
-            variant[kind] = selector
-            yield variant
+    ((name, argument),) = command.items()
+    if name in SELECTOR_COMMANDS:
+        for selector in _broader(cast("Selector", argument)):
+            yield cast("Command", {name: selector})
     if delay := command.get("delay"):
         for selector in _broader(delay["messages"]):
             yield {"delay": {**delay, "messages": selector}}
@@ -135,9 +134,8 @@ def _variants(command: Command) -> Iterator[Command]:
         yield {"heal": [heal["from"], heal["to"]]}
     if heal is not True:
         yield {"heal": True}
-    for name in CLIENT_COMMANDS:
-        if isinstance(request := command.get(name), dict) and "client" in request:
-            yield cast("Command", {name: _without(request, "client")})
+    if name in CLIENT_COMMANDS and isinstance(argument, dict) and "client" in argument:
+        yield cast("Command", {name: _without(argument, "client")})
 
 
 def _broader(selector: Selector) -> Iterator[MessageFilter]:
@@ -171,7 +169,7 @@ def _with_single_key(schedule: Schedule) -> Schedule:
     """Return `schedule` with every client request using the same key."""
     commands = copy.deepcopy(schedule.commands)
     for command in commands:
-        for name in ("write", "read", "cas", "delete"):
-            if name in command:
-                command[name]["key"] = "x"
+        ((name, argument),) = command.items()
+        if name in CLIENT_COMMANDS and isinstance(argument, dict) and "key" in argument:
+            argument["key"] = "x"
     return Schedule(schedule.cluster, commands)

@@ -8,6 +8,7 @@ from functools import lru_cache, partial
 from typing import Any, NoReturn
 
 from raftviz.engine.core import rng
+from raftviz.engine.core.commands import commands_where
 from raftviz.errors import ClusterError, CommandError
 from raftviz.lab import clock, faults, wire
 from raftviz.lab.messages import ProgramMessage
@@ -34,7 +35,7 @@ from raftviz.protocols.waits import Situation, Wait
 from raftviz.simulation import PROTOCOLS
 from raftviz.utils.immutable import replace
 
-UNSUPPORTED = ("retry", "client", "inject", "option", "duel")
+UNSUPPORTED = commands_where(lambda spec: spec.builtin_only)
 """Commands that a program cannot take. In particular, requests are never resent."""
 
 MAX_CACHED_CHARACTERS = 1000

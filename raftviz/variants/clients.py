@@ -11,7 +11,7 @@ import copy
 from collections.abc import Iterator
 from typing import cast
 
-from raftviz.engine.actions.clients import CLIENT_COMMANDS
+from raftviz.engine.core.commands import CLIENT_COMMANDS
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error, translatable_name
 from raftviz.protocols import event_data as ev
@@ -159,4 +159,4 @@ class ClientTranslator:
 
 def _request_args(command: Command) -> RequestArgs:
     """Return the argument of a client request command other than `sync`."""
-    return cast("RequestArgs", next(command[name] for name in CLIENT_COMMANDS if name in command))
+    return cast("RequestArgs", next(iter(command.values())))

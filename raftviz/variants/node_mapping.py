@@ -7,30 +7,14 @@ same node as the fault that it ends.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Final, Literal
+from typing import cast
 
+from raftviz.engine.core.commands import COMMANDS, Outage
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.command_types import Command
 from raftviz.protocols.description import leading_roles
 from raftviz.simulation import Simulation
-
-FAULT_COMMANDS: Mapping[Literal["crash", "wipe", "isolate", "pause"], str] = {
-    "crash": "down",
-    "wipe": "down",
-    "isolate": "cut off",
-    "pause": "paused",
-}
-"""Commands that make a node unavailable, and the resulting condition."""
-RECOVERY_COMMANDS: Mapping[Literal["restart", "heal", "resume"], str] = {
-    "restart": "down",
-    "heal": "cut off",
-    "resume": "paused",
-}
-"""Commands that make a node available again, and the condition they end."""
-TIMER_COMMANDS: Final = ("timeout", "heartbeat")
-"""Commands that fire a timer on the named node."""
 
 
 class NodeMapping:
@@ -46,7 +30,7 @@ class NodeMapping:
         """The original run's leaders after event `_seen`, with their terms."""
         self._unavailable: dict[NodeId, NodeId] = {}
         """Unavailable nodes in the original run, mapped to their counterparts in the variant."""
-        self._faults: set[tuple[NodeId, str]] = set()
+        self._faults: set[tuple[NodeId, Outage]] = set()
         self._named: dict[NodeId, NodeId] = {}
         """The mapping used by the last command that named any nodes."""
         self._named_by = 0
@@ -73,19 +57,19 @@ class NodeMapping:
                 self._end_fault(each, "cut off")
         if "partition" in command:
             return {"partition": self._sides(command["partition"], seq)}
-        mapped = command.copy()
-        for timer in TIMER_COMMANDS:
-            if timer in command:
-                mapped[timer] = self.counterpart(command[timer], seq)
-        for fault, condition in FAULT_COMMANDS.items():
-            if isinstance(node := command.get(fault), str):
-                mapped[fault] = self._unavailable[node] = self.counterpart(node, seq)
-                self._faults.add((node, condition))
-        for recovery, condition in RECOVERY_COMMANDS.items():
-            if isinstance(recovered := command.get(recovery), str):
-                mapped[recovery] = self._map(recovered, leads=False)
-                self._end_fault(recovered, condition)
-        return mapped
+        ((name, node),) = command.items()
+        spec = COMMANDS[name]
+        if not isinstance(node, str):
+            return command
+        if spec.starts:
+            mapped = self._unavailable[node] = self.counterpart(node, seq)
+            self._faults.add((node, spec.starts))
+        elif spec.ends:
+            mapped = self._map(node, leads=False)
+            self._end_fault(node, spec.ends)
+        else:
+            mapped = self.counterpart(node, seq) if spec.by_role else node
+        return cast("Command", {name: mapped})
 
     def _sides(self, sides: list[list[NodeId]], seq: int) -> list[list[NodeId]]:
         """Map a network partition to the rerun, whose leader takes the original leader's side.
@@ -138,9 +122,9 @@ class NodeMapping:
             node = replaced[node]
         return node
 
-    def _end_fault(self, node: NodeId, condition: str) -> None:
-        self._faults.discard((node, condition))
-        if not any((node, other) in self._faults for other in FAULT_COMMANDS.values()):
+    def _end_fault(self, node: NodeId, outage: Outage) -> None:
+        self._faults.discard((node, outage))
+        if all(other != node for other, _ in self._faults):
             self._unavailable.pop(node, None)
 
     def _leader_before(self, seq: int) -> NodeId | None:

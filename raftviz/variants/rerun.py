@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from types import MappingProxyType
 
 from raftviz.engine.core import settings
+from raftviz.engine.core.commands import COMMANDS
 from raftviz.engine.core.events import Event
 from raftviz.engine.core.spelling import normalize_options
 from raftviz.engine.journal import CommandLogItem
@@ -362,7 +363,7 @@ def _do(other: Simulation, replayed: CommandLogItem | None, end_us: int | None, 
     """
     assert replayed is not None
     command = replayed["command"]
-    if same or end_us is None or next(iter(command)) not in ("advance", "step", "run_until"):
+    if same or end_us is None or COMMANDS[next(iter(command))].runs != "all":
         other.redo(command, replayed.get("stop") if same else None)
     elif end_us > other.now_us:
         _advance(other, (end_us - other.now_us) / 1000)

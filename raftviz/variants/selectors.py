@@ -9,13 +9,12 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Final, cast
 
+from raftviz.engine.core.commands import SELECTOR_COMMANDS
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.command_types import Command, MessageFilter, Selector
 from raftviz.simulation import Simulation
 
-SELECTOR_COMMANDS: Final = ("deliver", "drop", "duplicate")
-"""Commands whose argument is a message selector."""
 STATE_CRITERIA: Final = ("term", "promised", "accepted")
 """Selector keys that have no equivalent in another protocol."""
 
@@ -40,13 +39,12 @@ class SelectorTranslator:
 
         `map_node` maps a node of the original run to its counterpart.
         """
-        translated = command.copy()
-        for name in SELECTOR_COMMANDS:
-            if name in command:
-                translated[name] = self._selector(command[name], map_node)
+        ((name, argument),) = command.items()
+        if name in SELECTOR_COMMANDS:
+            return cast("Command", {name: self._selector(cast("Selector", argument), map_node)})
         if delay := command.get("delay"):
-            translated["delay"] = {**delay, "messages": self._selector(delay["messages"], map_node)}
-        return translated
+            return {"delay": {**delay, "messages": self._selector(delay["messages"], map_node)}}
+        return command
 
     def _selector(self, selector: Selector, map_node: Callable[[NodeId], NodeId]) -> Selector:
         """Convert a message selector of the original run for a rerun under another protocol.

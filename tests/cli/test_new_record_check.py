@@ -14,8 +14,8 @@ import yaml
 
 from raftviz import Simulation, lessons
 from raftviz.cli import main
+from raftviz.engine.core.commands import TIME_COMMANDS
 from raftviz.errors import LessonError
-from raftviz.lessons.execution.waits import TIME_COMMANDS
 from raftviz.session import Moment, SavedBranch, Session, dumps
 from tests.errors import is_error
 from tests.lessons.cached_runs import played as played_lesson

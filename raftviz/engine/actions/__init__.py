@@ -10,7 +10,7 @@ step, so that a caller can pause them.
 from __future__ import annotations
 
 import functools
-from collections.abc import Callable, Generator, Iterator, Sequence
+from collections.abc import Callable, Generator, Iterator
 from typing import Any, Literal
 
 from raftviz.engine.actions import clients, disks, duel, messages, network, options, propose, timers
@@ -248,6 +248,3 @@ ACTIONS: dict[str, Action] = {
     "option": options.option,
 }
 """The action for each command. Its argument has the type that `Command` declares for that name."""
-
-RUNS_MESSAGES_ONLY = ("settle",)
-RUNS_ALL: Sequence[str] = ("step", "advance", "run_until")

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from typing import Final
-
 from raftviz.engine.actions.guards import require_node, require_supported, require_unchanged_rules
 from raftviz.engine.actions.leader import current_leader, holds_elections, serving_node
 from raftviz.engine.core import requests
 from raftviz.engine.core.clients import DEFAULT_CLIENT, MAX_CLIENTS, Actor
 from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import Cluster
+from raftviz.engine.core.commands import CLIENT_COMMANDS
 from raftviz.errors import CommandError, LimitError, format_user_value, suggestion_params
 from raftviz.protocols.base import ClientRequest, NodeId
 from raftviz.protocols.command_types import (
@@ -21,9 +20,6 @@ from raftviz.protocols.command_types import (
     WriteArgs,
 )
 from raftviz.protocols.event_data import Operation
-
-CLIENT_COMMANDS: Final = ("write", "delete", "cas", "read", "sync", "retry")
-"""Client request commands, which can name their target node with `to`."""
 
 DEFAULT_TIMEOUT_MS = 500
 DEFAULT_TRIES = 10

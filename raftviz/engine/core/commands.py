@@ -1,4 +1,4 @@
-"""The table of cluster commands, with their argument schemas, help text and permissions.
+"""The table of cluster commands, with their argument schemas, help text and other facts.
 
 A command is a single-key mapping from its name to its argument, such as {"crash": "node1"}. This
 module validates only the structure. Actions check the rest, such as whether a node exists.
@@ -6,9 +6,9 @@ module validates only the structure. Actions check the rest, such as whether a n
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import dataclass
-from typing import Any, cast
+from collections.abc import Callable, Mapping
+from dataclasses import KW_ONLY, dataclass
+from typing import Any, Literal, cast
 
 from raftviz.errors import (
     CommandError,
@@ -78,35 +78,92 @@ PAIR = list_of(NODE, 2, 2)
 DISK = fields({"disk": NODE})
 ONE_WAY = fields({"from": NODE, "to": NODE})
 
+Outage = Literal["down", "cut off", "paused"]
+
 
 @dataclass(frozen=True, slots=True)
 class Spec:
-    """A command's argument schema, one-line help, example argument and required role."""
+    """A command's argument schema, one-line help, example argument, required role and other facts."""
 
     argument: Schema
     help: str
     example: object
     who: str = "presenter"
+    _: KW_ONLY
+    per_node: bool = False
+    """Whether a list means each node in turn. `isolate: [A, B]` could mean together."""
+    bare: bool = False
+    """Whether its name alone stands for its example."""
+    open_ended: bool = False
+    """Whether its schema accepts any spelling of an option or a role."""
+    admin: bool = False
+    """Whether a protocol has it only if its description's `admin_commands` list it."""
+    needs_timer: str = ""
+    """The timer that a protocol must have for the page to offer it."""
+    runs: Literal["all", "messages"] | None = None
+    """The scheduled items that it runs, if it only lets time pass."""
+    fires_timer: bool = False
+    """Whether it fires a timer early."""
+    request: bool = False
+    """Whether it is a client request, which can name its target node with `to`."""
+    retries: bool = False
+    """Whether it repeats requests, which may execute twice without sessions (dissertation §6.3)."""
+    beyond_model: bool = False
+    """Whether it is outside the crash-fault model (Raft §5.1), like forging a message."""
+    starts: Outage | None = None
+    """How it makes its node unavailable."""
+    ends: Outage | None = None
+    """The outage that it repairs."""
+    by_role: bool = False
+    """Whether Compare maps its node to the one with the same role. `starts` implies this."""
+    builtin_only: bool = False
+    """Whether a lab program cannot take it."""
+    needs_saves: bool = False
+    """Whether it makes sense only for a lab program that saves its state."""
+    skews_clock: bool = False
+    """Whether it makes a node's time differ from the cluster's. `fires_timer` implies this."""
+    harmless: bool = False
+    """Whether the lab still expects progress during it. `settle` holds back timers, so it is not."""
 
 
 COMMANDS: dict[str, Spec] = {
-    "timeout": Spec(NODE, "fire a node's election timer now", "node1"),
-    "heartbeat": Spec(NODE, "fire a leader's heartbeat timer now", "node1"),
+    "timeout": Spec(
+        NODE,
+        "fire a node's election timer now",
+        "node1",
+        per_node=True,
+        needs_timer="election",
+        fires_timer=True,
+        by_role=True,
+    ),
+    "heartbeat": Spec(
+        NODE,
+        "fire a leader's heartbeat timer now",
+        "node1",
+        per_node=True,
+        needs_timer="heartbeat",
+        fires_timer=True,
+        by_role=True,
+    ),
     "timer": Spec(
         fields({"node": NODE, "name": text(Part("shape.name-timer"), 40)}),
         "fire one of a node's timers by name",
         {"node": "node2", "name": "leader_contact"},
+        fires_timer=True,
     ),
     PROPOSE: Spec(
         fields({"node": NODE}, {"ballot": BALLOT, "value": scalar(), "key": KEY, "client": CLIENT}),
         "make a Paxos proposer start phase 1 with the proposal number `ballot` (default: its next "
         "one); in single-decree Paxos, `value` is what it wants to set `key` (default: x) to",
         {"node": "node1", "ballot": 2, "value": "A"},
+        admin=True,
     ),
     "duel": Spec(
         PAIR,
         "make two proposers duel: each starts a higher ballot before the other's proposal arrives",
         ["node1", "node2"],
+        needs_timer="election",
+        builtin_only=True,
     ),
     "deliver": Spec(
         SELECTOR,
@@ -124,16 +181,27 @@ COMMANDS: dict[str, Spec] = {
         MESSAGE,
         "deliver a handwritten message to its recipient",
         {"type": "RequestVote", "from": "node3", "to": "node1", "term": 9},
+        beyond_model=True,
+        builtin_only=True,
     ),
     "settle": Spec(
         TRUE,
         "deliver all in-flight messages and any that they trigger, without firing timers",
         True,
+        bare=True,
+        runs="messages",
+        skews_clock=True,
     ),
     "step": Spec(
-        integer(1, 10_000), "run the next n scheduled items, such as deliveries and timers", 5
+        integer(1, 10_000),
+        "run the next n scheduled items, such as deliveries and timers",
+        5,
+        runs="all",
+        harmless=True,
     ),
-    "advance": Spec(MS, "advance virtual time by a number of milliseconds", 250),
+    "advance": Spec(
+        MS, "advance virtual time by a number of milliseconds", 250, runs="all", harmless=True
+    ),
     "run_until": Spec(
         fields(
             {},
@@ -150,6 +218,9 @@ COMMANDS: dict[str, Spec] = {
         "advance virtual time until all the conditions hold, for at most `within` ms (default: 60,000); "
         "`elected` waits for a new leader, `committed` for a commit index, and `quiet` for an idle network",
         {"leader": True, "within": 2000},
+        open_ended=True,
+        runs="all",
+        harmless=True,
     ),
     "partition": Spec(
         list_of(list_of(NODE, 1, 9), 1, 9),
@@ -161,7 +232,9 @@ COMMANDS: dict[str, Spec] = {
         "partition the cluster into two sides of the given sizes, with the leader on the first side",
         [1, 2],
     ),
-    "isolate": Spec(NODE, "cut all of a node's links in both directions", "node1"),
+    "isolate": Spec(
+        NODE, "cut all of a node's links in both directions", "node1", starts="cut off"
+    ),
     "cut": Spec(
         either(PAIR, ONE_WAY),
         "cut a link in one or both directions",
@@ -171,6 +244,8 @@ COMMANDS: dict[str, Spec] = {
         either(TRUE, NODE, PAIR, ONE_WAY),
         "heal the whole network, a node's links, or a single link",
         True,
+        bare=True,
+        ends="cut off",
     ),
     "link": Spec(
         fields(
@@ -195,28 +270,79 @@ COMMANDS: dict[str, Spec] = {
         {"latency": [80, 160], "loss": 0.1},
     ),
     "crash": Spec(
-        NODE, "crash a node, which loses its volatile state but keeps its persistent state", "node1"
+        NODE,
+        "crash a node, which loses its volatile state but keeps its persistent state",
+        "node1",
+        per_node=True,
+        starts="down",
+        needs_saves=True,
     ),
-    "restart": Spec(NODE, "restart a crashed node from its persistent state", "node1"),
-    "wipe": Spec(NODE, "crash a node and erase its disk", "node1"),
-    "backup": Spec(NODE, "back up a node's disk, replacing any earlier backup", "node1"),
-    "restore": Spec(NODE, "restore a node's disk from its backup and restart the node", "node1"),
+    "restart": Spec(
+        NODE,
+        "restart a crashed node from its persistent state",
+        "node1",
+        per_node=True,
+        ends="down",
+    ),
+    "wipe": Spec(
+        NODE,
+        "crash a node and erase its disk",
+        "node1",
+        per_node=True,
+        beyond_model=True,
+        starts="down",
+        needs_saves=True,
+    ),
+    "backup": Spec(
+        NODE,
+        "back up a node's disk, replacing any earlier backup",
+        "node1",
+        per_node=True,
+        needs_saves=True,
+    ),
+    "restore": Spec(
+        NODE,
+        "restore a node's disk from its backup and restart the node",
+        "node1",
+        per_node=True,
+        beyond_model=True,
+        needs_saves=True,
+    ),
     "pause": Spec(
-        either(NODE, DISK), "pause a node or stall its disk, without losing any state", "node1"
+        either(NODE, DISK),
+        "pause a node or stall its disk, without losing any state",
+        "node1",
+        per_node=True,
+        starts="paused",
+        skews_clock=True,
     ),
-    "resume": Spec(either(NODE, DISK), "resume a paused node or a stalled disk", {"disk": "node1"}),
+    "resume": Spec(
+        either(NODE, DISK),
+        "resume a paused node or a stalled disk",
+        {"disk": "node1"},
+        per_node=True,
+        ends="paused",
+        skews_clock=True,
+    ),
     "clock": Spec(
         fields({"node": NODE, "rate": number(0.1, 10)}),
         "make a node's clock run fast (rate above 1) or slow (rate below 1)",
         {"node": "node2", "rate": 1.5},
+        skews_clock=True,
     ),
     "write": Spec(
         fields({"key": KEY, "value": scalar()}, {"to": NODE, "client": CLIENT}),
         "set a key; the request goes to the leader unless `to` is given",
         {"key": "x", "value": 1},
+        request=True,
+        harmless=True,
     ),
     "delete": Spec(
-        fields({"key": KEY}, {"to": NODE, "client": CLIENT}), "delete a key", {"key": "x"}
+        fields({"key": KEY}, {"to": NODE, "client": CLIENT}),
+        "delete a key",
+        {"key": "x"},
+        request=True,
+        harmless=True,
     ),
     "cas": Spec(
         fields(
@@ -224,6 +350,8 @@ COMMANDS: dict[str, Spec] = {
         ),
         "set a key if it has the `expected` value, or, without `expected`, if it does not exist",
         {"key": "x", "expected": 1, "value": 2},
+        request=True,
+        harmless=True,
     ),
     "read": Spec(
         fields(
@@ -236,56 +364,82 @@ COMMANDS: dict[str, Spec] = {
         ),
         "read a key; in Raft, `mode: follower` makes the follower `to` serve a linearizable read",
         {"key": "x", "mode": "lease"},
+        request=True,
+        harmless=True,
     ),
     "sync": Spec(
         either(NODE, fields({}, {"to": NODE, "client": CLIENT})),
         "in ZAB, make a node catch up with its leader, without a quorum, before a local read",
         {"to": "node2", "client": "ann"},
+        request=True,
     ),
     "retry": Spec(
         fields({}, {"client": CLIENT, "to": NODE}),
         "resend a client's last request with the same serial number",
         {"client": "ann"},
+        request=True,
+        retries=True,
+        builtin_only=True,
     ),
     "client": Spec(
         fields({"client": CLIENT}, {"patience": MS, "tries": integer(1, 100)}),
         "make a client follow redirects and try another node after `patience` ms (default: "
         "500), for at most `tries` attempts (default: 10)",
         {"client": "ann", "patience": 150, "tries": 5},
+        retries=True,
+        builtin_only=True,
     ),
     "check": Spec(
         choice("linearizability"),
         "check whether the client history is linearizable",
         "linearizability",
+        bare=True,
+        harmless=True,
     ),
-    "snapshot": Spec(NODE, "take a snapshot and compact a node's log", "node1"),
-    "add_node": Spec(NODE, "add a member, creating the node if it does not exist", "node4"),
-    "remove_node": Spec(NODE, "remove a member", "node3"),
+    "snapshot": Spec(
+        NODE, "take a snapshot and compact a node's log", "node1", per_node=True, admin=True
+    ),
+    "add_node": Spec(
+        NODE, "add a member, creating the node if it does not exist", "node4", admin=True
+    ),
+    "remove_node": Spec(NODE, "remove a member", "node3", admin=True),
     "reconfigure": Spec(
         list_of(NODE, 1, 9),
         "change the membership to exactly these nodes",
         ["node1", "node2", "node4"],
+        admin=True,
     ),
     "force_new_cluster": Spec(
         NODE,
         "force a node to form a single-node cluster with its current log, as after the "
         "permanent loss of a majority",
         "node3",
+        admin=True,
+        beyond_model=True,
     ),
-    "transfer": Spec(fields({"to": NODE}), "transfer leadership to another node", {"to": "node2"}),
+    "transfer": Spec(
+        fields({"to": NODE}), "transfer leadership to another node", {"to": "node2"}, admin=True
+    ),
     "option": Spec(
         any_fields("{name: value}", {"node": NODE}),
         "change protocol options on all nodes, or only on `node`",
         {"pre_vote": True},
+        open_ended=True,
+        builtin_only=True,
     ),
 }
 
 
-ADMIN_COMMANDS = (
-    *(PROPOSE, "snapshot", "transfer"),
-    *("add_node", "remove_node", "reconfigure", "force_new_cluster"),
-)
-"""The commands that a protocol has only if its description lists them."""
+def commands_where(has_fact: Callable[[Spec], object]) -> tuple[str, ...]:
+    """Return the names of the commands whose `Spec` satisfies `has_fact`, in the table's order."""
+    return tuple(name for name, spec in COMMANDS.items() if has_fact(spec))
+
+
+ADMIN_COMMANDS = commands_where(lambda spec: spec.admin)
+CLIENT_COMMANDS = commands_where(lambda spec: spec.request)
+SELECTOR_COMMANDS = commands_where(lambda spec: spec.argument is SELECTOR)
+TIME_COMMANDS = commands_where(lambda spec: spec.runs)
+TIMER_COMMANDS = commands_where(lambda spec: spec.fires_timer)
 
 
 def available_commands(protocol: Description) -> list[str]:

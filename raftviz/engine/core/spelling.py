@@ -17,19 +17,13 @@ from raftviz.protocols.description import Description
 from raftviz.utils.coerce import to_builtin
 from raftviz.validation import Schema, match_keys, match_name, matching_alternative, predicate_for
 
-_ONLY_ARGUMENT = {"settle": True, "check": "linearizability"}
-_BARE_ARGUMENT = {**_ONLY_ARGUMENT, "heal": True}
-"""The argument of a command without one. An empty `heal:` is more likely a forgotten node."""
+_BARE_ARGUMENT = {name: spec.example for name, spec in COMMANDS.items() if spec.bare}
+_ONLY_ARGUMENT = {
+    name: each for name, each in _BARE_ARGUMENT.items() if "anyOf" not in COMMANDS[name].argument
+}
+"""The meaning of an empty argument. An empty `heal:` is more likely a forgotten node."""
 
-_PER_NODE = (
-    *("crash", "restart", "wipe", "backup", "restore", "pause", "resume"),
-    *("timeout", "heartbeat", "snapshot"),
-)
-"""Commands for which a list means each node in turn. `isolate: [A, B]` could mean together."""
 _MAX_NODES = 9
-
-_OPEN_ENDED = ("option", "run_until")
-"""Commands whose schema accepts any spelling of an option or a role."""
 
 _NUMBER = r"\d{1,9}(?:\.\d{1,6})?"
 _DURATION = re.compile(rf"({_NUMBER}) ?(ms|s)")
@@ -53,7 +47,7 @@ def normalize_command(command: object, protocol: Description) -> list[Any]:
         return [named]
     ((name, argument),) = named.items()
     argument = _ONLY_ARGUMENT.get(name) if argument is None else to_builtin(argument)
-    if name in _PER_NODE and _is_node_list(argument):
+    if COMMANDS[name].per_node and _is_node_list(argument):
         return [{name: node} for node in argument]
     if name == "option":
         return [{name: normalize_options(argument, protocol)}]
@@ -89,7 +83,7 @@ def _is_canonical(command: object) -> bool:
         return False
     ((name, argument),) = command.items()
     spec = COMMANDS.get(name)
-    return spec is not None and name not in _OPEN_ENDED and predicate_for(spec.argument)(argument)
+    return spec is not None and not spec.open_ended and predicate_for(spec.argument)(argument)
 
 
 def _with_names(value: Any, known: Collection[str]) -> Any:

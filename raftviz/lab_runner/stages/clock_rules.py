@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from raftviz.engine.core.clock import from_ms
+from raftviz.engine.core.commands import commands_where
 from raftviz.lab_runner.stages.failure import Finding, finding
 from raftviz.lab_runner.stages.scale import Scale
 from raftviz.lab_runner.stages.steps import CANDIDATE, FOLLOWER, LEADER, Observer, Step
@@ -21,8 +22,7 @@ POSTPONED_WAITS = 4
 A ticker that looks at a flag once per timeout may take two.
 """
 
-_CLOCK_COMMANDS = ("settle", "pause", "resume", "clock", "timeout", "heartbeat", "timer")
-"""Commands that make a node's time differ from the cluster's."""
+_CLOCK_COMMANDS = commands_where(lambda spec: spec.skews_clock or spec.fires_timer)
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,14 +11,14 @@ from dataclasses import dataclass
 from itertools import permutations
 
 from raftviz.engine.core.clock import from_ms
+from raftviz.engine.core.commands import commands_where
 from raftviz.engine.core.network import link_name
 from raftviz.lab_runner.stages.failure import Finding, finding
 from raftviz.lab_runner.stages.scale import ELECTION, Scale
 from raftviz.lab_runner.stages.steps import CANDIDATE, FOLLOWER, LEADER, Observer, Step
 from raftviz.protocols import event_data as ev
 
-HARMLESS_COMMANDS = ("advance", "step", "run_until", "write", "delete", "cas", "read", "check")
-"""Commands that do not disturb a cluster. `settle` does, because it holds back timers."""
+HARMLESS_COMMANDS = commands_where(lambda spec: spec.harmless)
 
 SETTLING_WAITS = 2
 """The number of longest election timeouts for which a leader may still feel a past disturbance."""

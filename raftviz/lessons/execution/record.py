@@ -12,11 +12,11 @@ from dataclasses import dataclass, field
 from typing import Any, cast
 
 from raftviz import narrate
+from raftviz.engine.core.commands import TIME_COMMANDS
 from raftviz.engine.core.events import Event
 from raftviz.engine.journal import CommandLogItem
 from raftviz.errors import LessonError
 from raftviz.lessons.execution.waits import (
-    TIME_COMMANDS,
     Wait,
     WaitRewriter,
     committed_index,

@@ -11,6 +11,7 @@ from collections.abc import Callable, Generator, Sequence
 from contextlib import closing
 from dataclasses import dataclass
 
+from raftviz.engine.core.commands import TIME_COMMANDS
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error
 from raftviz.protocols import event_data as ev
@@ -18,8 +19,6 @@ from raftviz.protocols.command_types import Command
 from raftviz.protocols.description import leading_roles
 from raftviz.simulation import Simulation
 from raftviz.utils.generators import batches
-
-TIME_COMMANDS = ("advance", "step", "run_until", "settle")
 
 MAX_EVENTS = 20_000
 """Length of the longest run whose waits are rewritten."""

@@ -7,6 +7,7 @@ import json
 from collections.abc import Mapping
 from dataclasses import asdict
 
+from raftviz.engine.core.commands import commands_where
 from raftviz.i18n.catalogs import Template
 from raftviz.protocols.description import Description, Role, Rulebook, registered
 from raftviz.protocols.option_spec import OptionSpec
@@ -151,6 +152,5 @@ def _describe_role(role: Role) -> dict[str, object]:
 
 def _refused_commands(protocol: Description) -> list[str]:
     """Return the commands that the protocol rejects, or whose timer it does not have."""
-    timers = {"timeout": "election", "duel": "election", "heartbeat": "heartbeat"}
-    untimed = [command for command, timer in timers.items() if timer not in protocol.timers]
+    untimed = commands_where(lambda spec: spec.needs_timer not in ("", *protocol.timers))
     return [*protocol.unsupported, *untimed]

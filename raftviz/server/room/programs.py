@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, TypeGuard
 
+from raftviz.engine.core.commands import commands_where
 from raftviz.engine.core.events import Event
 from raftviz.errors import CommandError
 from raftviz.server.wire.broadcasts import Coverage
@@ -14,8 +15,7 @@ from raftviz.simulation import Simulation
 if TYPE_CHECKING:
     from raftviz.lab import Program, ProgramSimulation
 
-NEED_SAVES = ("crash", "wipe", "backup", "restore")
-"""Commands that make sense only for a program that saves its state."""
+NEED_SAVES = commands_where(lambda spec: spec.needs_saves)
 
 
 def _has_program(simulation: Simulation) -> TypeGuard[ProgramSimulation]:

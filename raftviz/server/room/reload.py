@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Mapping, Sequence
 
+from raftviz.engine.core.commands import TIME_COMMANDS
 from raftviz.engine.journal import CommandLogItem
 from raftviz.errors import CommandError, Error, LimitError, format_user_value
 from raftviz.server.room.branches import Branch, Branches
@@ -12,8 +13,6 @@ from raftviz.server.room.programs import faults, require_offered
 from raftviz.simulation import Simulation
 
 SLICE_US = 50_000
-
-_TIME_COMMANDS = ("advance", "run_until", "step", "settle")
 
 
 class Reload:
@@ -71,7 +70,7 @@ def _by_time(simulation: Simulation, entry: CommandLogItem) -> CommandLogItem:
     stop = entry.get("stop")
     if stop is None:
         return entry
-    if "command" in entry and not any(name in entry["command"] for name in _TIME_COMMANDS):
+    if "command" in entry and not any(name in entry["command"] for name in TIME_COMMANDS):
         return {"command": entry["command"]}
     events = simulation.event_log
     return {"run_to": events[min(stop, len(events)) - 1].time}
