@@ -11,6 +11,7 @@ import pytest
 import raftviz
 from raftviz import cli
 from raftviz.cli import replay, run
+from raftviz.server.app import DEFERRED_MODULES
 
 ROOT = Path(__file__).resolve().parent.parent
 HEAVY = {"raftviz.engine", "raftviz.lessons", "raftviz.narrate", "flask", "rich", "yaml"}
@@ -82,25 +83,6 @@ assert load_builtin.cache_info().currsize == 1
     assert loaded & {"redis", "requests", "websocket"} == set()
 
 
-UNUSED_BY_A_SANDBOX = {
-    "raftviz.challenges.rules",
-    "raftviz.drawing",
-    "raftviz.lab",
-    "raftviz.lessons",
-    "raftviz.paxos.waiting",
-    "raftviz.possible.analysis",
-    "raftviz.practice.question",
-    "raftviz.server.content.drafts",
-    "raftviz.server.content.library",
-    "raftviz.server.room.attempt",
-    "raftviz.server.room.variants",
-    "raftviz.server.sockets.class_requests",
-    "raftviz.variants",
-    "raftviz.zab.waiting",
-    "yaml",
-}
-
-
 def test_a_websites_raft_sandbox_imports_only_what_it_uses() -> None:
     loaded = modules_after("""
 import json
@@ -114,13 +96,13 @@ for name, message in [
     assert json.loads(host.handle(name, json.dumps(message)))["ok"]
     host.tick()
 """)
-    assert loaded & {*UNUSED_BY_A_SANDBOX, "raftviz.explore"} == set()
+    assert loaded & {*DEFERRED_MODULES, "raftviz.explore"} == set()
 
 
 @pytest.mark.integration
 def test_the_server_imports_at_startup_what_a_website_defers() -> None:
     loaded = modules_after("from raftviz.server import create_app; create_app()")
-    assert UNUSED_BY_A_SANDBOX - loaded == set()
+    assert set(DEFERRED_MODULES) - loaded == set()
 
 
 @pytest.mark.integration

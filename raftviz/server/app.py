@@ -58,12 +58,27 @@ PING_TIMEOUT_SECONDS = 8
 It is short so that a class learns quickly when the presenter's laptop goes to sleep.
 """
 
-_PRELOADED = (
+DEFERRED_MODULES = (
+    "raftviz.challenges.rules",
+    "raftviz.drawing",
+    "raftviz.lab",
+    "raftviz.lessons",
     "raftviz.paxos.waiting",
-    "raftviz.zab.waiting",
+    "raftviz.possible.analysis",
+    "raftviz.practice.question",
+    "raftviz.server.content.drafts",
+    "raftviz.server.content.library",
+    "raftviz.server.room.attempt",
+    "raftviz.server.room.variants",
     "raftviz.server.sockets.class_requests",
+    "raftviz.variants",
+    "raftviz.zab.waiting",
+    "yaml",
 )
-"""Modules that room code imports on first use, and no route imports. That would stall other rooms."""
+"""Modules that room code imports on first use, so that a website's sandbox starts without them.
+
+The server imports them at startup, because a later import would stall all its rooms.
+"""
 
 
 def create_app(
@@ -89,7 +104,7 @@ def create_app(
     The Socket.IO server is at `app.extensions["socketio"]`. Raises LessonError if a lesson cannot
     be loaded.
     """
-    for module in _PRELOADED:
+    for module in DEFERRED_MODULES:
         importlib.import_module(module)
     limits = limits or Limits()
     lesson_library = LessonLibrary(files=LessonFiles(lesson_files))
