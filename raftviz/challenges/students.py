@@ -91,16 +91,12 @@ def class_folders(paths: Sequence[str]) -> dict[str, bool]:
                 contents[folder].add(inner)
     classes = {folder for folder, students in contents.items() if _is_class(students)}
     certain = courses & classes
-    courses |= _course_with_subfolders(paths)
+    # A course's folder around the whole download may have a plainly named subfolder per student.
+    roots = {path.partition("/")[0] for path in paths}
+    subfolders = {path.split("/", 2)[1] for path in paths if path.count("/") > 1}
+    if len(roots) == 1 < len(subfolders):
+        courses.update(filter(_COURSE.match, roots))
     return {folder: folder in certain for folder in sorted(courses | classes)}
-
-
-def _course_with_subfolders(paths: Sequence[str]) -> set[str]:
-    """Return the folder around a whole download, if it is like a course and has several subfolders."""
-    parts = [path.split("/", 2) for path in paths]
-    outermost = {each[0] for each in parts}
-    subfolders = {each[1] for each in parts if len(each) == 3}
-    return set(filter(_COURSE.match, outermost)) if len(outermost) == 1 < len(subfolders) else set()
 
 
 def _candidates(paths: Sequence[str]) -> list[list[Student]]:

@@ -29,7 +29,6 @@ from raftviz.protocols.base import NodeId, Value
 from raftviz.protocols.description import Description, leading_roles
 from raftviz.protocols.quorums import Quorums
 from raftviz.protocols.rules import Rules
-from raftviz.protocols.waits import WaitPhrase
 from raftviz.raft.node import RaftNode
 from raftviz.raft.waiting.outlook import Outlook, find_outlook
 from raftviz.utils import files
@@ -282,11 +281,6 @@ class SimulationQueries:
         Unlike `waiting`, this runs no trials. It is not a public interface.
         """
         return _summarize(*self._moment_to_diagnose(at))
-
-    def situation_phrase(self, at: int | None = None) -> WaitPhrase | None:
-        """Return the headline of `summary`, if there is one. It is not a public interface."""
-        summary = self.summary(at)
-        return summary.said[0] if summary else None
 
     def summaries(
         self, first: int, last: int, is_change: Callable[[Event], bool]
