@@ -14,7 +14,7 @@ from raftviz.utils.yielding import yield_between
 
 @dataclass(slots=True)
 class _Term:
-    """What happened in one term."""
+    """The election and the appends of one term."""
 
     leader: str | None = None
     voters: set[str] = field(default_factory=set)

@@ -1,4 +1,4 @@
-"""What the tests do in a browser that WebDriver controls, whichever protocol it speaks."""
+"""Test actions in a browser that WebDriver controls, independent of its protocol."""
 
 from __future__ import annotations
 

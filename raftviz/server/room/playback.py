@@ -76,7 +76,7 @@ class Playback:
         self._virtual = virtual_us
 
     def fall_behind(self, now: float, virtual_us: int) -> None:
-        """Drop the lag of a tick that ran out of its budget, and use short ticks for a while.
+        """Drop the lag of a tick that exceeded its budget, and use short ticks for a while.
 
         The budget is per tick, so long ticks would lower the speed that a busy room can reach.
         """

@@ -8,7 +8,7 @@ import { arrowEndTime } from '../views/parts/diagram.js';
 /** @import { Journal } from '../store/journal.js' */
 
 /**
- * Copies a run that may go on playing. The page's model shares the journal's lists, which grow and lose old events.
+ * Copies a run that may keep playing. The page's model shares the journal's lists, which grow and lose old events.
  * @param {Model} model The page's current model.
  * @param {Journal} live
  * @returns {{model: Model, journal: Journal}}
