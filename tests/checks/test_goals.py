@@ -6,8 +6,8 @@ import pytest
 
 from raftviz import Error, Simulation
 from raftviz.checks import GOALS, PROPERTIES, Expectation
+from tests.checks.runs import LEASES, faulty_run
 from tests.checks.stream import Stream, configuration
-from tests.checks.test_runs import LEASES, faulty_run
 
 
 def test_every_goal_has_unique_name_description_and_source() -> None:

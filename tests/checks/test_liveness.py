@@ -13,7 +13,7 @@ from raftviz.checks.liveness import PROPERTIES, answered_writes
 from raftviz.errors import ClusterError
 from raftviz.simulation import PROTOCOLS
 from tests.campaigns import campaign
-from tests.checks.test_runs import LEASES, faulty_run
+from tests.checks.runs import LEASES, faulty_run
 
 LEADER = "One leader in the end"
 STAY = "Answered writes stay"

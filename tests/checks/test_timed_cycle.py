@@ -7,7 +7,7 @@ from random import Random
 
 from raftviz.checks.linearizability.timed_history import check_history
 from raftviz.checks.linearizability.timed_operation import PENDING
-from tests.checks.test_timed_search import operation, outcomes
+from tests.checks.histories import operation, outcomes
 from tests.practice.history_claims import cycle_steps, is_true_cycle, operations_named
 
 INITIAL = "0"

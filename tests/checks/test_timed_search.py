@@ -9,41 +9,8 @@ from random import Random
 from raftviz.checks.linearizability.timed_history import check_history
 from raftviz.checks.linearizability.timed_operation import PENDING
 from raftviz.checks.linearizability.timed_search import MAX_VALUES
+from tests.checks.histories import apply, operation, outcomes
 from tests.practice.history_claims import operations_named
-
-
-def operation(op, value, start, end, **fields):
-    return {
-        "client": "A",
-        "op": op,
-        "key": "x",
-        "value": value,
-        "start": start,
-        "end": end,
-    } | fields
-
-
-def apply(each, held):
-    """Return the value after an operation, or None if its result is wrong there."""
-    if each["op"] == "read":
-        return held if each["value"] in (held, "?") else None
-    if each["op"] == "cas":
-        matches = held == each["expected"]
-        if each["end"] != PENDING and matches != each["ok"]:
-            return None
-        return each["value"] if matches else held
-    return held + each["value"] if each["op"] == "append" else each["value"]
-
-
-def outcomes(history, held, found=None):
-    """Yield what the `?` read returns in each valid order, or None if there is no such read."""
-    if all(each["end"] == PENDING for each in history):
-        yield found
-    for index, first in enumerate(history):
-        after = apply(first, held)
-        if after is not None and all(other["end"] > first["start"] for other in history):
-            rest = history[:index] + history[index + 1 :]
-            yield from outcomes(rest, after, held if first["value"] == "?" else found)
 
 
 def random_history(seed):

@@ -16,8 +16,7 @@ from raftviz.i18n.narration import Value, placeholders
 from raftviz.narrate import Sentence, catalog, describe_event, sentence, text
 from raftviz.narrate.formatting import property_name
 from raftviz.session import Session
-from tests.checks.histories import parse_script
-from tests.checks.test_linearizability import ILLEGAL
+from tests.checks.histories import ILLEGAL, parse_script
 from tests.conventions.files import ROOT, nodes_of, protocol_files, python_files
 from tests.narrate.test_sentences import narrate_single_event
 from tests.tables import for_each
