@@ -15,45 +15,26 @@ from urllib.parse import quote
 
 import pytest
 
-from raftviz import Simulation, challenges, lessons, session
-from raftviz.challenges import MAX_SOLUTION_BYTES, Solution, extraction, grading, submissions
+from raftviz import challenges, lessons
+from raftviz.challenges import MAX_SOLUTION_BYTES, extraction, grading, submissions
 from raftviz.challenges.students import student_names
 from raftviz.cli import main
-
-SETUP = [{"timeout": "node1"}, {"settle": True}]
-MOVES = [{"isolate": "node1"}, {"timeout": "node2"}, {"settle": True}]
-CHALLENGE = {
-    "id": "mine",
-    "title": "Two leaders",
-    "summary": "A test.",
-    "cluster": {"nodes": 3, "timers": "manual"},
-    "challenge": {
-        "kind": "make",
-        "say": "Get two leaders.",
-        "setup": SETUP,
-        "allow": ["timeout", "isolate"],
-        "goals": [{"text": "Two leaders", "expect": {"count": {"at_least": 2, "state": "leader"}}}],
-        "success": "They have different terms.",
-        "solution": MOVES,
-    },
-}
-LINK = f"http://127.0.0.1:5000/challenge/mine#solution={Solution('mine', MOVES).to_link()}"
+from tests.cli.submissions import (
+    ADDRESS,
+    CHALLENGE,
+    FRAGMENT,
+    LINK,
+    MOVES,
+    SETUP,
+    WRONG,
+    runs,
+    saved_session,
+    solution,
+    word,
+    zipped,
+)
 
 Rows = dict[str, dict[str, str]]
-
-
-def solution(commands: list[object], challenge: str = "mine", **extra: object) -> str:
-    return json.dumps({**Solution(challenge, commands).to_json(), **extra})
-
-
-def saved_session(commands: list[object], forked: bool = False) -> str:
-    simulation = Simulation(nodes=3, timers="manual")
-    for command in commands:
-        simulation.do(command)
-    saved = session.save(session.Session.of(simulation))
-    if forked:
-        saved["branches"].append({**saved["branches"][0], "id": "b", "parent": "main", "at": 1})
-    return json.dumps(saved)
 
 
 @pytest.fixture
@@ -126,24 +107,6 @@ def test_each_file_gets_its_result(folder: Path, run: Callable[..., Rows]) -> No
     assert rows["Ann_7_onlinetext/text.html"]["student"] == "Ann"
 
 
-def zipped(members: dict[str, str | bytes], method: int = zipfile.ZIP_DEFLATED) -> bytes:
-    stream = io.BytesIO()
-    with zipfile.ZipFile(stream, "w", method) as archive:
-        for name, content in members.items():
-            archive.writestr(name, content)
-    return stream.getvalue()
-
-
-def word(*paragraphs: str) -> bytes:
-    body = "".join(f"<w:p>{each}</w:p>" for each in ("<w:t>Ann</w:t>", *paragraphs))
-    return zipped({"word/document.xml": f"<w:body>{body}</w:body>"})
-
-
-def runs(text: str, tag: str = "w:t") -> str:
-    pieces = (text[start : start + 7] for start in range(0, len(text), 7))
-    return "".join(f"<w:r><{tag}>{html.escape(each)}</{tag}></w:r>" for each in pieces)
-
-
 def grade_content(folder: Path, content: str | bytes) -> grading.Grade:
     path = folder / "file"
     path.write_bytes(content if isinstance(content, bytes) else content.encode())
@@ -153,10 +116,8 @@ def grade_content(folder: Path, content: str | bytes) -> grading.Grade:
 
 
 INDENTED = json.dumps(json.loads(solution(MOVES)), indent=2, sort_keys=True)
-ADDRESS, _, FRAGMENT = LINK.partition("#")
 SAFE_LINK = f"https://safelinks.example/?url={quote(LINK, safe='')}&data=05%7C01"
 PROOFPOINT = quote(LINK).replace("-", "%2D").replace("_", "%5F").replace("%", "-").replace("/", "_")
-WRONG = f"{ADDRESS}#solution={Solution('mine', []).to_link()}"
 HANDED_IN: dict[str, str | bytes] = {
     "name above": f"Ann <ann@example.org> {{3}}\n```json\n{INDENTED}\n```\nThanks",
     "session below a name": f"Ann\n{saved_session(SETUP + MOVES)}",

@@ -11,7 +11,7 @@ import pytest
 from raftviz.challenges import downloads
 from raftviz.cli import main
 from raftviz.errors import Error
-from tests.cli.test_grade import CHALLENGE, LINK, MOVES, WRONG, runs, solution, word, zipped
+from tests.cli.submissions import CHALLENGE, LINK, MOVES, WRONG, runs, solution, word, zipped
 
 MOODLE: dict[str, str | bytes] = {
     "Ann Lee_7_assignsubmission_file/a.json": solution(MOVES),

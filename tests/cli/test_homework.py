@@ -9,7 +9,6 @@ import struct
 import zipfile
 import zlib
 from collections.abc import Callable
-from functools import cache
 from pathlib import Path
 from unicodedata import normalize
 
@@ -19,12 +18,13 @@ from raftviz import Error, challenges
 from raftviz.challenges.students import student_names
 from raftviz.cli import main
 from raftviz.i18n.console import console_text
-from tests.cli.test_grade import (
+from tests.cli.submissions import (
     CHALLENGE,
     LINK,
     MOVES,
     SETUP,
     WRONG,
+    best,
     saved_session,
     solution,
     word,
@@ -50,11 +50,6 @@ LAYOUTS = {
     "moodle": ("_assignsubmission_file/a", "_assignsubmission_file_a", "_onlinetext/hw_10_20_a"),
     "canvas": ("_98765_a.txt", "_text.html", "_98766_hw/src/a.txt", "_98767_hw/lab_1_22_a.txt"),
 }
-
-
-@cache
-def best(name: str) -> str:
-    return json.dumps(challenges.best_solution(challenges.builtin()[name]).to_json())
 
 
 @pytest.fixture(autouse=True)

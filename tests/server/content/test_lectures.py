@@ -14,8 +14,7 @@ from raftviz.cli import main
 from raftviz.lessons.chapters import ORDER, number_of
 from raftviz.lessons.course.exercises import EXERCISES, exercises
 from raftviz.lessons.course.lectures import lecture_plans
-from tests.cli.test_grade import zipped
-from tests.cli.test_homework import best
+from tests.cli.submissions import best, zipped
 from tests.server.process import DEADLINE, Server
 
 
