@@ -24,6 +24,8 @@ class Question:
     votes: dict[str, int] = field(default_factory=dict)
     round: int = 1
     """The round, from 1."""
+    follows: int | None = None
+    """The id of the previous round. It is None in a first round, and in storage before format 6."""
     changes: int = 0
     """Number of votes cast, including changed votes."""
     unsaved_voters: set[str] = field(default_factory=set)
@@ -114,15 +116,20 @@ class Questions:
         """Return the rounds grouped by question."""
         return list({each.rounds[0].id: list(each.rounds) for each in self}.values())
 
-    def add(self, definition: PollDefinition, round_number: int = 1) -> Question:
-        """Open a new question or round without showing it."""
-        number = self.latest.id + 1 if self.latest else 1
-        return self._append(Question(number, definition, round=round_number))
+    def add(self, definition: PollDefinition, previous: Question | None = None) -> Question:
+        """Open a new question, or the round after `previous`, without showing it."""
+        question = Question(self.latest.id + 1 if self.latest else 1, definition)
+        if previous:
+            question.round, question.follows = previous.round + 1, previous.id
+        return self._append(question)
 
     def _append(self, question: Question) -> Question:
-        if question.round > 1:
+        if question.round > 1 and question.follows is None:
+            # Guess as 0.7.0 did, so that a stored class keeps its report.
             same = (each for each in reversed(list(self)) if each.definition == question.definition)
-            question.earlier = next((each.rounds for each in same), ())
+            question.follows = next((each.id for each in same), None)
+        if previous := self.find(question.follows):
+            question.earlier = previous.rounds
         self._questions[question.id] = question
         return question
 
@@ -160,7 +167,7 @@ class Questions:
         if question.round >= MAX_ROUNDS:
             raise RequestError(ErrorCode.LIMIT, kind="question.rounds", most=str(MAX_ROUNDS))
         question.open = False
-        self.shown = self.add(question.definition, question.round + 1)
+        self.shown = self.add(question.definition, question)
         return self.shown
 
     def close(self, number: int) -> Question:

@@ -19,6 +19,7 @@ from collections.abc import Sequence
 from typing import Literal, NamedTuple, NotRequired, TypedDict
 
 from raftviz.server.room.polls import Question, Questions
+from raftviz.server.room.released_digests import RELEASED_DIGESTS
 from raftviz.server.wire.broadcasts import ClassProgress, ClassScreen, StepPoll
 from raftviz.server.wire.requests import Ask, Assign, PollDefinition, Position, Press
 
@@ -71,6 +72,13 @@ class LessonKey(NamedTuple):
 
     id: str
     steps: str
+    worded: str
+    """The digest with the questions' words, which every visit held before format 6."""
+
+    def matches(self, visit: Visit) -> bool:
+        """Return whether a visit was to a lesson with these steps."""
+        stored = visit["steps"]
+        return stored in (self.steps, self.worded) or RELEASED_DIGESTS.get(stored) == self.steps
 
 
 def screen_at(step: int | None) -> ClassScreen:
@@ -372,7 +380,7 @@ class Progress:
                 screen=self.screen, polls=self._polls, layers=self._layers, steps=left.steps
             )
         earlier = self._visits.pop(entered.id, None) if entered else None
-        if not (earlier and entered and earlier["steps"] == entered.steps):
+        if not (earlier and entered and entered.matches(earlier)):
             earlier = Visit(screen=screen_at(0), polls={}, layers=[], steps="")
         self._layers = earlier["layers"]
         self._return_to(earlier)

@@ -134,6 +134,8 @@ class Room:
         self.resumes = False
         """Whether playback resumes as soon as a presenter or helper connects."""
         self.session = session
+        self.library_match: tuple[SessionInfo, SessionInfo, bool] | None = None
+        """The room's and the library's session that were last compared, and whether they matched."""
         self.attempt = _new_attempt(session)
         """The attempt at the room's challenge, if it has one."""
         self.waiting = waiting

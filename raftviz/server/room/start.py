@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Literal
 
@@ -16,6 +17,7 @@ from raftviz.server.room.lecture import DRAFT_PREFIX
 from raftviz.server.room.polls import step_poll
 from raftviz.server.room.programs import program_info, require_writable
 from raftviz.server.room.progress import LessonKey
+from raftviz.server.wire.lessons import WireStep
 from raftviz.server.wire.responses import SessionInfo
 from raftviz.session import cluster
 from raftviz.simulation import Simulation
@@ -61,14 +63,35 @@ def lecture_id(session: SessionInfo) -> str:
 def lesson_key(session: SessionInfo) -> LessonKey | None:
     """Return what a class remembers a session's lesson by, or None if the session has no lesson.
 
-    The steps count as the same if they end at the same events and ask the same questions.
+    A draft's words count too, because its author may put another question in the same place.
     """
     if "lesson" not in session:
         return None
-    lesson = session["lesson"]
-    steps = [(each["end"], step_poll(each["index"], each)) for each in lesson["steps"]]
-    digest = hashlib.sha256(json.dumps(steps, sort_keys=True).encode()).hexdigest()[:16]
-    return LessonKey(lecture_id(session), digest)
+    steps = session["lesson"]["steps"]
+    worded = _digest([(each["end"], step_poll(each["index"], each)) for each in steps])
+    digest = steps_digest(steps) if library_lesson_id(session) else worded
+    return LessonKey(lecture_id(session), digest, worded)
+
+
+def steps_digest(steps: Sequence[WireStep]) -> str:
+    """Hash where a lesson's steps end and what they ask, however they are worded.
+
+    Stored classes and `RELEASED_DIGESTS` hold the result, so it must not change.
+    """
+    return _digest([(each["end"], question_shape(each)) for each in steps])
+
+
+def question_shape(step: WireStep) -> tuple[object, ...] | None:
+    """Return all that a step's question has apart from its words, or None if there is none."""
+    poll, prediction = step_poll(step["index"], step), step["predict"]
+    if poll is None:
+        return None
+    predicted = prediction and (prediction["field"], prediction["after"])
+    return poll["kind"], len(poll["choices"]), poll.get("right"), predicted
+
+
+def _digest(value: object) -> str:
+    return hashlib.sha256(json.dumps(value, sort_keys=True).encode()).hexdigest()[:16]
 
 
 def edition_id(session: SessionInfo) -> str:

@@ -5,10 +5,15 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from raftviz.errors import Error
-from raftviz.server.room.polls import step_poll
 from raftviz.server.room.room import Room
-from raftviz.server.room.start import edition_id, library_lesson_id
-from raftviz.server.wire.lessons import StepTexts, WireStep
+from raftviz.server.room.start import (
+    RoomStart,
+    edition_id,
+    library_lesson_id,
+    question_shape,
+    steps_digest,
+)
+from raftviz.server.wire.lessons import StepTexts
 from raftviz.session import digest
 
 if TYPE_CHECKING:
@@ -24,16 +29,23 @@ def matches_library(room: Room, library: LessonLibrary) -> bool:
         start = library.start(edition_id(room.session))
     except Error:  # The lesson no longer runs.
         return False
-    own, listed = lesson["steps"], start.session["lesson"]["steps"]
+    # Hashing two runs is too slow for every press, answer and join.
+    known = room.library_match
+    if not (known and known[0] is room.session and known[1] is start.session):
+        known = room.library_match = room.session, start.session, _has_steps_of(room, start)
+    return known[2]
+
+
+def _has_steps_of(room: Room, start: RoomStart) -> bool:
+    """Return whether a room has a lesson's steps, and also the run that its texts describe."""
+    own, listed = room.session["lesson"]["steps"], start.session["lesson"]["steps"]
     if own is listed:
         return True
-    if list(map(_question_shape, own)) != list(map(_question_shape, listed)):
-        return False
     run, listed_run = next(iter(room.branches)).simulation, start.branch.simulation
     if set(run.without_fixes) != set(listed_run.without_fixes):
-        return True  # Under earlier protocol rules, the same steps can have other events.
-    same_ends = [step["end"] for step in own] == [step["end"] for step in listed]
-    return same_ends and digest(run) == digest(listed_run)
+        # Under earlier protocol rules, the same steps can have other events.
+        return list(map(question_shape, own)) == list(map(question_shape, listed))
+    return steps_digest(own) == steps_digest(listed) and digest(run) == digest(listed_run)
 
 
 def translated_steps(room: Room, library: LessonLibrary, language: str) -> list[StepTexts] | None:
@@ -44,12 +56,3 @@ def translated_steps(room: Room, library: LessonLibrary, language: str) -> list[
     if language not in library.find(edition).texts:
         return None
     return library.texts(edition, language)["steps"]
-
-
-def _question_shape(step: WireStep) -> tuple[object, ...] | None:
-    """Return all that a step's question has apart from its words, or None if there is none."""
-    poll, prediction = step_poll(step["index"], step), step["predict"]
-    if poll is None:
-        return None
-    predicted = prediction and (prediction["field"], prediction["after"])
-    return poll["kind"], len(poll["choices"]), poll.get("right"), predicted

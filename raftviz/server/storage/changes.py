@@ -48,6 +48,7 @@ class SavedQuestion(TypedDict):
     asked: PollDefinition
     open: bool
     round: NotRequired[int]
+    follows: NotRequired[int | None]
 
 
 @dataclass(slots=True)
@@ -182,7 +183,10 @@ class Changes:
             return
         if known is None or known[0] != question.open:
             saved = SavedQuestion(
-                asked=question.definition, open=question.open, round=question.round
+                asked=question.definition,
+                open=question.open,
+                round=question.round,
+                follows=question.follows,
             )
             yield "question", self._room.id, question.id, json.dumps(saved)
         for voter in question.votes if known is None else question.unsaved_voters:

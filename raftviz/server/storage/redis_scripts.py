@@ -20,12 +20,13 @@ CODE = "raftviz:code:"
 PROCESS = "raftviz:process:"
 """A process's lease. The key exists while the process is alive."""
 
-FORMAT = 3
+FORMAT = 4
 """The format of a room's keys, in the field `format` of its hash. A room without it has format 1.
 
 Raise it whenever an older process would misread a room. Format 2 adds a class's progress, polls that
-are set aside and detours. Format 3 adds the layers and visits of the progress. All are optional, so
-`CLAIM` migrates a room by raising its number.
+are set aside and detours. Format 3 adds the layers and visits of the progress. Format 4 adds the id of
+a poll's previous round, and digests without wording in visits. All are optional, so `CLAIM` migrates a
+room by raising its number.
 """
 
 _IS_NEWER = f"""

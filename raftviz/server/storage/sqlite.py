@@ -19,7 +19,7 @@ from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.logs import one_line
 from raftviz.utils.yielding import yield_point
 
-SCHEMA_VERSION = 5
+SCHEMA_VERSION = 6
 
 MIN_SQLITE = (3, 24)
 """The first version with upserts. Before 3.35, an upsert must name its conflict target."""
@@ -126,7 +126,12 @@ _SCHEMA_5 = """
 -- drop them, and with them the polls that wait.
 """
 
-MIGRATIONS = {1: _SCHEMA_1, 2: _SCHEMA_2, 3: _SCHEMA_3, 4: _SCHEMA_4, 5: _SCHEMA_5}
+_SCHEMA_6 = """
+-- No table changes. questions.asked gains "follows", and a visit to a library lesson has a digest
+-- without wording. Earlier versions would mix up rounds, and start those lessons over.
+"""
+
+MIGRATIONS = {1: _SCHEMA_1, 2: _SCHEMA_2, 3: _SCHEMA_3, 4: _SCHEMA_4, 5: _SCHEMA_5, 6: _SCHEMA_6}
 """Migration script for each schema version, applied to the previous version.
 
 An empty file has version 0.

@@ -409,11 +409,9 @@ class RoomStore:
                 "SELECT who, choice FROM answers WHERE room = ? AND question = ?", room_id, number
             )
             stored: SavedQuestion = json.loads(asked)
-            found.append(
-                Question(
-                    number, stored["asked"], stored["open"], dict(votes), stored.get("round", 1)
-                )
-            )
+            question = Question(number, stored["asked"], stored["open"], dict(votes))
+            question.round, question.follows = stored.get("round", 1), stored.get("follows")
+            found.append(question)
         return Questions(found)
 
     def _assignments(self, room_id: str) -> Assignments:

@@ -161,6 +161,17 @@ def test_library_matches_a_room_only_if_no_more_than_words_changed(steps, matche
     assert matches_library(room, library_of(*steps)) is matches
 
 
+def test_runs_are_compared_once_for_each_session_and_edition(monkeypatch):
+    hashed = []
+    monkeypatch.setattr("raftviz.server.sockets.lesson_match.digest", hashed.append)
+    room, same, other = room_in(ELECT, LEADER), library_of(ELECT, LEADER), library_of(ELECT, NODES)
+    assert matches_library(room, same) and matches_library(room, same)
+    assert len(hashed) == 2
+    assert not matches_library(room, other)
+    room.session = other.start("mine").session
+    assert matches_library(room, other)
+
+
 def test_refused_move_lets_go_of_the_draft() -> None:
     room, entry = room_in(ELECT), PlannedLesson(id="draft:mine", title="Mine")
     room.classroom.lecture = Lecture([entry] * (MAX_VISITS + 1), [0] * MAX_VISITS)
