@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Generator, Iterator, Mapping
 
+from raftviz import VERSION
 from raftviz.errors import LessonError
 from raftviz.lessons.execution.legacy_rules import disabled_fixes
 from raftviz.lessons.format.document import LessonDocument, document_of
@@ -16,6 +17,9 @@ from raftviz.utils.yielding import yield_between
 
 _FIXES = "# raftviz-fixes: "
 """The start of a published lesson's last line. It is a comment, so earlier versions accept it."""
+
+_VERSION_LINE = f"# raftviz-version: {VERSION}\n"
+"""Lets a later version keep the defaults that a lesson was written for. It is new in 0.8.0."""
 
 
 def publishing(
@@ -41,9 +45,11 @@ def publishing(
         # List every protocol's fixes, because an edited copy keeps the line if its protocol changes.
         known = dict.fromkeys(fix for protocol in PROTOCOLS for fix in listed_fixes(protocol))
         fixes = [fix for fix in known if fix not in disabled_fixes(lesson)]
-        source += f"{_FIXES}{', '.join(fixes)}\n"
-        if len(source.encode()) <= max_bytes:
-            return source
+        last_line = f"{_FIXES}{', '.join(fixes)}\n"
+        # Sharing a link publishes its lesson again, so one that fit without the version still must.
+        for text in (source + _VERSION_LINE + last_line, source + last_line):
+            if len(text.encode()) <= max_bytes:
+                return text
     raise LessonError(kind="publish.large", file=lesson.file, most=max_bytes)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import lessons
+from raftviz import VERSION, lessons
 from raftviz.errors import LessonError
 from raftviz.lessons.publishing import publishing
 from raftviz.utils.generators import finish
@@ -67,3 +67,11 @@ def test_aliases_cannot_expand_beyond_the_limit(word: str) -> None:
     assert publish(text, 8_000)
     with pytest.raises(LessonError, match=r"would exceed the limit of 2,[09]00 bytes"):
         publish(text, 2_000 if word == "a" else 2_900)
+
+
+def test_version_is_recorded_unless_the_lesson_would_no_longer_fit() -> None:
+    text, line = HEAD + "steps: [title: A]", f"# raftviz-version: {VERSION}\n"
+    source = publish(text)
+    assert line in source
+    assert publish(source) == source
+    assert publish(text, len(source) - 1) == source.replace(line, "")

@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from raftviz import challenges, lessons
+from raftviz import VERSION, challenges, lessons
 from raftviz.lessons.publishing import publishing
 from raftviz.server import export
 from raftviz.server.app import create_http_app
@@ -73,7 +73,8 @@ def test_published_source_has_no_notes() -> None:
         "id": "first-vote",
         "title": "The first vote",
         "challenge": False,
-        "source": f"{SAMPLE}# raftviz-fixes: option-switch, stop-at-negative-index, ignore-client-zxid\n",
+        "source": f"{SAMPLE}# raftviz-version: {VERSION}\n"
+        "# raftviz-fixes: option-switch, stop-at-negative-index, ignore-client-zxid\n",
     }
 
 
