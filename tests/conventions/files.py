@@ -96,3 +96,20 @@ def matches(pattern: re.Pattern[str], files: list[Path], rule: str) -> list[str]
         for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1)
         if (found := pattern.search(line))
     ]
+
+
+STATIC = ROOT / "static"
+SCRIPTS = STATIC / "js"
+
+COMMENT = re.compile(r"/\*.*?\*/|(?<![:'\"])//[^\n]*", re.DOTALL)
+
+
+def scripts() -> list[Path]:
+    return [path for path in files_in(SCRIPTS) if path.suffix == ".js"]
+
+
+@cache
+def code_of(path: Path) -> str:
+    """Return a script with its comments blanked out, preserving line numbers."""
+    text = path.read_text(encoding="utf-8")
+    return COMMENT.sub(lambda found: re.sub(r"[^\n]", " ", found.group()), text)

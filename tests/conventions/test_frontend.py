@@ -8,22 +8,22 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator
-from functools import cache
 from graphlib import TopologicalSorter
 from pathlib import Path, PurePosixPath
 
 from tests.conventions.files import (
     ROOT,
+    SCRIPTS,
+    STATIC,
     assert_no_violations,
-    files_in,
+    code_of,
     format_violation,
     is_generated,
     matches,
+    scripts,
     tracked,
 )
 
-STATIC = ROOT / "static"
-SCRIPTS = STATIC / "js"
 NODE_MODULES = ROOT / "node_modules"
 
 # Maps each package to those it may import. Any package may import types.js, which has no code.
@@ -64,18 +64,6 @@ IMPORT = re.compile(
     r"""(?:^\s*(?:import|export)\b[^'"();]*?from\s*|^\s*import\s*|\bimport\()['"]([^'"]+)['"]""",
     re.MULTILINE,
 )
-COMMENT = re.compile(r"/\*.*?\*/|(?<![:'\"])//[^\n]*", re.DOTALL)
-
-
-def scripts() -> list[Path]:
-    return [path for path in files_in(SCRIPTS) if path.suffix == ".js"]
-
-
-@cache
-def code_of(path: Path) -> str:
-    """Return a script with its comments blanked out, preserving line numbers."""
-    text = path.read_text(encoding="utf-8")
-    return COMMENT.sub(lambda found: re.sub(r"[^\n]", " ", found.group()), text)
 
 
 def package_of(path: Path) -> str:

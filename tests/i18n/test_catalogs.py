@@ -27,12 +27,13 @@ from tests.conventions.files import (
     PACKAGE,
     ROOT,
     assert_no_violations,
+    code_of,
     files_in,
     format_violation,
     nodes_of,
     python_files,
+    scripts,
 )
-from tests.conventions.test_frontend import code_of, scripts
 
 UI_CATALOG_DIR = ROOT / "static" / "words"
 FILES = sorted(UI_CATALOG_DIR.glob("*.json"))
