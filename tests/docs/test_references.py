@@ -21,7 +21,7 @@ from raftviz.raft.rulebook import RULES
 from raftviz.simulation import PROTOCOLS
 from tests.conventions.files import ROOT
 from tests.docs.pages import anchors, rows, section
-from tests.engine.test_recorded_events import DIGESTS, faulty_run
+from tests.engine.runs import DIGESTS, faulty_run
 from tests.narrate import stories
 from tests.narrate.reasons import reasons
 

@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+import hashlib
+import json
 import random
 from typing import Any
 
 from raftviz import Error, Simulation
+from raftviz.engine.changes import advance, copy_view, empty_view
+from raftviz.engine.core.events import Event
 
 STORM: list[dict[str, Any]] = [
     {"run_until": {"leader": True}},
@@ -228,3 +232,42 @@ def lines(simulation: Simulation, *commands: dict[str, Any]) -> list[str]:
     for command in commands:
         simulation.do(command)
     return [line.split(": ", 1)[1][1:-1] for line in simulation.state_lines()]
+
+
+def fold(events, view=None):
+    view = empty_view() if view is None else view
+    for event in events:
+        changes = tuple((path, old, copy_view(new)) for path, old, new in event.changes)
+        advance(view, Event(event.seq, event.time, "", None, None, {}, changes))
+    return view
+
+
+DIGESTS = {
+    "raft": "705386b07f3e46ff",
+    "multipaxos": "fd1ddca7e7b9d82a",
+    "paxos": "fe5af1911a3dcf5e",
+    "zab": "244ab7e7440a9ab8",
+}
+FAULTS = (
+    ({"pause": {"disk": "node1"}}, {"resume": {"disk": "node1"}}),
+    ({"crash": "node2"}, {"restart": "node2"}),
+    ({"pause": "node3"}, {"resume": "node3"}),
+    ({"isolate": "node1"}, {"heal": True}),
+    ({"network": {"loss": 0.2, "duplicate": 0.2}}, {"clock": {"node": "node2", "rate": 1.5}}),
+)
+
+
+def faulty_run(sim: Simulation) -> Simulation:
+    """Write during each kind of fault, and return the simulation."""
+    sim.do({"client": {"client": "ann", "patience": 100, "tries": 3}})
+    sim.do({"advance": 600})
+    for value, commands in enumerate(FAULTS):
+        for command in commands:
+            sim.do(command)
+            sim.do({"write": {"key": "x", "value": value, "client": "ann"}})
+            sim.run_to(sim.now_us + 400_000)
+    return sim
+
+
+def digest(sim: Simulation) -> str:
+    return hashlib.sha256(json.dumps(dump(sim)).encode()).hexdigest()[:16]

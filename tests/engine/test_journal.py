@@ -10,14 +10,14 @@ import pytest
 
 from raftviz import Error, Simulation
 from raftviz.engine import journal
-from raftviz.engine.changes import advance, copy_view, empty_view, put
-from raftviz.engine.core.events import Event
+from raftviz.engine.changes import copy_view, empty_view, put
 from raftviz.errors import CommandError, LimitError
 from tests.campaigns import slow
 from tests.engine.runs import (
     STORM,
     UPHEAVAL,
     dump,
+    fold,
     storm,
     two_leaders_of_one_term,
     upheaval,
@@ -30,14 +30,6 @@ from tests.errors import is_error
 def frequent_keyframes(monkeypatch):
     """Take keyframes often enough that tests replay from many different positions."""
     monkeypatch.setattr(journal, "KEYFRAME_EVENTS", 40)
-
-
-def fold(events, view=None):
-    view = empty_view() if view is None else view
-    for event in events:
-        changes = tuple((path, old, copy_view(new)) for path, old, new in event.changes)
-        advance(view, Event(event.seq, event.time, "", None, None, {}, changes))
-    return view
 
 
 @pytest.mark.parametrize(

@@ -6,8 +6,6 @@ differently. If that is intended, add a session migration before you change a di
 
 from __future__ import annotations
 
-import hashlib
-import json
 from collections.abc import Callable
 from dataclasses import fields, replace
 
@@ -18,37 +16,7 @@ from raftviz.checks import Monitor
 from raftviz.engine.core.clients import Client
 from raftviz.engine.core.events import Event
 from raftviz.protocols.base import ClientRequest, Reply
-from tests.engine.runs import dump
-
-DIGESTS = {
-    "raft": "705386b07f3e46ff",
-    "multipaxos": "fd1ddca7e7b9d82a",
-    "paxos": "fe5af1911a3dcf5e",
-    "zab": "244ab7e7440a9ab8",
-}
-FAULTS = (
-    ({"pause": {"disk": "node1"}}, {"resume": {"disk": "node1"}}),
-    ({"crash": "node2"}, {"restart": "node2"}),
-    ({"pause": "node3"}, {"resume": "node3"}),
-    ({"isolate": "node1"}, {"heal": True}),
-    ({"network": {"loss": 0.2, "duplicate": 0.2}}, {"clock": {"node": "node2", "rate": 1.5}}),
-)
-
-
-def faulty_run(sim: Simulation) -> Simulation:
-    """Write during each kind of fault, and return the simulation."""
-    sim.do({"client": {"client": "ann", "patience": 100, "tries": 3}})
-    sim.do({"advance": 600})
-    for value, commands in enumerate(FAULTS):
-        for command in commands:
-            sim.do(command)
-            sim.do({"write": {"key": "x", "value": value, "client": "ann"}})
-            sim.run_to(sim.now_us + 400_000)
-    return sim
-
-
-def digest(sim: Simulation) -> str:
-    return hashlib.sha256(json.dumps(dump(sim)).encode()).hexdigest()[:16]
+from tests.engine.runs import DIGESTS, digest, faulty_run
 
 
 @pytest.mark.parametrize("protocol", DIGESTS)

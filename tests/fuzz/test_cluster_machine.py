@@ -25,7 +25,7 @@ from raftviz.checks import eventually
 from raftviz.engine.changes import empty_view
 from raftviz.engine.core.commands import COMMANDS, MESSAGE_TYPES
 from tests.campaigns import slow
-from tests.engine.test_journal import fold
+from tests.engine.runs import fold
 
 NODES = ["node1", "node2", "node3", "node4"]
 node = st.sampled_from(NODES)
