@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 
 from raftviz import Simulation
-from raftviz.narrate import catalog, describe_event, text
+from raftviz.narrate import catalog, text
+from tests.explanations.answers import narration
 from tests.paxos.hard_states import DROP, LED, STATES, build, write
 from tests.tables import for_each
 
@@ -14,14 +15,6 @@ PREDICTIONS = {
     "en": re.compile(r"\b(will|soon|never|for good|permanently|forever|lets \S+ know)\b"),
     "zh": re.compile("会到达|会晚|此后不再|不会再变|永远"),
 }
-
-
-def narration(sim: Simulation):
-    """Yield each visible event with its sentence."""
-    events = sim.events
-    for event in events:
-        if sentence := describe_event(event, lambda seq: events[seq - 1]):
-            yield event, sentence
 
 
 def assert_no_prediction(sim: Simulation) -> None:

@@ -8,14 +8,10 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.simulation import CORRECTED
+from tests.explanations.answers import COMMITTED, ELECT, WRITE, answer, run
 from tests.explanations.claims import is_time
 from tests.explanations.oracle import find_faults
 from tests.explanations.scenarios import SETTLE, Scenario
-
-ELECT = ({"timeout": "node1"}, SETTLE)
-WRITE = {"write": {"key": "x", "value": 1}}
-COMMITTED = (*ELECT, WRITE, SETTLE)
-"""node1 has committed an entry, and node2 holds it without knowing that."""
 
 VOIDING = {
     "wipe": [{"wipe": "node3"}],
@@ -24,17 +20,6 @@ VOIDING = {
     "force_new_cluster": [{"force_new_cluster": "node3"}],
     "bugs": [{"option": {"node": "node3", "bugs": ["retry-twice"]}}, {"option": {"bugs": []}}],
 }
-
-
-def run(*commands, **settings):
-    sim = Simulation(**settings)
-    for command in commands:
-        sim.do(command)
-    return sim
-
-
-def answer(sim, *about, at=None):
-    return next(each for each in sim.waiting(at) if each.about[: len(about)] == about)
 
 
 def keys(found):

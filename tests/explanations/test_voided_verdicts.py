@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from tests.explanations.test_shared import COMMITTED, answer, run
+from tests.explanations.answers import COMMITTED, answer, run
 
 
 @pytest.mark.parametrize("proposed", ["committed", "lost"])

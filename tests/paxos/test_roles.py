@@ -10,9 +10,9 @@ from raftviz import Simulation
 from raftviz.errors import OptionError
 from raftviz.narrate import describe_wait, text
 from tests.errors import is_error
+from tests.explanations.answers import narration
 from tests.explanations.campaign import findings
 from tests.explanations.scenarios import FIRST_ROLES_SEED
-from tests.explanations.test_paxos_narration import narration
 from tests.paxos.exams import (
     DROP,
     OVERWRITE,
