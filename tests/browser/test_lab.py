@@ -15,10 +15,9 @@ from raftviz.lab_runner import failure_file, reports
 from raftviz.server.export import run_page, session_page
 from raftviz.session import Session
 from tests.browser.room import CLOSED_ROOM, Room
+from tests.lab_tests.samples import NODE, RECORDING, TRACE, read
+from tests.lab_tests.scenes import failing
 from tests.lab_tests.scripted import Puppets, answer
-from tests.lab_tests.test_diagnosis import failing
-from tests.lab_tests.test_open import NODE
-from tests.lab_tests.test_saved_runs import RECORDING, TRACE, read
 from tests.narrate.program_runs import unanswered_trace
 from tests.server.process import Server
 

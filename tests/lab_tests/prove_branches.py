@@ -8,8 +8,7 @@ from raftviz.lab_runner import stages
 from tests.lab_tests.nodes import clocked
 from tests.lab_tests.nodes.raft import Json
 from tests.lab_tests.nodes.snapshots import SnapshotNode
-from tests.lab_tests.test_branches import TABLE
-from tests.lab_tests.test_stages import program
+from tests.lab_tests.scenes import TABLE, program
 
 
 class SavesAlways(SnapshotNode):

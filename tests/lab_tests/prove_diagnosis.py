@@ -14,8 +14,7 @@ from raftviz.lab_runner.grading import SEARCH_STAGE
 from raftviz.lab_runner.schedules import ProgramTarget, ProgramTrial
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes.clocked import Clocked
-from tests.lab_tests.test_diagnosis import TruncatesEagerly, VotesForLeader
-from tests.lab_tests.test_stages import program
+from tests.lab_tests.scenes import TruncatesEagerly, VotesForLeader, program
 
 SCHEDULES = 15
 

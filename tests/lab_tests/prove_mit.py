@@ -7,10 +7,8 @@ import shutil
 from pathlib import Path
 
 import pytest
-from find_go import find_recent_go
 
 from raftviz.cli import main
-from raftviz.lab_runner.mit import cache
 
 pytestmark = pytest.mark.timeout(1200)
 
@@ -27,22 +25,6 @@ MISTAKES = {
     "stale-snapshot": "3D",
 }
 FAILED, UNCHECKED = 1, 4
-
-
-@pytest.fixture
-def lab_test(tmp_path, monkeypatch, capsys):
-    """Return a function that tests a variant, and returns the exit status and the stages."""
-    monkeypatch.setenv("GO", find_recent_go())
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(cache, "user_cache_path", lambda *_, **__: tmp_path / "cache")
-    shutil.copytree(Path(__file__).with_name("mit") / "src", "src")
-
-    def run(variant, *options):
-        Path("src/raft1/variant.go").write_text(f'package raft\n\nconst variant = "{variant}"\n')
-        status = main(["lab", "test", "--mit", "src/raft1", "--json", *options])
-        return status, json.loads(capsys.readouterr().out)["stages"]
-
-    return run
 
 
 def first_failed(stages):

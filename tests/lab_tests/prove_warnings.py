@@ -9,8 +9,7 @@ import pytest
 from raftviz.lab_runner.grading import Settings, run_stages
 from tests.lab_tests.nodes import clocked, departing
 from tests.lab_tests.nodes.raft import Node
-from tests.lab_tests.prove_mit import lab_test  # noqa: F401
-from tests.lab_tests.test_stages import program
+from tests.lab_tests.scenes import program
 
 pytestmark = pytest.mark.timeout(1200)
 
@@ -78,7 +77,7 @@ def test_node_passes_with_a_warning(node: type[Node], check: str, has_clock: boo
     ],
     ids=["candidate", "step-5", "snapshot"],
 )
-def test_mit_solution_passes_with_a_warning(lab_test, edits, stage, check) -> None:  # noqa: F811
+def test_mit_solution_passes_with_a_warning(lab_test, edits, stage, check) -> None:
     for old, new in edits.items():
         (file,) = (
             each for each in Path("src/raft1").glob("*.go") if old in each.read_text("utf-8")

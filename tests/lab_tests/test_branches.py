@@ -2,19 +2,14 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-import yaml
 
 from raftviz.lab_runner import reports, stages
 from raftviz.lab_runner.grading import Settings, run_stages
 from tests.lab_tests.nodes.departing import SavesTermLazily
 from tests.lab_tests.nodes.raft import Json
 from tests.lab_tests.nodes.snapshots import SnapshotNode
-from tests.lab_tests.test_stages import SCENES, program
-
-TABLE = yaml.safe_load(Path(__file__).with_name("branches.yaml").read_text("utf-8"))
+from tests.lab_tests.scenes import SCENES, TABLE, program
 
 
 def test_vote_in_a_known_term_must_be_saved() -> None:

@@ -22,8 +22,16 @@ from raftviz.server.wire.responses import SessionInfo
 from raftviz.utils.generators import finish
 from tests.lab_tests.nodes.faulty import AlwaysTruncate
 from tests.lab_tests.nodes.raft import Json, Node
+from tests.lab_tests.scenes import (
+    SCENES,
+    NeverFollowsCommit,
+    StoresNothing,
+    TruncatesEagerly,
+    VotesForLeader,
+    failing,
+    program,
+)
 from tests.lab_tests.scripted import Puppets, answer, entry
-from tests.lab_tests.test_stages import SCENES, NeverFollowsCommit, program
 
 OLD_FAILURE = Path(__file__).parent / "traces" / "failure-without-diagnosis.json"
 
@@ -32,11 +40,6 @@ class MisstatesLastTerm(Node):
     def send(self, peer: str, kind: str, **fields: Any) -> None:
         lie = {"lastLogTerm": 99} if kind == "RequestVote" and self.log else {}
         super().send(peer, kind, **fields | lie)
-
-
-class StoresNothing(Node):
-    def merge(self, previous: int, entries: list[Json]) -> None:
-        pass
 
 
 class OmitsTermOnSuccess(StoresNothing):
@@ -57,25 +60,6 @@ class OverstatesMatch(Node):
         if fields.get("matchIndex"):
             fields["matchIndex"] += 1
         super().send(peer, kind, **fields)
-
-
-class TruncatesEagerly(Node):
-    """A legal follower that drops a conflicting entry as soon as the consistency check finds it."""
-
-    def is_consistent(self, body: Json) -> bool:
-        consistent = super().is_consistent(body)
-        if not consistent and body["prevLogIndex"] <= len(self.log):
-            self.replace_log(body["prevLogIndex"], [])
-        return consistent
-
-
-class VotesForLeader(Node):
-    """A legal follower that records the leader as its vote."""
-
-    def on_append_entries(self, sender: str, body: Json) -> None:
-        if body["term"] == self.term:
-            self.voted_for = sender
-        super().on_append_entries(sender, body)
 
 
 class GrantsWithPreviousTerm(Node):
@@ -124,12 +108,6 @@ class RepliesLate(Node):
         replies = [a for a in others if a.get("body", {}).get("type") == "AppendEntriesReply"]
         due, self.held = self.held, tuple(replies)
         return [*saves, *due, *(action for action in others if action not in replies)]
-
-
-def failing(node: str | type[Node], scene: str) -> Reproduction:
-    found = Reproduction.of(stages.play_scene(program(node), SCENES[scene]))
-    assert found is not None
-    return found
 
 
 def opened(content: str) -> SessionInfo:

@@ -13,7 +13,7 @@ from raftviz.lab_runner import reports, reproduce, stages
 from raftviz.lab_runner.process import ProcessProgram
 from raftviz.lab_runner.reproduce import Reproduction, shorten
 from tests.lab_tests.nodes import clocked
-from tests.lab_tests.test_stages import SCENES
+from tests.lab_tests.scenes import SCENES
 
 
 class FakeDriver(ProcessProgram):

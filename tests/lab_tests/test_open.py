@@ -12,19 +12,9 @@ import pytest
 
 from raftviz.cli import main
 from raftviz.server.core.settings import Settings
+from tests.lab_tests.samples import NODE
 from tests.server.process import DEADLINE, ROOT, Client, Server
 
-NODE = f"""\
-import json, sys
-sys.path.insert(0, {str(ROOT / "tests" / "lab_tests" / "nodes")!r})
-from raft import Node
-node = Node()
-for line in sys.stdin:
-    event = json.loads(line)
-    if event.get("name") == "election":
-        print("<b>timed out</b>", file=sys.stderr)
-    print(json.dumps(node.handle(event)), flush=True)
-"""
 HANGS = "import socket, time; socket.create_connection({address}); time.sleep(600)"
 """A node that connects to the test when it starts, and then never answers."""
 

@@ -20,16 +20,11 @@ from raftviz.session import parsing, schema, validation
 from raftviz.utils.generators import finish
 from tests.errors import is_error
 from tests.lab_tests import nodes
+from tests.lab_tests.samples import RECORDING, TRACE, read
 from tests.server.redis_helpers import RedisServer, open_store
 from tests.server.storage_helpers import StoredRooms, observable_state
 
-SAMPLES = Path(__file__).parents[1] / "fixtures" / "sessions" / "format-3"
-RECORDING, TRACE = SAMPLES / "recording.json", SAMPLES / "trace.json"
 each_sample = pytest.mark.parametrize("path", [RECORDING, TRACE], ids=["recording", "trace"])
-
-
-def read(path: Path) -> Any:
-    return json.loads(path.read_text("utf-8"))
 
 
 def events(run: session.Session) -> list[list[dict[str, Any]]]:

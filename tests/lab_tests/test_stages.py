@@ -8,21 +8,20 @@ from typing import Any
 
 import pytest
 
-from raftviz import lab
 from raftviz.lab_runner import stages
-from tests.lab_tests import nodes
 from tests.lab_tests.nodes.departing import VotesInOldTerms
 from tests.lab_tests.nodes.raft import Json, Node
+from tests.lab_tests.scenes import (
+    CLUSTER,
+    SCENES,
+    HeedsOldLeaders,
+    IgnoresTermInReplies,
+    KeepsVote,
+    NeverFollowsCommit,
+    program,
+)
 
-SCENES = {scene.name: scene for scene in stages.SCENES}
-CLUSTER = {"nodes": 3, "seed": 1, "timers": "auto", "timing": {"latency": [3, 6]}}
 MAX_COMMANDS = 15
-
-
-def program(node: str | type[Node]) -> lab.Program:
-    if isinstance(node, str):
-        return lab.InProcessProgram(lambda: nodes.make(node).handle)
-    return lab.InProcessProgram(lambda: node().handle)
 
 
 def omitting(name: str) -> type[Node]:
@@ -42,31 +41,12 @@ def omitting(name: str) -> type[Node]:
     return Omitting
 
 
-class KeepsVote(Node):
-    def become_follower(self) -> None:
-        self.voted_for = self.saved[1]
-        super().become_follower()
-
-
 class KeepsVoteUnderLeader(Node):
     def receive(self, sender: str, body: Json) -> None:
         if body["type"] == "AppendEntries" and body["term"] > self.term:
             self.term = body["term"]
             self.become_follower()
         super().receive(sender, body)
-
-
-class IgnoresTermInReplies(Node):
-    def receive(self, sender: str, body: Json) -> None:
-        if body["type"] != "AppendEntriesReply" or body["term"] <= self.term:
-            super().receive(sender, body)
-
-
-class HeedsOldLeaders(Node):
-    def on_append_entries(self, sender: str, body: Json) -> None:
-        if self.role != "leader":
-            self.reset_election_timer()
-        super().on_append_entries(sender, body)
 
 
 class StaysCandidate(Node):
@@ -95,11 +75,6 @@ class Chatters(Node):
 class ComparesOnlyLastTerms(Node):
     def is_up_to_date(self, body: Json) -> bool:
         return body["lastLogTerm"] >= self.term_at(len(self.log))
-
-
-class NeverFollowsCommit(Node):
-    def follow_commit(self, leader_commit: int, last_new: int) -> None:
-        pass
 
 
 class RejectsEverything(Node):

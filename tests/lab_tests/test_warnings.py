@@ -15,13 +15,13 @@ from raftviz.lab_runner.retry import retry
 from tests.lab_tests.nodes import FAULTY, clocked, departing
 from tests.lab_tests.nodes.raft import Json, Node
 from tests.lab_tests.nodes.snapshots import BUGS
-from tests.lab_tests.test_diagnosis import StoresNothing
-from tests.lab_tests.test_stages import (
+from tests.lab_tests.scenes import (
     CLUSTER,
     SCENES,
     HeedsOldLeaders,
     IgnoresTermInReplies,
     KeepsVote,
+    StoresNothing,
     program,
 )
 

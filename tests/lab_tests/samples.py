@@ -1,0 +1,28 @@
+"""A sample node program, and saved runs of programs."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+from tests.server.process import ROOT
+
+NODE = f"""\
+import json, sys
+sys.path.insert(0, {str(ROOT / "tests" / "lab_tests" / "nodes")!r})
+from raft import Node
+node = Node()
+for line in sys.stdin:
+    event = json.loads(line)
+    if event.get("name") == "election":
+        print("<b>timed out</b>", file=sys.stderr)
+    print(json.dumps(node.handle(event)), flush=True)
+"""
+
+SAMPLES = Path(__file__).parents[1] / "fixtures" / "sessions" / "format-3"
+RECORDING, TRACE = SAMPLES / "recording.json", SAMPLES / "trace.json"
+
+
+def read(path: Path) -> Any:
+    return json.loads(path.read_text("utf-8"))
