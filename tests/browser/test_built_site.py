@@ -20,7 +20,7 @@ from tests.browser.test_challenges import download_in_new_tab
 from tests.browser.test_lesson import STEPS, expect_shown
 from tests.browser.test_old_browser import expect_notice, open_in_old_browser
 from tests.engine.runs import DIGESTS, FAULTS, digest, dump, faulty_run
-from tests.lessons.test_document import document_lines, missing
+from tests.lessons.partition_example import document_lines, missing
 from tests.site_tests import conftest
 from tests.site_tests.hosting import HostedSite
 

@@ -10,7 +10,7 @@ from playwright.sync_api import BrowserContext, Page, expect
 
 from raftviz import lessons
 from tests.browser.room import Room
-from tests.lessons.test_all_errors import SEVEN_ERRORS
+from tests.lessons.samples import SEVEN_ERRORS
 from tests.server.process import Server
 
 GOOD = "All checks passed (3 steps)."

@@ -13,7 +13,7 @@ from raftviz import lessons
 from tests.browser.layout import measure
 from tests.browser.room import Room
 from tests.campaigns import sweep
-from tests.lessons.test_document import document_lines, missing
+from tests.lessons.partition_example import document_lines, missing
 
 Open = Callable[..., Room]
 STEPS = lessons.run(lessons.find("partition")).steps

@@ -13,29 +13,9 @@ from raftviz.errors import LessonError
 from raftviz.lessons.diagnostics import recovery
 from raftviz.lessons.diagnostics.error_list import MAX_ERRORS
 from raftviz.lessons.format.starter import starter_challenge, starter_steps
-from tests.lessons.test_loader_errors import CASES, VALID_LESSON, Case, changed
+from tests.lessons.samples import CASES, SEVEN_ERRORS, VALID_LESSON, Case, changed
 from tests.tables import for_each
 
-SEVEN_ERRORS = """\
-id: My First Lesson
-title: Failover: a first look
-cluster:
-  nodes: 3
-steps:
-  - title: Elect
-    do:
-      - timeout: node1
-      - advance 50
-  - title: Write
-    do:
-      - write: x=1
-      - settle: true
-  - title: Crash
-    do:
-      - kill: node2
-      - timeout: node 1
-    expect: {leader: none}
-"""
 HEAD = "id: a\ntitle: A\nsummary: A.\n"
 
 

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation
-from tests.lessons.test_course import at, step
+from tests.lessons.course import at, step
 
 Command = dict[str, Any]
 HEAL: Command = {"heal": True}

@@ -6,13 +6,13 @@ import re
 
 import pytest
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
 from raftviz.lessons import Lesson
 from raftviz.lessons.loader import ORDER
 from tests.lessons.cached_runs import played
+from tests.lessons.course import LIBRARY, applied, at, elected, leaders, step
 from tests.tables import for_each
 
-LIBRARY = {lesson.id: lesson for lesson in lessons.library()}
 EACH = for_each("lesson", LIBRARY.values())
 LONGER = {"partition"}
 """Lessons that may exceed the step limit because they cover a long scenario in full."""
@@ -33,45 +33,6 @@ BREAKS = {
     "just-a-backup",
 }
 """Lessons that violate a safety property on purpose, to show what a rule guards against."""
-
-
-def at(name: str, steps: int | None = None) -> Simulation:
-    """Return a lesson's simulation after `steps` steps, or after all of them by default."""
-    lesson = LIBRARY[name]
-    simulation = lesson.start()
-    for step in lesson.steps[:steps]:
-        for command in step.do:
-            simulation.do(command)
-    return simulation
-
-
-def step(name: str, title: str) -> int:
-    """Return the index of the step whose title starts with `title`."""
-    (found,) = [i for i, one in enumerate(LIBRARY[name].steps) if one.title.startswith(title)]
-    return found
-
-
-def leaders(simulation: Simulation) -> list[str]:
-    return [name for name in simulation.node_ids if simulation.state(name)["state"] == "leader"]
-
-
-def elected(simulation: Simulation, since: int = 0) -> list[tuple[str, int]]:
-    """Return (node, term) for each election won after event `since`."""
-    return [
-        (str(event.node), event.data["term"])
-        for event in simulation.events[since:]
-        if event.kind == "role_changed" and event.data["to"] == "leader"
-    ]
-
-
-def applied(simulation: Simulation) -> set[tuple[str, object]]:
-    """Return every (key, value) pair that any node applied."""
-    return {
-        item
-        for event in simulation.events
-        if event.kind == "applied"
-        for item in event.to_json()["data"]["entry"].get("set", {}).items()
-    }
 
 
 @EACH

@@ -8,7 +8,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.variants import under
-from tests.lessons.test_course import at, step
+from tests.lessons.course import at, step
 from tests.primary_backup.runs import SETTLE, outcome, play, primaries, write
 
 LESSON = "just-a-backup"

@@ -8,7 +8,7 @@ import pytest
 
 from raftviz import Simulation, lessons
 from raftviz.variants import under
-from tests.lessons.test_course import LIBRARY, step
+from tests.lessons.course import LIBRARY, step
 
 XZ = ["x", "z"]
 NO_LEADER = "none"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from raftviz import Simulation
-from tests.lessons.test_course import LIBRARY, at, elected, leaders, step
+from tests.lessons.course import LIBRARY, at, elected, leaders, step
 
 NAME = "lying-node"
 

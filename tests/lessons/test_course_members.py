@@ -6,8 +6,7 @@ import pytest
 
 from raftviz.errors import CommandError
 from tests.errors import is_error
-from tests.lessons.test_course import at, elected, leaders, step
-from tests.lessons.test_course_properties import data
+from tests.lessons.course import at, data, elected, leaders, step
 
 CHANGING = "changing-members"
 

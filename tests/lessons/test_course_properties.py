@@ -7,14 +7,7 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation
-from tests.lessons.test_course import LIBRARY, applied, at, elected, leaders, step
-
-
-def data(simulation: Simulation, kind: str, **wanted: Any) -> list[dict[str, Any]]:
-    """Return the events of `kind` that have the given field values, as flattened JSON."""
-    events = [event.to_json() for event in simulation.events if event.kind == kind]
-    flat = [{**event["data"], **event} for event in events]
-    return [event for event in flat if all(event.get(k) == v for k, v in wanted.items())]
+from tests.lessons.course import LIBRARY, applied, at, data, elected, leaders, step
 
 
 def without_bugs(name: str) -> Simulation:

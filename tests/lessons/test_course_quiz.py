@@ -9,8 +9,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.errors import ClusterError
 from tests.lessons.cached_runs import played
-from tests.lessons.test_course import LIBRARY, at, leaders, step
-from tests.lessons.test_course_properties import data
+from tests.lessons.course import LIBRARY, at, data, leaders, step
 
 FROZEN, QUIZ, SECOND = "frozen-leader", "predict-it", "course-quiz"
 

@@ -5,8 +5,7 @@ from __future__ import annotations
 import pytest
 
 from raftviz import Simulation
-from tests.lessons.test_course import at, leaders, step
-from tests.lessons.test_course_properties import data
+from tests.lessons.course import at, data, leaders, step
 
 
 @pytest.mark.parametrize(

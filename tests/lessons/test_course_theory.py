@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from raftviz import Simulation
-from tests.lessons.test_course import LIBRARY, at, elected, leaders, step
+from tests.lessons.course import LIBRARY, at, elected, leaders, step
 
 SETTLE = {"settle": True}
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from raftviz import Simulation, challenges
 from raftviz.variants import under
-from tests.lessons.test_course import at, step
+from tests.lessons.course import at, step
 
 LESSON = "two-phase-commit"
 PARTICIPANTS = ("node2", "node3", "node4")

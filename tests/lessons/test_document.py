@@ -10,29 +10,15 @@ import pytest
 
 from raftviz import lessons
 from tests.lessons.cached_runs import played
+from tests.lessons.partition_example import document_lines, missing
 
-DOCUMENT = (Path(__file__).parent / "document.txt").read_text("utf-8")
-STATE_LINE = re.compile(r"^node\d: \{.*\}(?: // .*)?$", re.MULTILINE)
 SNAPSHOTS = 7
-
-
-def document_lines() -> list[str]:
-    return STATE_LINE.findall(DOCUMENT)
 
 
 def lesson_lines(*names: str) -> Iterator[str]:
     for name in names:
         for step in played(name).steps:
             yield from step.lines
-
-
-def missing(wanted: list[str], lines: Iterator[str]) -> list[str]:
-    """Return the tail of `wanted` that does not appear, in order, in `lines`."""
-    left = list(wanted)
-    for line in lines:
-        if left and line == left[0]:
-            left.pop(0)
-    return left
 
 
 def test_document_has_seven_states_of_three_nodes() -> None:

@@ -9,7 +9,7 @@ import pytest
 from raftviz import lessons
 from raftviz.errors import LessonError
 from tests.campaigns import campaign
-from tests.lessons.test_loader_errors import VALID_LESSON
+from tests.lessons.samples import VALID_LESSON
 
 TYPED = [
     *"{}[]:,?&*!|>'\"#%@`-\n\t ", "\u2028", "\x85", "\x00", "\ud800", "null", "true", "1e999", "-0",

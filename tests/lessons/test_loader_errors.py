@@ -9,56 +9,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 
 from raftviz import lessons
 from raftviz.errors import LessonError
 from raftviz.lessons.loader import ORDER
 from tests.errors import ErrorCheck, is_error
+from tests.lessons.samples import CASES, VALID_LESSON, Case, changed
 from tests.tables import for_each
-
-VALID_LESSON = """\
-id: sound
-title: A sound lesson
-summary: It has one of everything.
-level: beginner
-sources: ["Raft §5.2"]
-cluster:
-  nodes: 3
-  seed: 1
-  timers: manual
-  timing: {election_timeout: [150, 300], heartbeat: 50, latency: [12, 12]}
-  options: {leader_stickiness: true}
-given:
-  node2: {term: 1, log: [1]}
-steps:
-  - title: node1 stands
-    say: It is in term {node1.term}.
-    do:
-      - timeout: node1
-    expect:
-      leader: none
-      node1: {state: candidate, term: 1, votedFor: 1, log: []}
-      messages: [{type: RequestVote, to: node2}, {type: RequestVote, to: node3}]
-      event: {kind: voted, node: node1}
-      violations: []
-    comments: {node1: It stands}
-    differs: {document: one, paper: other}
-  - ask: {question: How many votes, choices: ["1", "2"], answer: "2", why: Because.}
-  - predict: {field: node2.votedFor, after: {settle: true}, choices: ["null", 1]}
-"""
-
-#: name: (line to replace, new text, line of the error, its kind and parameters)
-Case = tuple[int, str, int, dict[str, Any]]
-CASES: dict[str, Case] = yaml.safe_load(
-    (Path(__file__).parent / "lesson_errors.yaml").read_text("utf-8")
-)
-
-
-def changed(number: int, text: str) -> str:
-    lines = VALID_LESSON.split("\n")
-    lines[number - 1] = text
-    return "\n".join(lines)
 
 
 def lesson_error(text: str, name: str = "wrong.yaml") -> LessonError:

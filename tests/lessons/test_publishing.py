@@ -8,12 +8,9 @@ from raftviz import VERSION, lessons
 from raftviz.errors import LessonError
 from raftviz.lessons.publishing import publishing
 from raftviz.utils.generators import finish
+from tests.lessons.samples import publish
 
 HEAD = "id: mine\ntitle: Mine\nsummary: Mine.\n"
-
-
-def publish(text: str, max_bytes: int = 60_000) -> str:
-    return finish(publishing(lessons.loads(text, "lesson.yaml"), max_bytes))
 
 
 @pytest.mark.parametrize(

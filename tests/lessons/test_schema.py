@@ -12,7 +12,7 @@ from raftviz.lessons.format.schema import lesson_schema, loader_schema
 from raftviz.lessons.format.schema_parts import NODE_FIELDS
 from raftviz.lessons.syntax.yaml_tree import parse
 from raftviz.validation import find_problem
-from tests.lessons.test_loader_errors import CASES, VALID_LESSON, Case, changed
+from tests.lessons.samples import CASES, VALID_LESSON, Case, changed
 from tests.tables import for_each
 
 PUBLISHED = lesson_schema()

@@ -21,40 +21,13 @@ from raftviz.lessons.syntax.yaml_tree import parse
 from tests.conventions.files import ROOT, assert_no_violations
 from tests.errors import is_error
 from tests.lessons.cached_runs import played, played_in
-from tests.lessons.test_loader_errors import VALID_LESSON
+from tests.lessons.samples import LESSON, TEXTS
 from tests.tables import for_each
 
 LIBRARY = lessons.library()
 EACH = for_each("lesson", LIBRARY)
 Capture = pytest.CaptureFixture[str]
 
-LESSON = (
-    VALID_LESSON.replace(
-        "summary: It has one of everything.",
-        "summary: All.\ngoal: Explain.\nrecap: It was so.\ntry: Cut it.",
-    )
-    .replace(
-        "    comments: {node1: It stands}", "    comments: {node1: It stands}\n    notes: Slowly."
-    )
-    .replace('choices: ["null", 1]}', 'choices: ["null", 1], why: So., question: Which one}')
-    + "  - do: {settle: true}\n  - predict: {field: node3.term, after: {timeout: node3}}\n"
-)
-TEXTS = """\
-title: 完好的一课
-summary: 应有尽有。
-goal: 解释。
-recap: 事情如此。
-try: 切断它。
-steps:
-  - title: node1 参加选举
-    say: 它在任期 {node1.term}。
-    differs: {document: 甲, paper: 乙}
-    notes: 慢慢讲。
-  - ask: {question: 多少票, choices: ["一", "二"], answer: 二, why: 因为。}
-  - predict: {question: 哪一个, choices: [空, 一], why: 如此。}
-  - {}
-  - predict: {}
-"""
 
 #: name: (line to replace, new text, line of the error, part of the message, part of the hint)
 Case = tuple[int, str, int, str, str]

@@ -18,7 +18,7 @@ from raftviz.challenges.grading import Grade, grade
 from raftviz.challenges.submissions import Submission
 from raftviz.server.content.library import LessonLibrary
 from raftviz.session.migrations import missing_fixes
-from tests.lessons.test_publishing import publish
+from tests.lessons.samples import publish
 from tests.server.room.test_attempt import goals, open_room
 from tests.server.storage.test_earlier_zab_clients import drafts
 from tests.server.storage_helpers import StoredRooms

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from raftviz import Simulation
-from tests.lessons.test_course import LIBRARY, at, step
+from tests.lessons.course import LIBRARY, at, step
 from tests.zab.runs import SETTLE, do, local_read, outcome, sync, write
 
 NAME = "breaking-zab"

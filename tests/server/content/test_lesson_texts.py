@@ -13,7 +13,7 @@ import requests
 from raftviz import challenges, lessons
 from raftviz.cli import main
 from tests.lessons.cached_runs import played
-from tests.lessons.test_texts import LESSON, TEXTS
+from tests.lessons.samples import LESSON, TEXTS
 from tests.server.process import DEADLINE, Client, Server
 
 pytestmark = pytest.mark.integration
