@@ -9,8 +9,8 @@ import pytest
 
 from raftviz.i18n.catalogs import PLACEHOLDER
 from raftviz.narrate import text
+from tests.narrate.sentences import all_narrated_events, narrate_single_event
 from tests.narrate.stories_rules import quotes_rule
-from tests.narrate.test_sentences import all_narrated_events, narrate_single_event
 
 
 @pytest.mark.parametrize(

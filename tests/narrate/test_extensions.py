@@ -12,8 +12,8 @@ import pytest
 from raftviz import Simulation
 from raftviz.narrate import text
 from tests.campaigns import campaign
+from tests.narrate.sentences import expect, narrate_single_event
 from tests.narrate.stories import STORIES, narrated_events, run, texts
-from tests.narrate.test_sentences import expect, narrate_single_event
 from tests.tables import for_each
 
 BUG_MARKER = "injected bug"

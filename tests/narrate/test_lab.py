@@ -9,7 +9,7 @@ from raftviz.cli.plain_output import print_narration
 from raftviz.i18n.catalogs import PLACEHOLDER
 from raftviz.narrate import catalog, sources, text
 from tests.narrate.program_runs import PROGRAM_PREFIXES, narrated_program_events
-from tests.narrate.test_sentences import keys_of
+from tests.narrate.sentences import keys_of
 
 NOT_BY_A_NODE = ("command", "client_request", "link_changed", "message_dropped")
 

@@ -3,24 +3,19 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
-from functools import cache
 from typing import Any
 
 import pytest
 
-from raftviz import Simulation, lessons
-from raftviz.engine.core.events import KINDS, Event, Payload
+from raftviz import Simulation
+from raftviz.engine.core.events import KINDS, Event
 from raftviz.i18n.catalogs import PLACEHOLDER
-from raftviz.narrate import Sentence, catalog, describe_event, text
-from tests.lessons.cached_runs import played
-from tests.narrate.buggy_runs import all_buggy_runs
+from raftviz.narrate import catalog, describe_event, text
 from tests.narrate.program_runs import PROGRAM_PREFIXES, narrated_program_events
-from tests.narrate.stories import STORIES, narrated_events, run, texts
+from tests.narrate.sentences import all_narrated_events, expect, keys_of, narrate_single_event
+from tests.narrate.stories import run, texts
 from tests.narrate.stories_rules import quotes_rule
 from tests.tables import for_each
-
-LIBRARY = {lesson.id: lesson for lesson in lessons.library()}
 
 MESSAGE = {"message": 1, "type": "Ping", "reply": False, "from": "a", "to": "b", "term": 3}
 ENTRY = {"index": 1, "term": 1, "set": {"k": "v"}}
@@ -188,33 +183,6 @@ DIAGNOSIS_PREFIXES += ("primary_backup.help.", "primary_backup.waits.")  # See t
 DIAGNOSIS_PREFIXES += ("2pc.help.", "2pc.waits.")  # See tests/two_phase_commit.
 
 
-def keys_of(value: Any) -> Iterator[str]:
-    """Yield the catalog keys of a sentence and of its nested sentences."""
-    if isinstance(value, Sentence):
-        yield value.key
-        for each in value.params.values():
-            yield from keys_of(each)
-    elif isinstance(value, list):
-        for each in value:
-            yield from keys_of(each)
-
-
-def narrate_single_event(kind: str, data: Payload) -> Sentence | None:
-    """Narrate a single event that has no history."""
-    event = Event(1, 0, kind, "b", None, data)
-    return describe_event(event, lambda seq: event)
-
-
-@cache
-def all_narrated_events() -> list[tuple[Event, Sentence]]:
-    runs = [run(name) for name in STORIES]
-    runs += [played(name).simulation for name in LIBRARY]
-    runs += all_buggy_runs()
-    return [
-        pair for one in runs for pair in narrated_events(one) + narrated_events(one, after_bug=True)
-    ]
-
-
 @for_each("key", RARE)
 def test_rare_events_have_fallback_phrases(key: str) -> None:
     kind, data, wording = RARE[key]
@@ -262,14 +230,6 @@ def test_denied_vote_gives_reason() -> None:
             denial = r"denies \S+ vote request" if event.kind == "voted" else "would not vote for "
             assert re.search(rf"{denial}.*(: | because )\S", text(phrase)), text(phrase)
             assert phrase.tone == ("bad" if "injected bug" in text(phrase) else "warn")
-
-
-def expect(story: str, *sentences: str) -> None:
-    """Assert that a story's narration contains the given sentences in order."""
-    phrase = texts(run(story))
-    for sentence in sentences:
-        assert sentence in phrase, (sentence, phrase)
-        phrase = phrase[phrase.index(sentence) + 1 :]
 
 
 def test_election() -> None:

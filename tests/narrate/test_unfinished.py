@@ -8,9 +8,9 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.narrate import catalog
+from tests.narrate.sentences import keys_of
 from tests.narrate.stories import narrated_events, run
 from tests.narrate.stories_extensions import ELECT, WRITE
-from tests.narrate.test_sentences import keys_of
 from tests.tables import for_each
 
 SETTLE = {"settle": True}

@@ -18,7 +18,7 @@ from raftviz.narrate.formatting import property_name
 from raftviz.session import Session
 from tests.checks.histories import ILLEGAL, parse_script
 from tests.conventions.files import ROOT, nodes_of, protocol_files, python_files
-from tests.narrate.test_sentences import narrate_single_event
+from tests.narrate.sentences import narrate_single_event
 from tests.tables import for_each
 
 WHOLE = [key for key in catalog() if key.startswith(("broken.", "found.", "verdict."))]
