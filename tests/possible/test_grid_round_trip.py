@@ -12,30 +12,10 @@ from raftviz import analyze
 from raftviz.errors import ClusterError
 from raftviz.possible.grid import FIELDS, Row, format_grid, parse_grid
 from tests.errors import is_error
+from tests.possible.typed_grids import LABELS, random_grid
 from tests.tables import for_each
 
 SEPARATORS = (" ", "\t", ",", " | ")
-LABELS = {
-    "term": ("term", "Current term"),
-    "commit": ("commit", "Commit index"),
-    "promised": ("promised", "Promised ballot", "n_p"),
-    "accepted": ("accepted", "Accepted ballot", "n_a"),
-    "value": ("value", "Accepted value", "v_a"),
-}
-
-
-def random_grid(rng: Random, protocol: str) -> list[Row]:
-    rows, has_counter = [], rng.random() < 0.6
-    for name in rng.choice(["ABC", ["S1", "S2", "S3", "S4"]]):
-        counter = str(rng.randint(5, 40)) if has_counter else ""
-        if protocol == "raft":
-            log = tuple(sorted(rng.choices("1234", k=rng.randint(0, 3))))
-            rows.append(Row(name, log, {"term": counter, "commit": rng.choice(["", "1"])}))
-        else:
-            pair = str(rng.randint(1, 30)), rng.choice(["X", "red", "7", "12"])
-            cells = (counter, *(pair if rng.random() < 0.7 else ("", "")))
-            rows.append(Row(name, (), dict(zip(FIELDS[protocol], cells, strict=True))))
-    return rows
 
 
 def print_table(rng: Random, rows: list[Row], separator: str) -> str:

@@ -5,8 +5,7 @@ from __future__ import annotations
 from random import Random
 from typing import NamedTuple
 
-from raftviz.possible.grid import Row, format_grid
-from tests.possible.test_grid_round_trip import LABELS, random_grid
+from raftviz.possible.grid import FIELDS, Row, format_grid
 
 NAMES = (
     ("S{n}", "S{n}"), ("{A}", "{A}"), ("node{n}", "node{n}"), ("Server {n}", "Server{n}"),
@@ -119,3 +118,26 @@ def _print_table(rng: Random, names: list[str], rows: list[Row]) -> str:
     if rule := {"|": "|---|---|", "│": "├───┼───┤"}.get(frame[0]):
         lines.insert(1, rule)
     return rng.choice(["\n", "\r\n"]).join(lines)
+
+
+LABELS = {
+    "term": ("term", "Current term"),
+    "commit": ("commit", "Commit index"),
+    "promised": ("promised", "Promised ballot", "n_p"),
+    "accepted": ("accepted", "Accepted ballot", "n_a"),
+    "value": ("value", "Accepted value", "v_a"),
+}
+
+
+def random_grid(rng: Random, protocol: str) -> list[Row]:
+    rows, has_counter = [], rng.random() < 0.6
+    for name in rng.choice(["ABC", ["S1", "S2", "S3", "S4"]]):
+        counter = str(rng.randint(5, 40)) if has_counter else ""
+        if protocol == "raft":
+            log = tuple(sorted(rng.choices("1234", k=rng.randint(0, 3))))
+            rows.append(Row(name, log, {"term": counter, "commit": rng.choice(["", "1"])}))
+        else:
+            pair = str(rng.randint(1, 30)), rng.choice(["X", "red", "7", "12"])
+            cells = (counter, *(pair if rng.random() < 0.7 else ("", "")))
+            rows.append(Row(name, (), dict(zip(FIELDS[protocol], cells, strict=True))))
+    return rows
