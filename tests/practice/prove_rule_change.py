@@ -8,7 +8,7 @@ from raftviz.explore import property_names
 from raftviz.explore.recovery import LIVENESS_PROPERTIES
 from raftviz.explore.schedule import explore
 from raftviz.practice.kinds.rule_change import SEARCH_RUNS
-from tests.practice.test_rule_change import changes, search_config
+from tests.practice.rule_changes import changes, search_config
 
 SAFETY_RUNS = 300
 

@@ -6,19 +6,15 @@ from collections import Counter
 from contextlib import suppress
 
 from raftviz import Error, Simulation
-from raftviz.explore import SearchConfig
 from raftviz.explore.schedule import LIVENESS_INTERVAL, explore
 from raftviz.practice.catalog import KINDS
 from raftviz.practice.kinds.rule_change import POOL, POOL_SIZE, Change, generate
 from raftviz.practice.payload import question_payload
+from tests.practice.rule_changes import changes, search_config
 from tests.tables import for_each
 
 HARM = {"Election Safety", "Leader Completeness", "Linearizability", "Agreement"}
 """The guarantees that the prompt names. A broken internal invariant alone does not show harm."""
-
-
-def changes(answer: str) -> dict[str, Change]:
-    return {change.id: change for change in POOL if change.answer == answer}
 
 
 def play(change: Change, is_changed: bool = True, **setup: object) -> tuple[Simulation, int]:
@@ -45,11 +41,6 @@ def progress(sim: Simulation, start: int) -> int:
         or (event.kind == "client_reply" and event.data["outcome"] == "ok")
         for event in sim.events[start:]
     )
-
-
-def search_config(change: Change, properties: tuple[str, ...] = ()) -> SearchConfig:
-    options = change.cluster["options"]
-    return SearchConfig(1, change.voters, options, properties, protocol=change.protocol)
 
 
 def test_consecutive_seeds_go_through_the_pool() -> None:

@@ -1,0 +1,15 @@
+"""Helpers for the tests of questions about changed rules."""
+
+from __future__ import annotations
+
+from raftviz.explore import SearchConfig
+from raftviz.practice.kinds.rule_change import POOL, Change
+
+
+def changes(answer: str) -> dict[str, Change]:
+    return {change.id: change for change in POOL if change.answer == answer}
+
+
+def search_config(change: Change, properties: tuple[str, ...] = ()) -> SearchConfig:
+    options = change.cluster["options"]
+    return SearchConfig(1, change.voters, options, properties, protocol=change.protocol)
