@@ -7,7 +7,7 @@ import random
 import pytest
 
 from raftviz.raft.rulebook import RULES
-from tests.protocols.test_expression import check_noise, check_value
+from tests.protocols.random_expressions import check_noise, check_value
 from tests.raft import rule_runs
 from tests.tables import for_each
 
