@@ -38,6 +38,9 @@ _SEVERAL = re.compile(
     rf"|^[^|\t]*{_TERM}\d+(?: ?[|\t] ?\d+){{2}}",  # "term: 1 | 1 | 2"
     re.IGNORECASE,
 )
+_TERM_FIRST = re.compile(  # "term=3 1 1 2", but not "term: [3, 1, 1, 2]", which is one list
+    rf"(?<!\w)(?:{SPELLINGS['term']})[ =:]*(?:\d+|\(\d+\))(?:[ ,|\t()]+\d+)+", re.IGNORECASE
+)
 
 
 class NoteReader:
@@ -77,7 +80,8 @@ class NoteReader:
                 doubt = "apart" if is_number and self._is_raft else "note"
         if self._has_note_in_name(join_tokens(kept).lstrip(_BULLETS)):
             doubt = "note"
-        if self._is_raft and _SEVERAL.search(join_tokens(tokens, "({})")):
+        unclear = _TERM_FIRST.sub(_keep_if_log, join_tokens(tokens, "({})"))
+        if self._is_raft and _SEVERAL.search(unclear):
             doubt = "terms"
         return kept, named, doubt
 
@@ -145,6 +149,12 @@ class NoteReader:
             if is_like_others or (is_unique and not is_proper):
                 return True  # "down S1:" or "Ann crashed:"
         return bool(is_unique and (is_complete or _SHORT_TERM.fullmatch(second)))
+
+
+def _keep_if_log(labeled: re.Match[str]) -> str:
+    """Return a label and its numbers if all of them could be a log's terms, and otherwise ""."""
+    terms = [1, *map(int, re.findall(r"\d+", labeled[0]))]
+    return labeled[0] if terms == sorted(terms) else ""
 
 
 def _find_stem(row: Sequence[Token]) -> str:
