@@ -51,7 +51,7 @@ def without_bugs(lesson: Lesson) -> Lesson:
     """Return a challenge without the bugs that its cluster or its setup injects."""
     challenge = challenge_of(lesson)
     options = {**lesson.cluster.get("options", {}), "bugs": []}
-    for name in SIZE_OPTIONS:  # Unsafe quorum sizes can take the place of a bug.
+    for name in ("rules", *SIZE_OPTIONS):  # These can take the place of a bug.
         options.pop(name, None)
     setup: list[Command] = [
         {"option": {**command["option"], "bugs": []}} if injects_bug(command) else command

@@ -161,6 +161,19 @@ def test_check_reports_a_bug_in_the_setup_that_the_solution_does_not_need() -> N
     assert [each.kind for each in problems] == ["challenge.bug_unused"]
 
 
+@pytest.mark.parametrize(("rule", "kinds"), [("wins", []), ("may_vote", ["challenge.bug_unused"])])
+def test_check_treats_a_changed_rule_as_the_bug(rule: str, kinds: list[str]) -> None:
+    delivery = [] if rule == "wins" else [SETTLE]
+    text = source(
+        {"timers": "manual", "options": {"rules": {rule: "True"}}},
+        kind="break",
+        allow=["timeout"],
+        goals=[{"text": "Lead", "expect": {"leader": "node1"}}],
+        solution=[{"timeout": "node1"}, *delivery],
+    )
+    assert [each.kind for each in challenges.check(lessons.loads(text, "c.yaml"))] == kinds
+
+
 def test_check_command_plays_the_solution(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

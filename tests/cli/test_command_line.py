@@ -236,6 +236,30 @@ def test_check_suggests_options_that_restore_legacy_rules(
         assert main(["check", str(file)]) == 0
 
 
+CHANGED_RULE = """\
+id: changed
+title: A changed rule
+summary: Its first step expects the wrong thing.
+level: beginner
+cluster: {nodes: 3, timers: manual, options: {rules: {may_vote: "True"}}}
+steps:
+  - title: Elect
+    do: [{timeout: node1}, {settle: true}]
+    expect: {node1: {state: follower}}
+"""
+
+
+@pytest.mark.parametrize("more", ["", "  - {title: Beat, do: [{heartbeat: node2}]}\n"])
+def test_check_reports_only_the_faults_of_a_lesson_with_a_changed_rule(
+    more: str, tmp_path: Path, capsys: Capture
+) -> None:
+    file = tmp_path / "changed.yaml"
+    file.write_text(CHANGED_RULE + more, "utf-8")
+    assert main(["check", str(file)]) == (2 if more else 1)
+    out, err = capsys.readouterr()
+    assert re.findall(r"changed\.yaml:(\d+)", out + err) == (["9", "10"] if more else ["9"])
+
+
 def test_check_reports_a_malformed_lesson(tmp_path: Path, capsys: Capture) -> None:
     file = tmp_path / "bad.yaml"
     file.write_text(LESSON.replace("title: A small one", "titel: A small one"), "utf-8")

@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain
 
+from raftviz.errors import LessonError
 from raftviz.lessons.execution.runner import run_until_error
 from raftviz.lessons.model import Lesson
 from raftviz.session.migrations import applicable, can_affect, enable_bugs, listed_fixes
@@ -64,7 +65,10 @@ def required_legacy_bugs(lesson: Lesson) -> Sequence[str]:
     """
     every_bug = applicable(CORRECTED[lesson.protocol], lesson.cluster.get("options", {}))
     for legacy in (*earlier_versions(lesson), with_bugs(lesson, every_bug)):
-        run, error = run_until_error(legacy)
+        try:
+            run, error = run_until_error(legacy)
+        except LessonError:  # The oldest bugs cannot be combined with changed rules.
+            continue
         if run.ok and error is None:
             bugs: Sequence[str] = legacy.cluster["options"]["bugs"]
             return bugs
