@@ -226,6 +226,19 @@ def test_follower_that_is_about_to_time_out_leaves_the_outlook_open():
     assert (names(sim).split()[0], sim.summary().outlook) == ("leader.alone", "unsure")
 
 
+def test_follower_that_times_out_while_a_heartbeat_travels_leaves_the_outlook_open():
+    sim = playing("raft", {"isolate": "node1"}, {"advance": 20})
+    first_us = min(sim.state(node)["timers"]["election"]["due"] for node in sim.node_ids[1:])
+    sim.do({"advance": (first_us - sim.now_us) // 1000 - 51})
+    for command in ({"heartbeat": "node1"}, {"advance": 30}, {"heal": True}, *DEAF_LEADER):
+        sim.do(command)
+    assert 0 < first_us - sim.state("node1")["timers"]["heartbeat"]["due"] < 2000
+    assert (names(sim).split()[0], sim.summary().outlook) == ("leader.alone", "unsure")
+    term = sim.state("node1")["term"]
+    sim.do({"advance": 25})
+    assert max(sim.state(node)["term"] for node in sim.node_ids) > term
+
+
 def test_identical_timeouts_promise_no_election():
     sim = Simulation(3, timers="auto", timing={"election_timeout": [150, 150]})
     sim.do({"crash": "node1"})

@@ -111,6 +111,21 @@ test('an idle round is one press and a few requests, also across a partition', a
   }
 });
 
+test('after a round that lost a message by chance, a press stops at the first change', async () => {
+  const page = await idleSandbox({ seed: 1 }); // With this seed, a follower learns of the commit a round late.
+  await page.run({ network: { loss: 0.3 } }, WRITE);
+  const presses = [];
+  for (let press = 0; press < 14; press += 1) {
+    const from = page.model().seq;
+    const [{ seq }] = await page.step();
+    assert.equal(seq, page.model().last, 'the server took no step too many');
+    const events = eventsSince(page, from);
+    const hasLoss = events.some(({ data }) => data.why === 'loss');
+    presses.push(events.every(isRoutine) ? (hasLoss ? 'loss' : 'idle') : 'change');
+  }
+  assert.match(presses.join(' '), /loss change/);
+});
+
 test('a press ends although heartbeats are always in flight', async () => {
   const page = await idleSandbox();
   await page.run({ network: { latency: [60, 70] } });
