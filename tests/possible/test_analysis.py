@@ -15,7 +15,7 @@ from raftviz.possible.grid import format_grid, parse_grid
 from tests.campaigns import campaign
 from tests.errors import is_error
 from tests.possible import compare_models as compare
-from tests.raft.test_reachability import random_commands
+from tests.raft.random_commands import random_commands
 from tests.tables import for_each
 
 FIGURE_7 = """

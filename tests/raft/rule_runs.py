@@ -4,15 +4,19 @@ from __future__ import annotations
 
 import json
 import random
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from raftviz import Simulation, narrate
 from raftviz.cli.plain_output import explain_wait
 from raftviz.drawing import svg
 from raftviz.errors import CommandError, LimitError
+from raftviz.protocols.base import SetTimer
+from raftviz.raft.messages import AppendEntriesReply
 from raftviz.raft.rulebook import COMMON_NAMES, RULES
+from raftviz.raft.types import Role
 from raftviz.server.wire.serialize import encode_event
+from tests.raft.lab import Lab
 
 EQUIVALENT = {
     "may_vote": "!(votedFor != null && candidateId != votedFor)",
@@ -217,3 +221,69 @@ def play(sim: Simulation, *commands: Mapping[str, Any] | str) -> None:
     """Run commands in order."""
     for command in commands:
         sim.do(command)
+
+
+def restarted(lab: Lab) -> Lab:
+    lab.effects = lab.start().node.restart()
+    return lab
+
+
+def answered_late(lab: Lab) -> Lab:
+    return lab.elected().receive("s2", AppendEntriesReply(lab.term, True, 2, lab.term - 1, 0))
+
+
+# A node in term 2 that has voted for s2 and holds entries of terms 1 and 2 takes each input.
+# The columns are a change, the observation, and its value with Raft's rule and with the change.
+SCENES: dict[str, tuple[str, Callable[[Lab], object], object, object]] = {
+    "may_vote": ("True", lambda lab: lab.request_vote("s3", 2, 2, 2).voted_for, "s2", "s3"),
+    "up_to_date": (
+        "lastLogIndex >= myLastIndex",
+        lambda lab: lab.request_vote("s3", 3, 5, 1).voted_for,
+        None,
+        "s3",
+    ),
+    "vote_resets_timer": ("True", lambda lab: len(lab.request_vote("s3", 3).all(SetTimer)), 0, 1),
+    "count_vote": (
+        "True",
+        lambda lab: lab.timeout().vote("s2", term=1).role,
+        Role.CANDIDATE,
+        Role.LEADER,
+    ),
+    "wins": ("votes >= 1", lambda lab: lab.timeout().role, Role.CANDIDATE, Role.LEADER),
+    "step_down": (
+        "False",
+        lambda lab: lab.elected().request_vote("s3", 9).role,
+        Role.FOLLOWER,
+        Role.LEADER,
+    ),
+    "next_index": ("1", lambda lab: lab.elected().rejected("s2", 2).next_index("s2"), 2, 1),
+    "restart_log": ("myLastIndex - 1", lambda lab: restarted(lab).terms, [1, 2], [1]),
+    "accept_term": ("True", lambda lab: lab.append("s3", 1, (1, 1), [1]).terms, [1, 2], [1, 1]),
+    "logs_match": ("True", lambda lab: lab.append("s2", 2, (2, 1), [2]).terms, [1, 2], [1, 2, 2]),
+    "truncate": ("True", lambda lab: lab.append("s2", 2, (0, 0), [1]).terms, [1, 2], [1]),
+    "follower_commit": (
+        "leaderCommit",
+        lambda lab: lab.append("s2", 2, (1, 1), commit=2).commit_index,
+        1,
+        2,
+    ),
+    "count_reply": ("True", lambda lab: answered_late(lab).match_index("s2"), 0, 2),
+    "match_index": (
+        "myLastIndex",
+        lambda lab: lab.elected().stored("s2", 1).match_index("s2"),
+        1,
+        2,
+    ),
+    "commit": (
+        "replicas > nodes / 2",
+        lambda lab: lab.elected().stored("s2", 1).commit_index,
+        0,
+        1,
+    ),
+    "restart_term": ("savedTerm - 1", lambda lab: restarted(lab).term, 2, 1),
+    "restart_vote": ("None", lambda lab: restarted(lab).voted_for, "s2", None),
+}
+
+
+def node_with(**rules: str) -> Lab:
+    return Lab(term=2, voted_for="s2", log=[1, 2], rules=rules)

@@ -10,8 +10,7 @@ from raftviz.raft.messages import AppendEntriesReply
 from raftviz.raft.rulebook import RULES
 from raftviz.raft.types import Role
 from tests.raft.lab import Lab
-from tests.raft.rule_runs import cluster_with, play
-from tests.raft.test_changed_rules import SCENES, node_with
+from tests.raft.rule_runs import SCENES, cluster_with, node_with, play
 from tests.tables import for_each
 
 ELECT = ({"timeout": "node1"}, "settle")
