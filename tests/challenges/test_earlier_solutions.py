@@ -12,7 +12,7 @@ from raftviz import challenges, lessons
 from raftviz.challenges.grading import grade
 from raftviz.challenges.rules import solution_fixes
 from raftviz.challenges.submissions import Submission
-from tests.server.room.test_attempt import goals, open_room
+from tests.server.room.attempts import goals, open_room
 
 FOLDER = Path(__file__).parents[1] / "fixtures" / "solutions"
 LESSON = lessons.load(FOLDER / "depose.yaml")

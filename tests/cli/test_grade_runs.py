@@ -22,7 +22,7 @@ from raftviz.errors import Error
 from raftviz.server.wire.requests import Decide, Do, Fork, HistoryPoint, Play
 from raftviz.session import Moment
 from tests.challenges.samples import LEADERS, LEADERS_SOLUTION, SETTLE, VOTES, with_goals
-from tests.server.room.test_attempt import goals, open_room, start_of
+from tests.server.room.attempts import goals, open_room, start_of
 from tests.server.room_helpers import RoomHarness
 
 LESSON = lessons.loads(LEADERS, "c.yaml")

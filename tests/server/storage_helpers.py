@@ -234,3 +234,8 @@ def observable_state(room: Room) -> dict[str, Any]:
 def _normalize_entry(entry: dict[str, Any]) -> dict[str, Any]:
     """Normalize a log entry by dropping the target time of a run that stopped at an event."""
     return entry if "command" in entry or "stop" not in entry else {"stop": entry["stop"]}
+
+
+def sandbox(stored: StoredRooms, address: str = "a", **params: Any) -> Room:
+    start = start_sandbox({"nodes": 3, "seed": 7, **params}, Limits())
+    return stored.rooms.create(start, address, stored.now)

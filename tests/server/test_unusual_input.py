@@ -23,7 +23,7 @@ from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_rooms import RoomStore
 from raftviz.utils.yielding import pacer
 from tests.cleanup import close_later
-from tests.server.core.test_jobs import long_session
+from tests.server.large_requests import long_session
 from tests.server.metered import CALLS_PER_SLICE, MeteredClient, MeteredServer, WorkMeter
 
 LONG = "raft" * 100_000

@@ -19,8 +19,8 @@ from raftviz.challenges.submissions import Submission
 from raftviz.server.content.library import LessonLibrary
 from raftviz.session.migrations import missing_fixes
 from tests.lessons.samples import publish
-from tests.server.room.test_attempt import goals, open_room
-from tests.server.storage.test_earlier_zab_clients import drafts
+from tests.server.publishing_helpers import drafts
+from tests.server.room.attempts import goals, open_room
 from tests.server.storage_helpers import StoredRooms
 
 FIXTURES = Path(__file__).parents[1] / "fixtures"

@@ -22,23 +22,12 @@ from raftviz.server.storage import sqlite_rooms
 from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_rooms import RoomStore
 from tests.cleanup import close_later
+from tests.server.large_requests import long_session
 from tests.server.metered import MeteredClient, MeteredServer
 
 LIMITS = Limits(long_job_seconds=0.0, long_jobs_per_browser=1, long_jobs_per_address=2)
 SANDBOX = {"protocol": 1, "sandbox": {"nodes": 5, "seed": 1}}
 ADVANCE = {"command": {"advance": 3_000}}
-
-
-def long_session(seconds: int = 3_600) -> dict[str, Any]:
-    """Return a message that opens a session. No test waits for the default length."""
-    saved = session.save(session.Session.of(Simulation(nodes=5, timers="auto")))
-    branch = {
-        "id": "main",
-        "name": "Main",
-        "log": [{"run_to": seconds * 1_000_000}],
-        "events": seconds * 440,
-    }
-    return {"protocol": 1, "session": {**saved, "branches": [branch]}}
 
 
 @pytest.fixture

@@ -12,8 +12,7 @@ import requests
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.manager.cleanup import DAY, MAX_GARBAGE_SECONDS, PURGE_SECONDS, Cleanup
 from tests.server.process import DEADLINE, RUN_APP, Server
-from tests.server.storage.test_sqlite_rooms import sandbox
-from tests.server.storage_helpers import StoredRooms
+from tests.server.storage_helpers import StoredRooms, sandbox
 
 
 @pytest.mark.parametrize(

@@ -17,8 +17,7 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.errors import RequestError
 from raftviz.server.core.limits import Limits
-from raftviz.server.room.room import Room
-from raftviz.server.wire.requests import Decide, Do, Fork, Goals, HistoryPoint, Play
+from raftviz.server.wire.requests import Decide, Do, Fork, HistoryPoint, Play
 from tests.challenges.samples import (
     BUSY,
     LEADERS,
@@ -31,23 +30,9 @@ from tests.challenges.samples import (
 from tests.errors import is_error
 from tests.server import room_helpers
 from tests.server.redis_helpers import RedisServer
-from tests.server.room_helpers import RoomHarness
-from tests.server.storage.test_redis_rooms import Process
+from tests.server.room.attempts import goals, open_room, start_of
+from tests.server.storage.redis_rooms import Process
 from tests.server.storage_helpers import StoredRooms
-
-
-def open_room(source: str | lessons.Lesson, solution: str | None = None) -> RoomHarness:
-    lesson = lessons.loads(source, "c.yaml") if isinstance(source, str) else source
-    start = start_challenge(lesson, Limits(), solution)
-    return room_helpers.make_harness(start.branch, start.session, Limits())
-
-
-def goals(room: Room, seq: int | None = None) -> Any:
-    return room.goals(Goals(room.active.id, room.active.last if seq is None else seq))
-
-
-def start_of(harness: RoomHarness) -> int:
-    return harness.room.session["challenge"]["start"]
 
 
 def test_each_goal_names_the_move_that_met_it() -> None:

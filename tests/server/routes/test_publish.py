@@ -18,32 +18,19 @@ from flask.testing import FlaskClient
 from raftviz import VERSION, challenges, lessons
 from raftviz.lessons.publishing import publishing
 from raftviz.server import export
-from raftviz.server.app import create_http_app
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.jobs import Scheduler
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.proxy import Deployment
-from raftviz.server.manager.registry import RoomRegistry
 from raftviz.utils.generators import finish
 from tests.challenges.samples import LEADERS, LEADERS_SOLUTION, VOTES
-from tests.conventions.files import ROOT
 from tests.server.process import Client
+from tests.server.publishing_helpers import SAMPLE, browser, post
 
 Join = Callable[..., Client]
 
-SAMPLE = (ROOT / "tests/fixtures/links/lesson-v1.yaml").read_text("utf-8")
 WITH_NOTES = SAMPLE.replace("  say:", "  notes: A secret.\n  say:")
 ROUTES = ["/api/publish", "/api/publish/offline"]
-
-
-def browser(deployment: Deployment | None = None, **limits: Any) -> FlaskClient:
-    chosen = Limits(**{"draft_seconds": 600, **limits})
-    rooms = RoomRegistry(chosen, time.perf_counter)
-    return create_http_app(LessonLibrary([]), rooms, chosen, deployment).test_client()
-
-
-def post(client: FlaskClient, path: str, text: str, kind: str = "application/yaml") -> Any:
-    return client.post(path, data=text, content_type=kind).json
 
 
 def baked(page: str, name: str) -> str:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, closing
-from itertools import count
 from pathlib import Path
 from typing import Any
 
@@ -22,32 +21,26 @@ from raftviz.server.sockets.lesson_match import matches_library
 from raftviz.server.wire.requests import PlannedLesson
 from tests.challenges.samples import LEADERS
 from tests.server.process import DEADLINE, Client, Server
-from tests.server.sockets.test_lecture import LESSONS, start_lecture
+from tests.server.sockets.classes import (
+    ELECT,
+    LEADER,
+    LESSONS,
+    NODES,
+    asking,
+    check_draft_survives,
+    go,
+    rejoin,
+    source,
+    start_lecture,
+)
 
 Join = Callable[..., Client]
 Json = dict[str, Any]
-
-ELECT = {"title": "Elect", "do": [{"timeout": "node1"}, {"settle": True}], "notes": "Private."}
-_press_numbers = count(1)
-
-
-def asking(question: str, *choices: str, answer: int = 0) -> Json:
-    ask = {"question": question, "choices": choices, "answer": choices[answer], "why": "Look."}
-    return {"title": question, "ask": ask}
 
 
 def predicting(node: str) -> Json:
     after = [{"timeout": node}, {"settle": True}]
     return {"title": "Next", "predict": {"question": "Who?", "field": "leader", "after": after}}
-
-
-LEADER = asking("Who leads?", "node1", "node2")
-NODES = asking("How many nodes?", "Three", "Two", "Four")
-
-
-def source(*steps: Json, title: str = "Mine", name: str = "mine") -> str:
-    head = {"id": name, "title": title, "summary": "An election.", "level": "beginner"}
-    return json.dumps({**head, "cluster": {"nodes": 3, "timers": "manual"}, "steps": steps})
 
 
 def library_of(*steps: Json) -> LessonLibrary:
@@ -59,18 +52,6 @@ def room_in(*steps: Json) -> Room:
     return Room(
         "r", "t", start.session, start.branch, limits=Limits(), stopwatch=float, server_quota=quota
     )
-
-
-def go(teacher: Client, welcome: Json, step: int, language: str = "en") -> Json:
-    """Move the class to a step, and return its state."""
-    version = rejoin(teacher, welcome)["class"].get("progress", {}).get("version", 0)
-    press = {"button": "go", "step": step, "version": version, "language": language}
-    number = next(_press_numbers)
-    return teacher.request_ok("press", {**press, "device": "laptop", "number": number})["class"]
-
-
-def rejoin(teacher: Client, welcome: Json) -> Json:
-    return teacher.open(room=welcome["room"], token=welcome["token"])
 
 
 def test_draft_resumes_after_a_fix_and_restarts_with_other_steps(join: Join, server: Server):
@@ -226,23 +207,6 @@ def test_stored_class_is_translated_only_if_its_steps_are_unchanged(restart, ste
         0 if is_outdated else 2
     )
     assert go(teacher, welcome, 2, "zh")["progress"]["ended"]
-
-
-def check_draft_survives(teacher: Client, restart: Callable[[], Client]) -> None:
-    """Check that a class is in its draft after `restart`, and resumes an earlier one."""
-    welcome = teacher.open(draft=source(ELECT, LEADER))
-    teacher.request_ok("teach", {"on": True})
-    poll = go(teacher, welcome, 1)["question"]
-    for title in ("Otehr", "Other"):
-        teacher.request_ok(
-            "goto", {"draft": source(NODES, title=title, name="other"), "keep": True}
-        )
-    before = rejoin(teacher, welcome)
-    teacher = restart()
-    after = rejoin(teacher, welcome)
-    assert all(after[key] == before[key] for key in ("class", "session", "events"))
-    teacher.request_ok("goto", {"draft": source(ELECT, LEADER), "keep": True})
-    assert rejoin(teacher, welcome)["class"]["question"] == poll
 
 
 @pytest.mark.slow

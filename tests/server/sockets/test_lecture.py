@@ -5,7 +5,6 @@ from __future__ import annotations
 import csv
 import io
 from collections.abc import Callable
-from dataclasses import dataclass
 from typing import Any
 
 import pytest
@@ -16,43 +15,16 @@ from raftviz.server.room.lecture import MAX_VISITS
 from raftviz.server.room.lecture import Lecture as LessonPlan
 from raftviz.server.wire.requests import PlannedLesson
 from tests.server.process import DEADLINE, Client, Server
-from tests.server.sockets.test_remote import pair
+from tests.server.sockets.classes import (
+    LESSONS,
+    QUESTION,
+    Lecture,
+    poll,
+    start_lecture,
+    wait_for_lesson,
+)
 
 Join = Callable[..., Client]
-
-LESSONS = ["election", "leader-crash", "partition"]
-QUESTION = {"text": "Who leads?", "choices": ["node1", "node2"], "right": 1}
-
-
-@dataclass
-class Lecture:
-    """A class in its first lesson, with a remote and a student who has voted on an open question."""
-
-    room: str
-    token: str
-    code: str
-    teacher: Client
-    remote: Client
-    student: Client
-
-
-def start_lecture(teacher: Client, remote: Client, student: Client) -> Lecture:
-    welcome = teacher.open(lesson=LESSONS[0])
-    room, code = welcome["room"], teacher.request_ok("teach", {"on": True})["code"]
-    teacher.request_ok("plan", {"lessons": LESSONS})
-    pair(teacher, remote, room)
-    student.open(room=room)
-    poll(teacher, student)
-    return Lecture(room, welcome["token"], code, teacher, remote, student)
-
-
-def poll(teacher: Client, student: Client, **more: Any) -> None:
-    number = teacher.request_ok("ask", {"question": {**QUESTION, **more}})["question"]
-    student.request_ok("reply", {"question": number, "choice": 0})
-
-
-def wait_for_lesson(client: Client, lesson: str) -> None:
-    client.wait_for(lambda: lesson in [each.get("lesson") for each in client.received("class")])
 
 
 @pytest.fixture

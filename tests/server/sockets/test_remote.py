@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from typing import Any
 
 import pytest
 import requests
@@ -11,6 +10,7 @@ import requests
 from raftviz.server.wire.requests import Pair, Redeem
 from tests.server.process import DEADLINE, Client, Server
 from tests.server.room_helpers import sandbox
+from tests.server.sockets.classes import pair, redeem
 
 Join = Callable[..., Client]
 NOTES = {"language": "en"}
@@ -22,18 +22,6 @@ def keyed() -> Iterator[Server]:
     running = Server(RAFTVIZ_TEACHER_KEY=KEY)
     yield running
     running.stop()
-
-
-def redeem(phone: Client, room: str, code: str) -> dict[str, Any]:
-    assert phone.open(room=room, token=code)["role"] == "viewer", "a code is not a key"
-    return phone.request("redeem")
-
-
-def pair(teacher: Client, phone: Client, room: str) -> dict[str, Any]:
-    """Pair `phone`, and return its welcome response."""
-    return phone.open(
-        room=room, token=redeem(phone, room, teacher.request_ok("pair")["key"])["key"]
-    )
 
 
 def test_only_the_latest_code_works_and_only_once(join: Join, server: Server) -> None:

@@ -24,8 +24,7 @@ from tests.server.redis_helpers import (
     settle,
 )
 from tests.server.room_helpers import best_solution
-from tests.server.sockets.test_class_drafts import check_draft_survives
-from tests.server.sockets.test_lecture import start_lecture, wait_for_lesson
+from tests.server.sockets.classes import check_draft_survives, start_lecture, wait_for_lesson
 
 pytestmark = pytest.mark.integration
 

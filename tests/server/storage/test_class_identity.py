@@ -24,7 +24,7 @@ from raftviz.server.room.report import class_report
 from raftviz.server.room.room import Room, StartLesson
 from raftviz.server.room.start import RoomStart, lecture_id
 from raftviz.server.wire.requests import Ask, Press, Reply, Teach
-from tests.server.storage.test_detours import LIBRARY, restart, send
+from tests.server.storage.detours import LIBRARY, restart, send
 from tests.server.storage_helpers import StoredRooms
 
 SAMPLE = Path(__file__).parents[2] / "fixtures" / "rooms" / "visits" / "sqlite-5.sql"

@@ -14,9 +14,8 @@ import pytest
 from raftviz.server.storage.redis_scripts import FORMAT, ROOM
 from raftviz.server.storage.sqlite import SCHEMA_VERSION
 from raftviz.server.wire.requests import Ask, EndDetour, Press, Reply
-from tests.server.storage.test_detours import LIBRARY, send
-from tests.server.storage.test_redis_rooms import Process
-from tests.server.storage.test_redis_samples import FIXTURES, redis_server, write_keys  # noqa: F401
+from tests.server.storage.detours import LIBRARY, send
+from tests.server.storage.redis_rooms import FIXTURES, Process, write_keys
 from tests.server.storage_helpers import StoredRooms
 
 FOLDER = FIXTURES / "rooms" / "detour"
@@ -45,7 +44,7 @@ def test_class_in_sqlite_returns(number, tmp_path, caplog):
 
 @pytest.mark.integration
 @pytest.mark.parametrize("number", range(2, FORMAT + 1))
-def test_class_in_redis_returns(number, redis_server, caplog):  # noqa: F811
+def test_class_in_redis_returns(number, redis_server, caplog):
     sample = json.loads((FOLDER / f"redis-{number}.json").read_text("utf-8"))
     assert sample["hashes"][ROOM + sample["id"]]["format"] == str(number)
     write_keys(sample, redis_server)

@@ -19,7 +19,7 @@ from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.report import class_csv, class_report
 from raftviz.server.wire.requests import Press, Reply, SwitchBranch
 from tests.server.redis_helpers import open_store
-from tests.server.storage.test_redis_samples import FIXTURES, redis_server, write_keys  # noqa: F401
+from tests.server.storage.redis_rooms import FIXTURES, write_keys
 from tests.server.storage_helpers import StoredRooms, observable_state
 
 FOLDER = FIXTURES / "class-0.5.0"
@@ -62,7 +62,7 @@ def test_class_in_sqlite_continues(tmp_path):
 
 
 @pytest.mark.integration
-def test_class_in_redis_continues(tmp_path, redis_server):  # noqa: F811
+def test_class_in_redis_continues(tmp_path, redis_server):
     sample = json.loads((FOLDER / "redis.json").read_text("utf-8"))
     write_keys(sample, redis_server)
     stored = StoredRooms(tmp_path, LIBRARY)

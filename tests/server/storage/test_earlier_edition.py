@@ -22,7 +22,7 @@ from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.start import edition_id
 from raftviz.utils.generators import finish
-from tests.server.storage.test_redis_samples import load, redis_server  # noqa: F401
+from tests.server.storage.redis_rooms import load
 from tests.server.storage_helpers import StoredRooms
 
 FOLDER = Path(__file__).parents[2] / "fixtures" / "own-write"
@@ -67,7 +67,7 @@ def test_sqlite_room_opens_as_the_lesson(name, tmp_path):
 
 @pytest.mark.integration
 @EACH
-def test_redis_room_opens_as_the_lesson(name, redis_server):  # noqa: F811
+def test_redis_room_opens_as_the_lesson(name, redis_server):
     start = load(SAMPLES[name]["redis"], redis_server, LIBRARY).start
     assert_whole(name, start.session, (start.branch, *start.others))
 

@@ -17,13 +17,11 @@ from raftviz import Simulation, lessons, session
 from raftviz.challenges.grading import grade
 from raftviz.challenges.submissions import Submission
 from raftviz.cli import main
-from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.library import LessonLibrary
-from raftviz.server.core.limits import Limits
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import edition_id
-from tests.server.routes.test_publish import SAMPLE as RAFT_LESSON
-from tests.server.routes.test_publish import browser, post
+from tests.server.publishing_helpers import SAMPLE as RAFT_LESSON
+from tests.server.publishing_helpers import browser, drafts, post
 from tests.server.storage_helpers import StoredRooms
 from tests.zab.runs import ELECT, SETTLE, local_read, write
 
@@ -54,10 +52,6 @@ def load_room(name: str, folder: Path) -> Room:
     stored = StoredRooms(folder, LIBRARY)
     ((room_id,),) = stored.disk.database.read("SELECT id FROM rooms")
     return stored.load(room_id)
-
-
-def drafts() -> DraftRunner:
-    return DraftRunner(Limits(), lambda: 0.0, lambda _: None)
 
 
 def test_run_with_a_bug_on_one_node_matches_its_digest():

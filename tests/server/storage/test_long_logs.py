@@ -19,7 +19,7 @@ from raftviz.utils.generators import finish
 from raftviz.utils.yielding import pacer
 from tests.server.metered import WorkMeter
 from tests.server.redis_helpers import RedisServer
-from tests.server.storage.test_redis_rooms import Process
+from tests.server.storage.redis_rooms import Process
 from tests.server.storage_helpers import StoredRooms, observable_state
 
 COMMANDS = 1_000

@@ -8,8 +8,8 @@ import pytest
 
 from raftviz.server.storage import redis_rooms
 from tests.server.redis_helpers import RedisServer
-from tests.server.storage.test_detours import LIBRARY, check_lesson_waits, check_random_detours
-from tests.server.storage.test_redis_rooms import Process
+from tests.server.storage.detours import LIBRARY, check_lesson_waits, check_random_detours
+from tests.server.storage.redis_rooms import Process
 from tests.server.storage_helpers import StoredRooms
 
 pytestmark = pytest.mark.integration

@@ -20,8 +20,7 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.storage.redis_scripts import FORMAT, ROOM
 from tests.server.process import DEADLINE, Client, Server
 from tests.server.redis_helpers import RedisServer
-from tests.server.storage.test_redis_rooms import Process
-from tests.server.storage.test_redis_samples import FIXTURES, write_keys
+from tests.server.storage.redis_rooms import FIXTURES, Process, write_keys
 
 pytestmark = pytest.mark.integration
 

@@ -13,11 +13,11 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.errors import RemoteRoomError, RequestError
 from raftviz.server.core.limits import Limits
-from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.storage import redis_rooms
 from raftviz.server.wire.requests import Ask, Do, Play, Reply
 from tests.campaigns import campaign
-from tests.server.redis_helpers import RedisServer, open_store
+from tests.server.redis_helpers import RedisServer
+from tests.server.storage.redis_rooms import Process
 from tests.server.storage_helpers import (
     StoredRooms,
     check_lecture_survives,
@@ -34,16 +34,6 @@ def redis_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RedisServ
     running = RedisServer(tmp_path_factory.mktemp("redis"))
     yield running
     running.stop()
-
-
-class Process(StoredRooms):
-    """The room registry of one of several server processes."""
-
-    def __init__(self, url: str, served: LessonLibrary) -> None:
-        self.served = served
-        self.disk = open_store(url)
-        self.rooms = RoomRegistry(Limits(), lambda: 0.0, self.disk)
-        self.now = 100.0
 
 
 @pytest.fixture(scope="module")

@@ -7,54 +7,18 @@ its name, it is in Redis format 1. Never regenerate either.
 
 from __future__ import annotations
 
-import base64
 import hashlib
 import json
-from collections.abc import Iterator
-from pathlib import Path
-from typing import Any
 
 import pytest
 
 from raftviz import Simulation, session
-from raftviz.server.content.library import LessonLibrary
-from raftviz.utils.generators import finish
-from tests.server.redis_helpers import RedisServer, open_store
+from tests.server.redis_helpers import RedisServer
+from tests.server.storage.redis_rooms import FIXTURES, load
 
 pytestmark = pytest.mark.integration
 
-FIXTURES = Path(__file__).parents[2] / "fixtures"
 ROOMS = json.loads((FIXTURES / "rooms" / "redis.json").read_text("utf-8"))
-
-
-@pytest.fixture(scope="module")
-def redis_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RedisServer]:
-    running = RedisServer(tmp_path_factory.mktemp("redis"))
-    yield running
-    running.stop()
-
-
-def decode(fields: dict[str, Any]) -> dict[str, str | bytes]:
-    return {
-        name: value if isinstance(value, str) else base64.b64decode(value["base64"])
-        for name, value in fields.items()
-    }
-
-
-def write_keys(sample: dict[str, Any], redis_server: RedisServer) -> None:
-    for key, fields in sample["hashes"].items():
-        redis_server.client.hset(key, mapping=decode(fields))
-    for key, entries in sample["streams"].items():
-        for fields in entries:
-            redis_server.client.xadd(key, decode(fields))
-
-
-def load(
-    sample: dict[str, Any], redis_server: RedisServer, library: LessonLibrary | None = None
-) -> Any:
-    write_keys(sample, redis_server)
-    store = open_store(redis_server.url)
-    return finish(store.load(sample["id"], library or LessonLibrary([])))
 
 
 def events_digest(sim: Simulation) -> str:

@@ -53,7 +53,7 @@ from tests.cleanup import close_later
 from tests.explanations.scenarios import PROTOCOLS
 from tests.server.metered import CALLS_PER_SLICE, MeteredClient, MeteredServer
 from tests.server.redis_helpers import RedisServer
-from tests.server.storage.test_redis_rooms import Process
+from tests.server.storage.redis_rooms import Process
 from tests.server.storage_helpers import (
     WRITE,
     StoredRooms,

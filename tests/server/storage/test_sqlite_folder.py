@@ -13,8 +13,7 @@ from raftviz.server.room.room import Room
 from raftviz.server.storage.sqlite_folder import _ROOM_ROWS, FolderRoomStore
 from raftviz.server.wire.requests import Ask, Do, Fork, HistoryPoint, Reply, Teach
 from tests.cleanup import close_later
-from tests.server.storage.test_sqlite_rooms import sandbox
-from tests.server.storage_helpers import StoredRooms, observable_state
+from tests.server.storage_helpers import StoredRooms, observable_state, sandbox
 
 CODE = "1234567"
 

@@ -21,7 +21,7 @@ from raftviz.server.wire.requests import Do, Drop, Fork, HistoryPoint
 from raftviz.utils.generators import finish
 from raftviz.utils.yielding import pacer
 from tests.server.redis_helpers import RedisServer
-from tests.server.storage.test_redis_rooms import Process
+from tests.server.storage.redis_rooms import Process
 from tests.server.storage_helpers import StoredRooms, observable_state
 
 COMMANDS = 60

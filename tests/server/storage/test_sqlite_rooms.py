@@ -14,10 +14,7 @@ import pytest
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
-from raftviz.server.content.sandbox import start_sandbox
-from raftviz.server.core.limits import Limits
 from raftviz.server.room import branches, event_store
-from raftviz.server.room.room import Room
 from raftviz.server.storage import Database
 from raftviz.server.storage.sqlite import SCHEMA_VERSION
 from raftviz.server.wire.requests import Assign, Do, EndDetour, Fork, HistoryPoint, Pause
@@ -34,6 +31,7 @@ from tests.server.storage_helpers import (
     check_sandbox_class_moves,
     observable_state,
     random_request,
+    sandbox,
 )
 
 
@@ -45,11 +43,6 @@ def served() -> LessonLibrary:
 @pytest.fixture
 def stored(tmp_path: Path, served: LessonLibrary) -> StoredRooms:
     return StoredRooms(tmp_path / "first", served)
-
-
-def sandbox(stored: StoredRooms, address: str = "a", **params: Any) -> Room:
-    start = start_sandbox({"nodes": 3, "seed": 7, **params}, Limits())
-    return stored.rooms.create(start, address, stored.now)
 
 
 SAMPLES = ROOT / "tests" / "fixtures" / "rooms"

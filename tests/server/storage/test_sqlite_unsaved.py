@@ -14,8 +14,7 @@ from raftviz.server.room.room import Room
 from raftviz.server.shutdown import close_rooms
 from raftviz.server.storage.sqlite import ROWS
 from raftviz.server.wire.requests import Ask, Do, Reply, Teach
-from tests.server.storage.test_sqlite_rooms import sandbox
-from tests.server.storage_helpers import StoredRooms, observable_state
+from tests.server.storage_helpers import StoredRooms, observable_state, sandbox
 
 
 class FailingDisk(StoredRooms):

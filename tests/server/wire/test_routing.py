@@ -11,8 +11,8 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.core.paths import WEB
 from raftviz.server.wire import requests
 from raftviz.server.wire.requests import MESSAGE_KINDS
+from tests.server.large_requests import MESSAGES
 from tests.server.metered import MeteredClient, MeteredServer
-from tests.server.test_time_slicing import MESSAGES
 
 BASES = [
     requests.Request,
