@@ -25,7 +25,7 @@ from raftviz.site.routes import RENDERED
 from tests.conventions.files import ROOT
 from tests.errors import is_error
 from tests.site_tests.inspection import Page, broken_links, files_containing, policy_problems
-from tests.site_tests.test_pages import create_app, prebuilt_votes
+from tests.site_tests.rendering import create_app, prebuilt_votes
 from tests.tables import for_each
 
 FEW_ROUTES = ("api.ui_catalog", "api.run", "pages.lesson")

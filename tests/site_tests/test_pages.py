@@ -2,35 +2,14 @@
 
 from __future__ import annotations
 
-import functools
 import html
 import json
 import re
-import time
 from urllib.parse import urlencode
 
 from raftviz.server.content.library import LessonLibrary
-from raftviz.server.core.limits import Limits
 from raftviz.server.http.protocols import protocols_json
-from raftviz.server.http.site import Site
-from raftviz.server.http_app import SlicedFlask, create_http_app
-from raftviz.server.manager.registry import RoomRegistry
-
-
-@functools.cache
-def create_app(kind: str) -> SlicedFlask:
-    questions = {"vote": {1: 2}}
-    site = Site(base="/raft", assets="/raft/a", engine=kind == "engine", questions=questions)
-    rooms = RoomRegistry(Limits(), time.monotonic, None)
-    return create_http_app(
-        LessonLibrary(), rooms, Limits(), site=None if kind == "server" else site
-    )
-
-
-def render(path: str, kind: str = "engine", language: str = "en") -> str:
-    root = "/raft" if language == "en" else f"/raft/{language}"
-    client = create_app(kind).test_client()
-    return client.get(path, f"http://localhost{root}", headers={"Accept-Language": language}).text
+from tests.site_tests.rendering import create_app, prebuilt_votes, render
 
 
 def test_what_needs_a_server_is_absent() -> None:
@@ -65,12 +44,6 @@ def test_page_for_missing_files_has_every_language_and_names_no_path() -> None:
     page = render("/nowhere")
     assert re.findall(r'<p class="lead" lang="(\w+)"', page) == ["en", "zh"]
     assert "nowhere" not in page
-
-
-def prebuilt_votes(page: str) -> object:
-    (catalog,) = re.findall(r"data-catalog='([^']*)'", page)
-    kinds = {each["id"]: each for each in json.loads(catalog)["kinds"]}
-    return kinds["vote"].get("prebuilt")
 
 
 def test_practice_page_knows_how_many_questions_are_files() -> None:

@@ -19,7 +19,7 @@ from raftviz.server.content.reload import edition
 from raftviz.server.core import sources
 from raftviz.server.http.site import WHEEL_NAME
 from tests.conventions.files import ROOT
-from tests.site_tests.test_pages import render
+from tests.site_tests.rendering import render
 from tests.tables import for_each
 
 LESSON = "raftviz/lessons/library/partition.yaml"
