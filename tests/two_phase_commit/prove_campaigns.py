@@ -4,12 +4,12 @@ import pytest
 
 from raftviz import explore, narrate
 from raftviz.two_phase_commit.options import BUGS
-from tests.two_phase_commit.test_checks import (
+from tests.two_phase_commit.checks import (
     assert_all_apply_the_same_commits_in_order,
+    assert_blocked_nodes_stay_uncertain,
     narrated_keys,
     random_run,
 )
-from tests.two_phase_commit.test_waiting import assert_blocked_nodes_stay_uncertain
 
 
 @pytest.mark.parametrize("extended", [False, True])

@@ -1,21 +1,23 @@
 """The checks catch both bugs, and accuse no correct run."""
 
-import random
-from contextlib import suppress
 from pathlib import Path
 
 import pytest
 
-from raftviz import Error, Simulation, explore, narrate, session
+from raftviz import Error, Simulation, explore, session
 from raftviz.server.room.start import describe_session
 from raftviz.two_phase_commit.coordinator import Coordinator
 from raftviz.two_phase_commit.options import BUGS
 from raftviz.variants import under
+from tests.two_phase_commit.checks import (
+    assert_all_apply_the_same_commits_in_order,
+    narrated_keys,
+    random_run,
+)
 from tests.two_phase_commit.runs import (
     ASK,
     COUNT,
     CRASH,
-    PARTICIPANTS,
     RESTART,
     SETTLE,
     TIMEOUT,
@@ -32,63 +34,6 @@ WIPE, BACKUP, RESTORE = {"wipe": "node2"}, {"backup": "node2"}, {"restore": "nod
 
 def violated(sim):
     return {each.data["property"] for each in sim.violations}
-
-
-def random_run(seed, length=60, faults=(), **settings):
-    """Run random writes and faults, skipping the commands that the state rejects."""
-    rng, sim = random.Random(seed), run(seed=seed, **settings)
-    for value in range(length):
-        node, other = rng.sample(sim.node_ids, 2)
-        flights = [int(each) for each in sim.view()["messages"]] or [1]
-        message = {"id": rng.choice(flights)}
-        commands = [
-            *[write(value), {"deliver": message}, {"advance": 15}, {"restart": node}] * 4,
-            *[{"resume": node}, {"resume": {"disk": node}}, {"heal": True}, {"timeout": node}] * 2,
-            {"option": {"vote_no": False}},
-            {"option": {"node": node, "vote_no": rng.random() < 0.3}},
-            {"drop": message},
-            {"duplicate": message},
-            {"delay": {"messages": message, "by": 100}},
-            {"cut": {"from": node, "to": other}},
-            rng.choice([{"crash": node}, {"pause": node}, {"pause": {"disk": node}}]),
-            {"retry": {}},
-            *({fault: node} for fault in faults),
-        ]
-        with suppress(Error):
-            sim.do(rng.choice(commands))
-    return sim
-
-
-def repair(sim):
-    """Repair every failure, and let each undecided node time out."""
-    repairs = [{"heal": True}]
-    for node in sim.node_ids:
-        repairs += [{"resume": {"disk": node}}, {"resume": node}, {"restart": node}]
-    for node in sim.node_ids:
-        repairs += [SETTLE, {"timeout": node}]
-    for command in (*repairs, SETTLE):
-        with suppress(Error):
-            sim.do(command)
-
-
-def assert_all_apply_the_same_commits_in_order(sim):
-    repair(sim)
-    assert not sim.violations and sim.linearizability().ok
-    assert not {"voting", "uncertain"} & {*shown(sim, "phase")}
-    commits = {node: [] for node in sim.node_ids}
-    for each in sim.records("decided"):
-        if each["outcome"] == "commit":
-            commits[each["node"]].append(each["transaction"])
-    assert [commits[node] for node in PARTICIPANTS] == [sorted(set(commits["node1"]))] * 3
-    assert len({repr(store) for store in shown(sim, "stateMachine")[1:]}) == 1
-
-
-def narrated_keys(sim):
-    """Narrate every event in both languages, and return the keys of the sentences."""
-    events = sim.events
-    said = [narrate.describe_event(event, lambda seq: events[seq - 1]) for event in events]
-    assert all(narrate.text(each, lang) for each in filter(None, said) for lang in ("en", "zh"))
-    return {each.key for each in filter(None, said)}
 
 
 def test_aborting_when_prepared_breaks_atomicity():

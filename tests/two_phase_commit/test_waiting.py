@@ -1,10 +1,9 @@
 """Why? says what a node waits for, and calls it blocked only if it is."""
 
-from contextlib import suppress
-
 import pytest
 
-from raftviz import Error, narrate
+from raftviz import narrate
+from tests.two_phase_commit.checks import BLOCKED_KEY, assert_blocked_nodes_stay_uncertain, keys
 from tests.two_phase_commit.runs import (
     ASK,
     BLOCKED,
@@ -20,30 +19,11 @@ from tests.two_phase_commit.runs import (
     write,
 )
 
-BLOCKED_KEY = "2pc.waits.blocked"
 RELAYED = (*UNANNOUNCED, {"cut": ["node1", "node2"]})
 
 
 def answer(sim, *topic):
     return next(each for each in sim.waiting() if each.about == topic)
-
-
-def keys(found):
-    return [each.key for each in found.reason.said]
-
-
-def assert_blocked_nodes_stay_uncertain(sim):
-    """Check that no timeout helps a node that is called blocked. Return how many there are."""
-    blocked = [a.about[1] for a in sim.waiting() if a.about[0] == "node" and BLOCKED_KEY in keys(a)]
-    later = sim.fork()
-    for node in sim.node_ids * 3 if blocked else ():
-        later.do(SETTLE)
-        with suppress(Error):
-            later.do({"timeout": node})
-    for node in blocked:
-        for field in ("phase", "transaction"):
-            assert later.state(node)[field] == sim.state(node)[field]
-    return len(blocked)
 
 
 @pytest.mark.parametrize(
