@@ -1,5 +1,7 @@
 """Programs and data of the previous release still work with the working tree.
 
+Run this after you change a command's output, or a stored format.
+
 The commands come from that release's manual, and that release writes the data. Both versions run
 with the installed libraries. `BASELINE=commit` chooses another release.
 """
@@ -17,6 +19,7 @@ import sys
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager, suppress
+from functools import cache
 from itertools import product
 from pathlib import Path
 from typing import Any
@@ -27,34 +30,18 @@ import yaml
 
 from bench.comparison.versions import Pair, Version, unpack
 from bench.server import free_port
+from raftviz import VERSION
 from tests.conventions.files import ROOT
+from tests.docs.example_setup import HEAD, SETUP_COMMANDS, WRITTEN
 from tests.docs.pages import command_examples, examples, table_urls
-from tests.docs.test_examples import HEAD, SETUP_COMMANDS, WRITTEN
 from tests.server.process import DEADLINE, Client, Server
 
-PREVIOUS_RELEASE = "ee55a61a"
+PREVIOUS_RELEASE = "25d3bfde"
 
-RELEASE_0_5 = "5b77526f"
-"""The baseline for the results that 0.6.0 broke."""
+RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "0.7.0": "25d3bfde"}
+"""The commits of the releases that some checks need, whatever the baseline is."""
 
-INTENDED: dict[str, str] = {
-    r"^\[election .*\]\[passes\] was False, and is True": "An election passes while a fault lasts.",
-    r"^\[election .*\]\[helps\] had \d+ items, and has 0": "It then needs no help.",
-    r"^\[grid .*\] was 'grid\.title\.raft'": "A row that is shaped like its neighbors is a node.",
-    r"^\[canvas\] had 1 items, and has 3": "A folder with a short file id is graded.",
-    r"^\[stage 6\]\[tags\] had 1 items, and has 2": "A named stage 6 without snapshots has two tags.",
-    r"^\[stage 6\]\[tags\]\[0\] was 'unimplemented', and is 'inapplicable'": "The tag of 0.5.0 comes first.",
-    r"\[say\]\[0\] was .*\.(kept|behind|old_term|capped|waiting|gap)'$": "A rule holds a node back.",
-    r"\[say\]\[0\] was .*(applied.*\.failed|\.cas\.absent)'$": "A compare-and-set says more.",
-    r"\[say\]\[1\]\[(to|acceptors|term|type)\] is missing": "Those sentences have other placeholders.",
-    r"\[say\]\[0\] was '(paxos|zab)\.delivered.*, and is '\1\.delivered\.": "A reply says what it means.",
-    r"\[say\]\[1\]\[groups\] was ": "A partition's sides are named in words.",
-    r"\[(shows|hides)\]\[anyOf\]": "A step can show or hide the verdicts.",
-    r"^\[/api/(search/|lessons).*\[(body|goal)\] was ": "Lessons are reworded.",
-    r"\[stages\]\[\d\]\[scenes\]( had |\[\d+\]\[name\] was '(search|overlapping-batches)')": "Stages have more scenes.",
-    r"\[results\.xml\] had 34 items, and has 40": "Each of them is a test case.",
-    r"raftviz quiz .*\[feedback\] was .*wins with votes from": "One voter gives “a vote”.",
-}
+INTENDED: dict[str, str] = {}
 """Patterns of differences that break nothing, with the reason. Empty this after a release."""
 
 PROSE = {
@@ -93,17 +80,19 @@ STALE_READ = [
 ]
 
 Results = dict[str, Any]
+Release = Callable[[str], Version]
 
 
 @pytest.fixture(scope="module")
-def pair(tmp_path_factory: pytest.TempPathFactory) -> Pair:
-    commit = os.environ.get("BASELINE") or PREVIOUS_RELEASE
-    return Pair(unpack(ROOT, commit, tmp_path_factory.mktemp("release")), Version(ROOT))
+def release(tmp_path_factory: pytest.TempPathFactory) -> Release:
+    """Return a function that unpacks a release, given its number or its commit."""
+    unpacked = cache(lambda commit: unpack(ROOT, commit, tmp_path_factory.mktemp("release")))
+    return lambda name: unpacked(RELEASES.get(name, name))
 
 
 @pytest.fixture(scope="module")
-def release_0_5(tmp_path_factory: pytest.TempPathFactory) -> Version:
-    return unpack(ROOT, RELEASE_0_5, tmp_path_factory.mktemp("release"))
+def pair(release: Release) -> Pair:
+    return Pair(release(os.environ.get("BASELINE") or PREVIOUS_RELEASE), Version(ROOT))
 
 
 # Comparison.
@@ -305,16 +294,41 @@ def gradescope_tags(version: Version, folder: Path) -> Results:
 @pytest.mark.parametrize("work", [election_waits, grid_nodes, canvas_grades, gradescope_tags])
 def test_results_of_0_5_are_restored(
     pair: Pair,
-    release_0_5: Version,
+    release: Release,
     tmp_path_factory: pytest.TempPathFactory,
     work: Callable[[Version, Path], Results],
 ) -> None:
     right, old, new = (
-        work(each, tmp_path_factory.mktemp("work")) for each in (release_0_5, *pair.versions)
+        work(each, tmp_path_factory.mktemp("work")) for each in (release("0.5.0"), *pair.versions)
     )
     assert_compatible(old, new)
     if work is gradescope_tags:
         right["stage 6"]["tags"].append("unimplemented")  # The tag of 0.6.0 stays too.
+    assert new == right
+
+
+# Results that 0.7.0 broke.
+
+TERMS_BEFORE_LOGS = """
+import json
+from raftviz import analyze
+
+found = {}
+for grid in (
+    "S1: term=3 1 1 2; S2: term=3 1 1; S3: term=3 1",
+    "S1: term: 3 1 1 2; S2: term: 3 1 1; S3: term: 3 1",
+    "S1: term 3, 1 1 2; S2: term 3, 1 1; S3: term 3, 1",
+    "S1: currentTerm=5, 1, 2, 4; S2: currentTerm=5, 1, 2; S3: currentTerm=4, 1",
+):
+    result = analyze(grid)
+    found[grid] = {"given": result.given, "possible": result.possible}
+print(json.dumps(found))
+"""
+
+
+def test_term_before_a_log_is_read_as_in_0_6(release: Release) -> None:
+    versions = release("0.6.0"), Version(ROOT)
+    right, new = (json.loads(each.python("-c", TERMS_BEFORE_LOGS)) for each in versions)
     assert new == right
 
 
@@ -365,6 +379,11 @@ def test_solution_files_and_links_get_the_same_grades(pair: Pair, tmp_path: Path
     assert_compatible(old, new)
 
 
+def publish(server: Server, draft: str) -> requests.Response:
+    headers = {"Content-Type": "application/yaml"}
+    return requests.post(f"{server.url}/api/publish", draft, headers=headers, timeout=DEADLINE)
+
+
 def published_lessons(server: Server, manual: Path) -> Iterator[tuple[str, str]]:
     """Publish a lesson for each protocol and documented command, and yield its name and source."""
     scenes = {name: [yaml.safe_load(text)] for name, text in command_examples(manual)}
@@ -378,12 +397,7 @@ def published_lessons(server: Server, manual: Path) -> Iterator[tuple[str, str]]
         for setup in (WRITTEN, WRITTEN[-2:]):  # Some protocols have no election.
             steps = [{"title": name, "do": [*setup, *commands, {"settle": True}]}]
             draft = {**HEAD, "cluster": {"protocol": protocol, "nodes": 3}, "steps": steps}
-            response = requests.post(
-                f"{server.url}/api/publish",
-                json.dumps(draft),
-                headers={"Content-Type": "application/yaml"},
-                timeout=DEADLINE,
-            )
+            response = publish(server, json.dumps(draft))
             if response.ok:
                 yield f"{name} in {protocol}", response.json()["source"]
                 break
@@ -436,6 +450,126 @@ def test_links_saved_runs_and_stored_rooms_open_whole(pair: Pair, tmp_path: Path
     print(*old, sep="\n")
     assert {name: each["error"] for name, each in old.items() if each["error"]} == {}
     assert_compatible(old, reopen(pair.current, "new"))
+
+
+def test_links_with_and_without_a_version_open_alike(release: Release, tmp_path: Path) -> None:
+    steps = [{"title": "Read", "do": [*WRITTEN, *STALE_READ, {"settle": True}]}]
+    draft = json.dumps({**HEAD, "cluster": {"protocol": "zab", "nodes": 3}, "steps": steps})
+    with (
+        serving(release("0.7.0"), tmp_path / "old") as old,
+        serving(Version(ROOT), tmp_path / "new") as new,
+    ):
+        without, recorded = (publish(each, draft).json()["source"] for each in (old, new))
+        assert f"# raftviz-version: {VERSION}" in recorded.splitlines()
+        right = opened(old, {"draft": without})
+        assert right["error"] is None
+        assert opened(old, {"draft": recorded}) == right
+        for source in (without, recorded):
+            assert_compatible(right, opened(new, {"draft": source}))
+
+
+# Classes.
+
+
+class Teacher:
+    """A teacher's connection to a class, in which they also vote."""
+
+    def __init__(self, client: Client, room: Results) -> None:
+        self.send = client.request_ok
+        self._client, self._room = client, room
+        self.state()
+
+    def state(self) -> Results:
+        """Open the room again, as a page does after a move, and return the state of its class."""
+        return self._client.open(**self._room)["class"]
+
+    def press(self, button: str, **fields: object) -> Results:
+        """Press a button, and return the poll that the class then sees."""
+        version = self.state().get("progress", {}).get("version", 0)
+        press = {"button": button, "device": "laptop", "number": version + 1, "version": version}
+        return self.send("press", {**press, **fields})["class"]["question"]
+
+    def vote(self, poll: Results, choice: int) -> None:
+        self.send("reply", {"question": poll["id"], "choice": choice})
+
+
+@contextmanager
+def teaching(server: Server, room: Results) -> Iterator[Teacher]:
+    with closing(Client(server)) as client:
+        yield Teacher(client, room)
+
+
+def start_classes(server: Server) -> Iterator[tuple[str, int, Results]]:
+    """Take a class to a second round in each lesson. Yield the lesson, the step and the room."""
+    for card in get(server, "/api/lessons.json").json()["lessons"]:
+        with closing(Client(server)) as client:
+            welcome = client.open(lesson=card["id"])
+            steps = welcome["session"]["lesson"]["steps"]
+            step = next(each["index"] for each in steps if each["ask"] or each["predict"])
+            room = {"room": welcome["room"], "token": welcome["token"]}
+            teacher = Teacher(client, room)
+            teacher.send("teach", {"on": True})
+            teacher.vote(teacher.press("go", step=step, language="zh"), 0)
+            teacher.vote(teacher.press("again"), 1)
+        yield card["id"], step, room
+
+
+def leave(teacher: Teacher, lesson: str) -> None:
+    other = "partition" if lesson == "election" else "election"
+    teacher.send("goto", {"lesson": other, "keep": True})
+
+
+@pytest.mark.parametrize(
+    ("starts", "leaves"), [("0.6.0", None), ("0.6.0", "0.7.0"), ("0.7.0", "0.7.0")]
+)
+def test_stored_classes_resume_with_their_rounds(
+    release: Release, tmp_path: Path, starts: str, leaves: str | None
+) -> None:
+    port = free_port()
+    with serving(release(starts), tmp_path, port) as server:
+        classes = list(start_classes(server))
+    with serving(release(leaves) if leaves else Version(ROOT), tmp_path, port) as server:
+        for lesson, _, room in classes:
+            with teaching(server, room) as teacher:
+                leave(teacher, lesson)
+    right, found = {}, {}
+    with serving(Version(ROOT), tmp_path, port) as server:
+        for lesson, step, room in classes:
+            with teaching(server, room) as teacher:
+                teacher.send("goto", {"lesson": lesson, "keep": True})
+                state = teacher.state()
+                poll = state["question"] or {}
+                rounds = [*poll.get("earlier", []), poll.get("counts", [])]
+                found[lesson] = [
+                    state["progress"]["step"],
+                    poll.get("open"),
+                    [each[:2] for each in rounds],
+                ]
+                right[lesson] = [step, True, [[1, 0], [0, 1]]]
+    assert_compatible(right, found)
+
+
+@pytest.mark.parametrize("number", ["0.6.0", "0.7.0"])
+def test_stored_poll_keeps_its_rounds_around_an_equal_poll(
+    release: Release, tmp_path: Path, number: str
+) -> None:
+    port, question = free_port(), {"text": "Agreed?", "choices": ["Yes", "No"]}
+    with serving(release(number), tmp_path, port) as server, closing(Client(server)) as client:
+        welcome = client.open(sandbox={"nodes": 3})
+        room = {"room": welcome["room"], "token": welcome["token"]}
+        teacher = Teacher(client, room)
+        teacher.send("teach", {"on": True})
+        teacher.send("ask", {"question": question})
+        teacher.vote(teacher.state()["question"], 0)
+        teacher.vote(teacher.press("again"), 0)
+    with serving(Version(ROOT), tmp_path, port) as server, teaching(server, room) as teacher:
+        teacher.send("ask", {"question": question, "keep": True})
+        teacher.vote(teacher.state()["question"], 1)
+        teacher.press("skip")
+        teacher.vote(teacher.press("again"), 0)
+    with serving(Version(ROOT), tmp_path, port) as server, teaching(server, room) as teacher:
+        report = teacher.send("report", {})["questions"]
+    assert [each["rounds"] for each in report] == [[[1, 0]] * 3, [[0, 1]]]
 
 
 # Deployment.

@@ -25,6 +25,7 @@ from raftviz.cli import main
 from raftviz.variants import RULE_SETS
 from tests.campaigns import slow
 from tests.conventions.files import ROOT
+from tests.docs.example_setup import ASKED, HEAD, SETUP_COMMANDS, WRITTEN
 from tests.docs.pages import MANUAL, Example, command_examples, examples, table_urls
 from tests.server.process import Server
 
@@ -49,12 +50,6 @@ EXIT_CODES = {"raftviz explore": 1}
 
 BROKEN = {"wrong.yaml": "the page shows the error that `check` reports"}
 """Lessons that are invalid on purpose, with the reason."""
-
-SETUP_COMMANDS = ("raftviz new my-lesson", "raftviz run partition --format session > session.json")
-"""Commands that create the files that examples rely on, unless the page runs them itself."""
-
-HEAD = {"id": "example", "title": "An example", "summary": "A part of a lesson, made whole."}
-
 
 LONG_PAGES = {"command-line.md", "lab.md", "lessons.md", "operations.md", "teaching.md"}
 """Pages whose examples run searches or start servers."""
@@ -183,9 +178,6 @@ def start_and_interrupt(arguments: list[str], settings: dict[str, str]) -> tuple
 
 # Cluster commands.
 
-ASKED = [{"timeout": "node1"}]
-LED = [*ASKED, {"settle": True}]
-WRITTEN = [*LED, {"write": {"key": "x", "value": 1, "client": "ann"}}, {"settle": True}]
 ANSWERED = [*ASKED, {"deliver": {"type": "RequestVote", "to": "node2"}}]
 BEFORE: dict[str, list[dict[str, object]]] = {
     "timeout": [], "propose": [], "deliver": ASKED, "drop": ANSWERED, "duplicate": ASKED, "delay": ASKED, "step": ASKED,
