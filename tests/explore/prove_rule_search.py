@@ -9,8 +9,7 @@ import yaml
 
 from raftviz.explore.rule_search import search_rules
 from raftviz.utils.generators import finish
-from tests.explore.rule_findings import assert_evidence, replay
-from tests.explore.test_rule_stories import assert_story
+from tests.explore.rule_findings import assert_evidence, assert_story, replay
 
 CHANGES = yaml.safe_load(Path(__file__).with_name("rule_changes.yaml").read_text("utf-8"))
 

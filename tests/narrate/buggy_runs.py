@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import cache
 
 from raftviz import Simulation
-from tests.explore import test_paxos, test_zab
+from tests.explore.paxos_stories import DECISION, LOG
 from tests.explore.stories import (
     HEAL,
     READ,
@@ -18,11 +18,12 @@ from tests.explore.stories import (
     schedule,
     write,
 )
+from tests.explore.zab_stories import ZAB_STORIES, accepts
 
 STORIES: dict[str, dict[str, list[Command]]] = {
-    "paxos": test_paxos.DECISION,
-    "multipaxos": test_paxos.LOG,
-    "zab": test_zab.STORIES,
+    "paxos": DECISION,
+    "multipaxos": LOG,
+    "zab": ZAB_STORIES,
 }
 
 #: Extra runs for phrases that the bug stories do not cover.
@@ -47,7 +48,7 @@ EXTRA_RUNS: list[tuple[str, str, list[Command]]] = [
         "zab", "store-too-early",
         [
             {"crash": "node3"}, *lead(1), write(1, 1), SETTLE, {"restart": "node3"},
-            *test_zab.accepts(3, 2), deliver_to(1, type="LeaderInfo"),
+            *accepts(3, 2), deliver_to(1, type="LeaderInfo"),
             {"heartbeat": "node1"}, deliver_to(3, type="Ping"),
         ],
     ),

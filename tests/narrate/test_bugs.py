@@ -6,6 +6,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.simulation import PROTOCOLS
+from tests.explore.paxos_stories import LOST
 from tests.explore.stories import (
     HEAL,
     READ,
@@ -18,7 +19,6 @@ from tests.explore.stories import (
     schedule,
     write,
 )
-from tests.explore.test_paxos import LOST
 from tests.narrate.buggy_runs import EXTRA_RUNS, buggy_run
 from tests.narrate.stories import texts
 from tests.tables import for_each
