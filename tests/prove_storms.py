@@ -6,17 +6,20 @@ from collections.abc import Callable
 
 import pytest
 
-from tests.paxos import test_storms as paxos
-from tests.zab import test_storms as zab
+from tests.paxos.storms import (
+    check_multi_paxos_stays_safe_and_recovers,
+    check_single_decree_paxos_stays_safe_and_decides,
+)
+from tests.zab.test_storms import check_zab_stays_safe_and_recovers
 
 
 @pytest.mark.parametrize("seed", range(1000))
 @pytest.mark.parametrize(
     "storm",
     [
-        paxos.test_multi_paxos_stays_safe_and_recovers,
-        paxos.test_single_decree_paxos_stays_safe_and_decides,
-        zab.test_zab_stays_safe_and_recovers,
+        check_multi_paxos_stays_safe_and_recovers,
+        check_single_decree_paxos_stays_safe_and_decides,
+        check_zab_stays_safe_and_recovers,
     ],
     ids=["multipaxos", "paxos", "zab"],
 )
