@@ -10,7 +10,7 @@ from tests.paxos.storms import (
     check_multi_paxos_stays_safe_and_recovers,
     check_single_decree_paxos_stays_safe_and_decides,
 )
-from tests.zab.test_storms import check_zab_stays_safe_and_recovers
+from tests.zab.storms import check_zab_stays_safe_and_recovers
 
 
 @pytest.mark.parametrize("seed", range(1000))
