@@ -81,3 +81,7 @@ def press_forward(remote: Room, label: str) -> None:
     expect(forward_button(remote).locator("strong")).to_have_text(with_any_move(label))
     remote.page.clock.fast_forward(400)
     forward_button(remote).click()
+
+
+def dispatch(room: Room, **action: object) -> None:
+    room.page.evaluate("action => raftviz.dispatch(action)", action)

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from raftviz import challenges
 from raftviz.lessons.chapters import ORDER
-from tests.browser.test_lesson_ends import PHONE, Open, assert_completion_fits
+from tests.browser.screen_fit import TOUCH_PHONE, Open, assert_completion_fits
 
 
 @pytest.mark.parametrize("lesson", ORDER)
@@ -24,6 +24,6 @@ def test_completion_screen_fits(open_room: Open, lesson: str) -> None:
     ],
 )
 def test_all_goals_are_in_view_in_a_class(open_room: Open, challenge: str) -> None:
-    below_class_bars = {**PHONE, "viewport": {"width": 390, "height": 740}}
+    below_class_bars = {**TOUCH_PHONE, "viewport": {"width": 390, "height": 740}}
     room = open_room(f"/challenge/{challenge}?framed=1", **below_class_bars)
     expect(room.page.locator(".challenge-goals li").last).to_be_in_viewport(ratio=0.95)

@@ -8,9 +8,13 @@ from __future__ import annotations
 import pytest
 
 from raftviz import challenges, lessons
-from tests.browser.test_cards import assert_extreme_cards_fit
-from tests.browser.test_layout_rules import VIEWS, assert_rules_hold, open_lesson
-from tests.browser.test_lesson_layout import assert_every_step_fits
+from tests.browser.screen_fit import (
+    VIEWS,
+    assert_every_step_fits,
+    assert_extreme_cards_fit,
+    assert_rules_hold,
+    open_lesson,
+)
 from tests.browser.test_projector_layout import assert_challenge_fits, assert_every_slide_fits
 
 

@@ -393,3 +393,6 @@ def leader_of(room: Room) -> str:
 def follower_of(room: Room) -> str:
     """Return the name of a node that is not the leader."""
     return str(room.model("nodes.find(id => raftviz.model().view.nodes[id].state !== 'leader')"))
+
+
+COMMANDS = "events.filter((each) => each.kind === 'command').map((each) => Object.keys(each.data.command)[0])"

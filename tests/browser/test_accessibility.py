@@ -4,53 +4,17 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from pathlib import Path
 
 import pytest
-from playwright.sync_api import BrowserContext, Page, Route, expect
+from playwright.sync_api import BrowserContext, Route, expect
 
 from raftviz import lessons
+from tests.browser.axe import axe_violations
 from tests.browser.room import VIEWS, Room, elected, follower_of
 from tests.campaigns import sweep
 from tests.server.process import Server
 
 Open = Callable[..., Room]
-AXE = (Path(__file__).parents[2] / "node_modules/axe-core/axe.min.js").read_text("utf-8")
-PHONE = {"width": 390, "height": 844}
-
-RUN = """async ([where, tags]) => {
-  // A new theme or size takes effect with the next frame.
-  await (window.raftviz?.settled() ?? new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
-  const found = await axe.run(where ?? document, {
-    iframes: false, preload: false, resultTypes: ['violations'], runOnly: tags,
-  });
-  const said = ({ id }, { target, failureSummary }) => `${id}: ${target}: ${failureSummary}`;
-  return found.violations.flatMap((rule) => rule.nodes.map((node) => said(rule, node)));
-}"""
-
-TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
-"""WCAG 2.2 at level AA, which includes the earlier versions, and axe's own advice."""
-
-
-def axe_violations(page: Page, where: str | None = None, *, phone: bool = False) -> list[str]:
-    """Return the axe violations of the page, or of the part that the selector `where` matches.
-
-    Every rule runs in both themes. `phone` adds a check of the phone layout.
-    """
-    if not page.evaluate("'axe' in window"):
-        page.evaluate(f"() => {{ {AXE} }}")
-    found = []
-    for theme in ("dark", "light"):
-        page.emulate_media(color_scheme=theme)
-        found += [f"{theme}: {each}" for each in page.evaluate(RUN, [where, TAGS])]
-    if phone:
-        size = page.viewport_size
-        page.set_viewport_size(PHONE)
-        page.wait_for_function(f"() => innerWidth === {PHONE['width']}")
-        found += [f"phone: {each}" for each in page.evaluate(RUN, [where, TAGS])]
-        if size:
-            page.set_viewport_size(size)
-    return found
 
 
 def _without_its_status(route: Route) -> None:

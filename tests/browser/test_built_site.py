@@ -15,10 +15,10 @@ from run_pyodide import evaluate
 from raftviz.cli import main
 from raftviz.practice.catalog import KINDS
 from raftviz.practice.payload import question_payload
+from tests.browser.challenge_pane import download_in_new_tab
+from tests.browser.old_browser import expect_notice, open_in_old_browser
 from tests.browser.room import Room
-from tests.browser.test_challenges import download_in_new_tab
-from tests.browser.test_lesson import STEPS, expect_shown
-from tests.browser.test_old_browser import expect_notice, open_in_old_browser
+from tests.browser.walkthrough import STEPS, expect_shown
 from tests.engine.runs import DIGESTS, FAULTS, digest, dump, faulty_run
 from tests.lessons.partition_example import document_lines, missing
 from tests.site_tests import conftest

@@ -6,13 +6,13 @@ import json
 from collections.abc import Callable
 
 import pytest
-from playwright.sync_api import Locator, expect
+from playwright.sync_api import expect
 
 from raftviz import lessons
-from raftviz.simulation import Simulation
 from tests.browser.classroom import close_dialog
-from tests.browser.layout import LAPTOP, PHONE, measure, room_path
+from tests.browser.layout import LAPTOP, PHONE, measure
 from tests.browser.room import Room, elected, leader_of
+from tests.browser.screen_fit import assert_extreme_cards_fit, part
 from tests.campaigns import sweep
 from tests.server.process import Server
 
@@ -28,11 +28,6 @@ ADD_AND_REMOVE_MESSAGE = """air => {
 PARTITION = lessons.run(lessons.find("partition")).steps
 
 
-def part(room: Room, node: str, selector: str) -> Locator:
-    """Return a part of a node's card."""
-    return room.page.locator(f"#stage .node[data-node='{node}'] {selector}")
-
-
 def fields(room: Room, node: str) -> dict[str, str]:
     """Return the text of each field on a node's card."""
     room.settle()
@@ -45,41 +40,9 @@ def fields(room: Room, node: str) -> dict[str, str]:
     return dict(pairs)
 
 
-def extreme_cluster(nodes: int) -> Simulation:
-    """Return a cluster with the longest names, long keys and values, and 10,000 log entries."""
-    names = [f"Warehouse-Mombasa-W{number}" for number in range(1, nodes + 1)]
-    log = [1] * 5_000 + [2] * 5_000
-    given = {name: {"term": 2, "log": log, "commitIndex": len(log)} for name in names}
-    if nodes > 2:  # One node lags far behind, so the cards must show two distant ranges.
-        given[names[-1]] = {"term": 2, "log": log[:40]}
-    simulation = Simulation(nodes=names, given=given)
-    if nodes > 2:
-        simulation.do({"crash": names[-1]})
-    simulation.do({"timeout": names[0]})
-    simulation.do({"settle": True})
-    for key in ("shipping_address_of_the_customer", "收货地址"):
-        simulation.do({"write": {"key": key, "value": "WWW Wide Meadow Way " * 5}})
-        simulation.do({"settle": True})
-    return simulation
-
-
 @pytest.mark.parametrize("nodes", sweep(5, 9))  # `prove_lesson_layout.py` has the other sizes.
 def test_cards_fit_long_names_values_and_logs(open_room: Open, server: Server, nodes: int) -> None:
     assert_extreme_cards_fit(open_room, server, nodes)
-
-
-def assert_extreme_cards_fit(open_room: Open, server: Server, nodes: int) -> None:
-    room = open_room(room_path(server, extreme_cluster(nodes)), viewport=LAPTOP)
-    room.page.evaluate("raftviz.seekSeq(raftviz.last)")
-    expect(room.page.locator("#stage .node[data-node]")).to_have_count(nodes)
-    expect(part(room, "Warehouse-Mombasa-W1", "[data-index='10002']")).to_be_visible()
-    faults = []
-    for arrangement in ("Ring", "Rows"):
-        room.arrange(arrangement)
-        faults += [f"{arrangement}: {each}" for each in measure(room, "stageFaults")]
-    room.resize(**PHONE)
-    faults += [f"phone: {each}" for each in measure(room, "stageFaults")]
-    assert not faults, "\n".join(faults)
 
 
 def assert_five_fields(room: Room) -> None:

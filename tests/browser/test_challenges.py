@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
 from collections.abc import Callable
 from pathlib import Path
 
@@ -11,55 +10,24 @@ import pytest
 from playwright.sync_api import BrowserContext, Locator, Page, expect
 
 from raftviz import challenges
+from tests.browser.axe import PHONE, axe_violations
+from tests.browser.challenge_pane import (
+    download_in_new_tab,
+    expect_progress,
+    expect_solved,
+    move,
+    pane,
+    press,
+    wait_until_ready,
+)
 from tests.browser.room import POLL, Room
-from tests.browser.test_accessibility import PHONE, axe_violations
 from tests.server.process import Server
 
 OpenRoom = Callable[..., Room]
 
 
-def pane(room: Room) -> Locator:
-    return room.page.get_by_role("region", name=re.compile("^(Challenge|挑战)$"))
-
-
-def wait_until_ready(room: Room) -> None:
-    """Wait until the last action has been played and judged."""
-    room.settle()
-    room.wait_for("document.querySelector('.challenge:not([data-busy])')")
-
-
-def move(room: Room, node: str, verb: str) -> None:
-    room.do_to_node(node, verb)
-    wait_until_ready(room)
-
-
-def press(room: Room, name: str) -> None:
-    room.button(name).click()
-    wait_until_ready(room)
-
-
-def expect_progress(room: Room, goals: int, moves: int) -> None:
-    room.wait_for(
-        f"document.querySelector('.challenge [role=progressbar]')?.ariaValueNow === '{goals}'"
-        f" && document.querySelector('.challenge-moves b').textContent === '{moves}'"
-    )
-
-
-def expect_solved(room: Room, moves: int) -> None:
-    expect(pane(room).get_by_role("heading", name=f"Solved in {moves} moves")).to_be_visible()
-
-
 def best_link(challenge: str) -> str:
     return challenges.best_solution(challenges.builtin()[challenge]).to_link()
-
-
-def download_in_new_tab(page: Page, url: str) -> str:
-    """Return the stored solution that a challenge offers before any move."""
-    with page.context.new_page() as tab:
-        tab.goto(url)
-        with tab.expect_download() as download:
-            tab.locator(".challenge-note").get_by_role("button", name="Download solution").click()
-        return download.value.path().read_text("utf-8")
 
 
 def expect_offer(room: Room, in_pane: bool, in_menu: bool) -> None:

@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import BrowserContext, Locator, expect
 
+from tests.browser.axe import axe_violations
 from tests.browser.classroom import (
     PHONE,
     close_dialog,
@@ -23,7 +24,6 @@ from tests.browser.classroom import (
     teach_dialog,
 )
 from tests.browser.room import Room
-from tests.browser.test_accessibility import axe_violations
 from tests.server.process import Server
 
 pytestmark = pytest.mark.slow

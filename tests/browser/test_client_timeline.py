@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from playwright.sync_api import expect
 
-from tests.browser.test_accessibility import PHONE, axe_violations
-from tests.browser.test_challenges import OpenRoom, expect_solved, move, press
+from tests.browser.axe import PHONE, axe_violations
+from tests.browser.challenge_pane import OpenRoom, expect_solved, move, press
 
 
 def test_lesson_marks_the_conflicting_operations_on_a_phone(open_room: OpenRoom) -> None:

@@ -11,9 +11,8 @@ import pytest
 from playwright.sync_api import BrowserContext, expect
 
 from raftviz import Simulation, session
-from tests.browser.classroom import PHONE, close_dialog, start_class
+from tests.browser.classroom import PHONE, close_dialog, dispatch, start_class
 from tests.browser.room import Room
-from tests.browser.test_lecture import dispatch
 from tests.server.process import Server
 
 pytestmark = pytest.mark.slow

@@ -13,11 +13,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from playwright.sync_api import BrowserContext, Locator, Page, expect
+from playwright.sync_api import BrowserContext, Page, expect
 
 from raftviz import lessons
 from raftviz.server.wire.requests import Do
 from tests.browser.room import Room
+from tests.browser.sharing import choose, dialog, save
 from tests.server.process import Server
 from tests.server.room_helpers import sandbox
 
@@ -29,26 +30,6 @@ CLOSE_AND_PRESS_S = """select => {
     select.closest('dialog').close();
     select.dispatchEvent(new KeyboardEvent('keydown', {key: 's', bubbles: true}));
 }"""
-
-
-def dialog(room: Room) -> Locator:
-    room.page.keyboard.press("s")
-    found = room.page.get_by_role("dialog", name="Export")
-    expect(found).to_be_visible()
-    return found
-
-
-def choose(sheet: Locator, group: str, name: str) -> None:
-    sheet.get_by_role("group", name=group).get_by_role("radio", name=name, exact=True).check()
-
-
-def save(sheet: Locator, kind: str, folder: Path) -> Path:
-    with sheet.page.expect_download() as download:
-        sheet.get_by_role("button", name=f"Save {kind}").click()
-    file = folder / download.value.suggested_filename
-    download.value.save_as(file)
-    expect(sheet.get_by_role("status")).to_contain_text(file.name)
-    return file
 
 
 def image_colors(page: Page, data: str, kind: str) -> dict[str, Any]:

@@ -7,8 +7,8 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.axe import axe_violations
 from tests.browser.room import Room
-from tests.browser.test_accessibility import axe_violations
 
 
 @pytest.mark.slow

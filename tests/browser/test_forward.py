@@ -9,7 +9,7 @@ from playwright.sync_api import BrowserContext, expect
 
 from raftviz import lessons
 from tests.browser.room import Room
-from tests.browser.test_lesson import STEPS, expect_shown
+from tests.browser.walkthrough import STEPS, expect_shown
 from tests.server.process import Server
 
 Open = Callable[..., Room]

@@ -3,58 +3,16 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable
-from typing import Any
 
 import pytest
-from playwright.sync_api import BrowserContext, expect
+from playwright.sync_api import expect
 
 from tests.browser.classroom import join
-from tests.browser.layout import LAPTOP, PHONE, measure
-from tests.browser.room import Room
-from tests.browser.test_projector_layout import dispatch, present_in_class
-from tests.server.process import Server
+from tests.browser.layout import PHONE, measure
+from tests.browser.screen_fit import SCREENS, VIEWS, assert_rules_hold, broken_rules, open_lesson
+from tests.browser.test_projector_layout import dispatch
 
 pytestmark = pytest.mark.slow
-
-NewContext = Callable[..., BrowserContext]
-
-TOUCH = {"has_touch": True, "is_mobile": True}
-SCREENS: dict[str, dict[str, Any]] = {
-    "laptop": {"viewport": LAPTOP},
-    "phone": {"viewport": PHONE, **TOUCH},
-    "tablet": {"viewport": {"width": 820, "height": 1106}, **TOUCH},
-    "large_projector": {"viewport": {"width": 1920, "height": 1080}},
-    "small_projector": {"viewport": {"width": 1024, "height": 768}},
-}
-VIEWS = [*((screen, "en") for screen in SCREENS), ("phone", "zh"), ("small_projector", "zh")]
-
-
-def open_lesson(
-    context: NewContext, server: Server, lesson: str, screen: str, language: str = "en"
-) -> Room:
-    room = Room(context(**SCREENS[screen]).new_page())
-    room.page.goto(f"{server.url}/lesson/{lesson}?lang={language}")
-    room.wait_for("model.connection === 'open' && document.querySelector('#stage .node')")
-    assert room.page.evaluate("document.documentElement.lang").startswith(language)
-    return present_in_class(room) if screen.endswith("projector") else room
-
-
-def broken_rules(room: Room, indexes: Iterable[int]) -> list[str]:
-    """Visit the given steps, answer their questions wrongly, and return a message for each fault."""
-    wanted = list(indexes)
-    states = measure(room, "walkRules", wanted)
-    assert [each["index"] for each in states if each["state"] == "opened"] == wanted
-    return [
-        f"step {each['index'] + 1}, {each['state']}: {fault}"
-        for each in states
-        for fault in each["faults"]
-    ]
-
-
-def assert_rules_hold(room: Room) -> None:
-    faults = broken_rules(room, range(room.model("lesson.steps.length")))
-    assert not faults, "\n".join(faults)
 
 
 @pytest.mark.parametrize("lesson", ["election", "partition"])

@@ -9,16 +9,19 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import BrowserContext, expect
 
-from tests.browser.classroom import PHONE, close_dialog, forward_button, press_forward, start_class
+from tests.browser.axe import axe_violations
+from tests.browser.classroom import (
+    PHONE,
+    close_dialog,
+    dispatch,
+    forward_button,
+    press_forward,
+    start_class,
+)
 from tests.browser.room import Room
-from tests.browser.test_accessibility import axe_violations
 from tests.server.process import Server
 
 pytestmark = pytest.mark.slow
-
-
-def dispatch(room: Room, **action: object) -> None:
-    room.page.evaluate("action => raftviz.dispatch(action)", action)
 
 
 def expect_lesson(room: Room, lesson: str) -> None:

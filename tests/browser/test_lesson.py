@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Callable
 
@@ -12,23 +11,11 @@ from playwright.sync_api import expect
 from raftviz import lessons
 from tests.browser.layout import measure
 from tests.browser.room import Room
+from tests.browser.walkthrough import STEPS, expect_shown
 from tests.campaigns import sweep
 from tests.lessons.partition_example import document_lines, missing
 
 Open = Callable[..., Room]
-STEPS = lessons.run(lessons.find("partition")).steps
-
-
-def expect_shown(room: Room, step: lessons.StepResult) -> None:
-    """Wait until the page shows a step's number, title and state, in one round trip."""
-    room.wait_for(
-        f"""document.querySelector('.lesson-count').textContent
-          === `Step {step.index + 1} of ${{model.lesson.steps.length}}`
-        && document.querySelector('h2.lesson-title').innerText === {json.dumps(step.title)}
-        && document.querySelector('h2.lesson-title').checkVisibility()
-        && [...document.querySelectorAll('[data-node-line]')].map(line => line.textContent).join()
-          === {json.dumps(step.lines)}.join()"""
-    )
 
 
 def test_partition_lesson_from_first_step_to_last_and_back(open_room: Open) -> None:

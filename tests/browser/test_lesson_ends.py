@@ -8,44 +8,20 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import expect
 
 from raftviz import lessons
 from raftviz.lessons.chapters import ORDER, number_of
-from tests.browser import layout
+from tests.browser.axe import axe_violations
 from tests.browser.room import Room
-from tests.browser.test_accessibility import axe_violations
+from tests.browser.screen_fit import TOUCH_PHONE, assert_completion_fits, completion
 
 Open = Callable[..., Room]
-PHONE: dict[str, Any] = {
-    "viewport": layout.PHONE,
-    "has_touch": True,
-    "is_mobile": True,
-}
 
 
 def narration(room: Room) -> Any:
     """Return the lesson pane, which is beside the stage or, on a phone, in the bottom sheet."""
     return room.page.get_by_role("region", name="Narration")
-
-
-def completion(room: Room) -> Locator:
-    """Return the completion screen."""
-    return room.page.get_by_role("region", name="Summary", exact=True)
-
-
-def assert_completion_fits(open_room: Open, name: str, page: Page | None = None) -> Room:
-    """Assert that a lesson's completion screen fits a laptop, with no question answered."""
-    last = len(lessons.find(name).steps)
-    room = open_room(f"/lesson/{name}?step={last}", page=page, viewport=layout.LAPTOP)
-    room.page.keyboard.press("ArrowRight")
-    expect(completion(room).locator(".lesson-onward")).to_be_in_viewport(ratio=1)
-    room.page.evaluate("document.fonts.ready")
-    overflow = (
-        "each => [each.scrollWidth - each.clientWidth, each.scrollHeight - each.clientHeight]"
-    )
-    assert completion(room).evaluate(overflow) == [0, 0], name
-    return room
 
 
 def test_completion_screen_fits_and_counts_only_the_steps_shown(open_room: Open) -> None:
@@ -64,7 +40,7 @@ def test_completion_screen_fits_and_counts_only_the_steps_shown(open_room: Open)
 
 @pytest.mark.parametrize(
     ("name", "size"),
-    [("prevote", PHONE), ("partition", PHONE), ("election", {}), ("figure-8", {})],
+    [("prevote", TOUCH_PHONE), ("partition", TOUCH_PHONE), ("election", {}), ("figure-8", {})],
     ids=["prevote-phone", "partition-phone", "election-desk", "figure-8-desk"],
 )
 @pytest.mark.slow

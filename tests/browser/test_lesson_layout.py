@@ -3,20 +3,18 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 
 import pytest
-from playwright.sync_api import BrowserContext
 
 from raftviz import lessons
-from tests.browser.layout import LAPTOP, PHONE, measure
+from tests.browser.layout import LAPTOP, PHONE
 from tests.browser.room import Room
+from tests.browser.screen_fit import assert_every_step_fits, walk
 from tests.campaigns import slow
-from tests.server.process import Server
 
 Open = Callable[..., Room]
 
-MAX_CONTROLS = 15
 DEFAULT_RUN = ("partition", "figure-8")
 IN_CHINESE = ("what-is-consensus", "figure-8", "one-value", "four-phases")
 
@@ -29,43 +27,6 @@ WALKS = [
     *(slow(lesson, "en") for lesson in SAMPLE),
     *(slow(lesson, "zh") for lesson in IN_CHINESE),
 ]
-
-
-def walk(room: Room, indexes: Iterable[int]) -> list[str]:
-    """Visit the given steps at the current window size, and return a message for each fault."""
-    wanted = list(indexes)
-    steps = measure(room, "walk", wanted)
-    assert [step["index"] for step in steps] == wanted
-    faults = []
-    for step in steps:
-        found = list(dict.fromkeys(step["faults"]))
-        if step["next"] is None:
-            found.append("Next is unreachable")
-        elif step["next"] != steps[0]["next"]:
-            found.append(f"Next moved: from {steps[0]['next']} to {step['next']}")
-        if step["arrangement"] != steps[0]["arrangement"]:
-            found.append(f"arrangement changed: to {step['arrangement']}")
-        if len(step["controls"]) > MAX_CONTROLS:
-            found.append(f"too many controls: {len(step['controls'])}, {step['controls']}")
-        faults += [f"step {step['index'] + 1}: {fault}" for fault in found]
-    return faults
-
-
-def assert_every_step_fits(
-    context: Callable[..., BrowserContext], server: Server, lesson: str, language: str
-) -> None:
-    # `open_room` waits for English text.
-    room = Room(context().new_page())
-    room.page.set_viewport_size(LAPTOP)
-    room.page.goto(f"{server.url}/lesson/{lesson}?lang={language}")
-    room.wait_for("model.lesson && document.querySelector('#stage .node')")
-    assert room.page.evaluate("document.documentElement.lang").startswith(language)
-    steps = range(room.model("lesson.steps.length"))
-    faults = []
-    for size in (LAPTOP, PHONE):
-        room.resize(**size)
-        faults += [f"{lesson} {language} {size['width']} px, {each}" for each in walk(room, steps)]
-    assert not faults, "\n".join(faults)
 
 
 @pytest.mark.parametrize(("lesson", "language"), WALKS)

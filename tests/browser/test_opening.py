@@ -11,14 +11,13 @@ import pytest
 from playwright.sync_api import BrowserContext, Page, Route, WebSocketRoute, expect
 
 from bench.page import MAX_OPENING_KB
-from tests.browser.room import Room
+from tests.browser.room import COMMANDS, Room
 from tests.server.process import Server
 
 Context = Callable[..., BrowserContext]
 
 PHONE = {"viewport": {"width": 375, "height": 667}, "is_mobile": True, "has_touch": True}
 CARDS = "#stage [data-node]"
-COMMANDS = "events.filter((each) => each.kind === 'command').map((each) => Object.keys(each.data.command)[0])"
 ASSETS = re.compile(r"-raftviz-(main|room)(?!-lazy)[^/]*$|\.json$")
 
 # Counts the color values that differ by more than antialiasing explains, in two base64 images.

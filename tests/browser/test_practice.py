@@ -7,8 +7,8 @@ import re
 from playwright.sync_api import Page, Route, expect
 
 from raftviz.practice.catalog import KINDS
+from tests.browser.axe import axe_violations
 from tests.browser.layout import PHONE
-from tests.browser.test_accessibility import axe_violations
 
 ELECTION = "/practice/election?v=1&seed=7301&lang=en"
 

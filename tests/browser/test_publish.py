@@ -13,17 +13,14 @@ import pytest
 from playwright.sync_api import BrowserContext, FrameLocator, Locator, Page, expect
 
 from raftviz.cli import main
+from tests.browser.challenge_pane import download_in_new_tab, expect_solved, move
 from tests.browser.room import Room
-from tests.browser.test_challenges import download_in_new_tab, expect_solved, move
+from tests.browser.sharing import FRAGMENT, SAMPLE, link_in
 from tests.challenges.samples import LEADERS
-from tests.conventions.files import ROOT
 from tests.server.process import Server
 
 Contexts = Callable[..., BrowserContext]
 
-SAMPLES = ROOT / "tests" / "fixtures" / "links"
-SAMPLE = (SAMPLES / "lesson-v1.yaml").read_text("utf-8")
-FRAGMENT = (SAMPLES / "lesson-v1.txt").read_text("utf-8").strip()
 
 MARKUP = '"></script></iframe><img id=planted src=x>'
 """Text that would add an element wherever it was treated as HTML."""
@@ -48,12 +45,6 @@ def answer_question(reader: Page | FrameLocator) -> None:
     reader.get_by_role("button", name=f"node1 {MARKUP}").click()
     expect(reader.locator(".feedback")).to_have_text(f"Correct. It has a majority. {MARKUP}")
     expect(reader.locator("#planted, img[src*=planted], [href^=javascript]")).to_have_count(0)
-
-
-def link_in(parent: Page | Locator, name: str) -> str:
-    field = parent.get_by_role("textbox", name=name, exact=True)
-    expect(field).to_be_visible()
-    return field.input_value()
 
 
 def open_link(context: Contexts, url: str) -> Room:

@@ -6,8 +6,8 @@ from collections.abc import Callable
 
 from playwright.sync_api import expect
 
+from tests.browser.axe import axe_violations
 from tests.browser.room import Room
-from tests.browser.test_accessibility import axe_violations
 
 
 def test_rule_is_changed_by_keyboard_and_both_runs_survive(open_room: Callable[..., Room]) -> None:

@@ -10,9 +10,9 @@ from playwright.sync_api import BrowserContext, Page, expect
 
 from raftviz.lessons.course.lectures import lecture_plans
 from raftviz.lessons.format.starter import starter_challenge, starter_lesson
+from tests.browser.axe import axe_violations
 from tests.browser.classroom import PHONE, forward_button, open_projector
 from tests.browser.room import Room
-from tests.browser.test_accessibility import axe_violations
 from tests.server.network_helpers import start_with_button, token_url
 from tests.server.process import Server
 

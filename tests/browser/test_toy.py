@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.room import VIEWS, Room
-from tests.browser.test_export import choose, dialog, save
+from tests.browser.sharing import choose, dialog, save
 from tests.server.process import Server
 from tests.toy import LESSON, toy_environment
 

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 import pytest
 
 from tests.browser.firefox import Firefox
-from tests.browser.test_firefox import LINES
-from tests.browser.test_lesson import STEPS
+from tests.browser.walkthrough import STEPS
+from tests.browser.window import LINES
 from tests.site_tests.hosting import HostedSite
 
 NODES = "Object.values(window.raftviz?.model().view?.nodes ?? {})"

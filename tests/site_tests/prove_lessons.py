@@ -17,7 +17,7 @@ from raftviz.lessons.chapters import ORDER
 from raftviz.site.build import build_site
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
 from tests.browser.room import POLL, Room
-from tests.browser.test_export import dialog, save
+from tests.browser.sharing import dialog, save
 from tests.site_tests.hosting import BASE, HostedSite, host
 
 Visit = Callable[[str], Room]

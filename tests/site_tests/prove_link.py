@@ -13,9 +13,9 @@ from playwright.sync_api import Browser, BrowserContext, Locator, expect
 from raftviz.cli import main
 from raftviz.site.build import build_site
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
+from tests.browser.challenge_pane import expect_progress, expect_solved, move, press
 from tests.browser.room import Room
-from tests.browser.test_challenges import expect_progress, expect_solved, move, press
-from tests.browser.test_publish import FRAGMENT, SAMPLE, link_in
+from tests.browser.sharing import FRAGMENT, SAMPLE, link_in
 from tests.site_tests.hosting import BASE, HostedSite, host
 
 Visit = Callable[..., Room]

@@ -8,8 +8,7 @@ import pytest
 from playwright.sync_api import Browser, Route, expect
 
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
-from tests.browser.room import Room
-from tests.browser.test_opening import COMMANDS
+from tests.browser.room import COMMANDS, Room
 from tests.site_tests.hosting import HostedSite
 
 

@@ -1,0 +1,41 @@
+"""Helpers for exporting a run and publishing a lesson in the browser."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from playwright.sync_api import Locator, Page, expect
+
+from tests.browser.room import Room
+from tests.conventions.files import ROOT
+
+
+def dialog(room: Room) -> Locator:
+    room.page.keyboard.press("s")
+    found = room.page.get_by_role("dialog", name="Export")
+    expect(found).to_be_visible()
+    return found
+
+
+def choose(sheet: Locator, group: str, name: str) -> None:
+    sheet.get_by_role("group", name=group).get_by_role("radio", name=name, exact=True).check()
+
+
+def save(sheet: Locator, kind: str, folder: Path) -> Path:
+    with sheet.page.expect_download() as download:
+        sheet.get_by_role("button", name=f"Save {kind}").click()
+    file = folder / download.value.suggested_filename
+    download.value.save_as(file)
+    expect(sheet.get_by_role("status")).to_contain_text(file.name)
+    return file
+
+
+SAMPLES = ROOT / "tests" / "fixtures" / "links"
+SAMPLE = (SAMPLES / "lesson-v1.yaml").read_text("utf-8")
+FRAGMENT = (SAMPLES / "lesson-v1.txt").read_text("utf-8").strip()
+
+
+def link_in(parent: Page | Locator, name: str) -> str:
+    field = parent.get_by_role("textbox", name=name, exact=True)
+    expect(field).to_be_visible()
+    return field.input_value()
