@@ -19,7 +19,7 @@ from raftviz.server.content.course import Course
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.outlines import Outline, builtin_outlines
 from raftviz.server.content.search import search_documents
-from tests.challenges.test_format import LEADERS
+from tests.challenges.samples import LEADERS
 from tests.server.process import DEADLINE, Server
 
 LIBRARY = LessonLibrary()
