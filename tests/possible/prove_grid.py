@@ -9,8 +9,7 @@ import pytest
 
 from bench.comparison.versions import unpack
 from tests.conventions.files import ROOT
-from tests.possible.test_grid_notes import assert_read_or_rejected, read
-from tests.possible.typed_grids import type_grid
+from tests.possible.typed_grids import assert_read_or_rejected, read, type_grid
 from tests.prove_release import RELEASE_0_5
 
 RELEASE_0_6 = "ee55a61a"

@@ -10,40 +10,10 @@ import pytest
 
 from raftviz import analyze
 from raftviz.errors import ClusterError
-from raftviz.i18n.narration import languages
-from raftviz.possible.analysis import _acceptor, _raft_state
-from raftviz.possible.grid import FIELDS, format_grid, parse_grid
-from raftviz.utils.pasted import clean_pasted
+from raftviz.possible.grid import FIELDS
 from tests.errors import is_error
-from tests.possible.typed_grids import Typed, type_grid
+from tests.possible.typed_grids import assert_helps, assert_read_or_rejected, read, type_grid
 from tests.tables import for_each
-
-
-def read(text: str, protocol: str) -> str:
-    """Return what the page shows as *Input read as*, without searching for a run."""
-    rows = parse_grid(text, protocol)
-    for row in rows:
-        (_raft_state if protocol == "raft" else _acceptor)(row)
-    return format_grid(rows)
-
-
-def assert_helps(error: ClusterError, row: str, protocol: str) -> None:
-    for language in languages():
-        message = error.localize(language)
-        assert " ".join(clean_pasted(row).split()) in message
-        examples = re.findall(r'"(\w+: [^"]+)"', message)
-        assert examples, message
-        assert all(read(example, protocol) == example for example in examples)
-
-
-def assert_read_or_rejected(grid: Typed) -> None:
-    try:
-        found = read(grid.text, grid.protocol)
-    except ClusterError as error:
-        assert grid.read is None or (grid.form, error.kind) == ("term", "grid.apart"), grid.text
-        assert_helps(error, grid.doubtful, grid.protocol)
-    else:
-        assert found == grid.read, grid.text
 
 
 def test_typed_grid_is_read_as_meant_or_rejected() -> None:

@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
+import re
 from random import Random
 from typing import NamedTuple
 
-from raftviz.possible.grid import FIELDS, Row, format_grid
+from raftviz.errors import ClusterError
+from raftviz.i18n.narration import languages
+from raftviz.possible.analysis import _acceptor, _raft_state
+from raftviz.possible.grid import FIELDS, Row, format_grid, parse_grid
+from raftviz.utils.pasted import clean_pasted
 
 NAMES = (
     ("S{n}", "S{n}"), ("{A}", "{A}"), ("node{n}", "node{n}"), ("Server {n}", "Server{n}"),
@@ -141,3 +146,30 @@ def random_grid(rng: Random, protocol: str) -> list[Row]:
             cells = (counter, *(pair if rng.random() < 0.7 else ("", "")))
             rows.append(Row(name, (), dict(zip(FIELDS[protocol], cells, strict=True))))
     return rows
+
+
+def read(text: str, protocol: str) -> str:
+    """Return what the page shows as *Input read as*, without searching for a run."""
+    rows = parse_grid(text, protocol)
+    for row in rows:
+        (_raft_state if protocol == "raft" else _acceptor)(row)
+    return format_grid(rows)
+
+
+def assert_helps(error: ClusterError, row: str, protocol: str) -> None:
+    for language in languages():
+        message = error.localize(language)
+        assert " ".join(clean_pasted(row).split()) in message
+        examples = re.findall(r'"(\w+: [^"]+)"', message)
+        assert examples, message
+        assert all(read(example, protocol) == example for example in examples)
+
+
+def assert_read_or_rejected(grid: Typed) -> None:
+    try:
+        found = read(grid.text, grid.protocol)
+    except ClusterError as error:
+        assert grid.read is None or (grid.form, error.kind) == ("term", "grid.apart"), grid.text
+        assert_helps(error, grid.doubtful, grid.protocol)
+    else:
+        assert found == grid.read, grid.text
