@@ -1,4 +1,7 @@
-"""The random fault tests of Paxos and ZAB, with many more seeds. Run them with `make proof`."""
+"""The random fault tests of Paxos and ZAB, with many more seeds.
+
+Run this after you change a protocol's rules, or `explore`. `make bench ARGS=storms` runs it too.
+"""
 
 from __future__ import annotations
 
@@ -11,6 +14,8 @@ from tests.paxos.storms import (
     check_single_decree_paxos_stays_safe_and_decides,
 )
 from tests.zab.storms import check_zab_stays_safe_and_recovers
+
+SHORT_CASE = "test_protocol_stays_safe_and_recovers[zab-0]"
 
 
 @pytest.mark.parametrize("seed", range(1000))

@@ -1,4 +1,7 @@
-"""Every built-in poll on a small phone, in both languages."""
+"""Every built-in poll on a small phone, in both languages.
+
+Run this after you change a student's poll card, or a lesson's question. It needs Chromium.
+"""
 
 from __future__ import annotations
 
@@ -12,6 +15,9 @@ from raftviz.practice.catalog import KINDS
 from tests.browser.ballot import SMALL_PHONE, open_ballot
 from tests.server.process import Server
 
+SHORT_CASE = "test_lesson_polls_show_every_choice[0-en-US]"
+
+
 Context = Callable[..., BrowserContext]
 
 POLLS = {
@@ -19,8 +25,9 @@ POLLS = {
     for lesson in lessons.library()
     if (steps := [index for index, step in enumerate(lesson.steps) if step.ask or step.predict])
 }
-PARTS = 4
-"""The number of classes that share the lessons, because a room has a question limit."""
+FIRST, *OTHERS = POLLS
+PARTS = [[FIRST], *(OTHERS[start::4] for start in range(4))]
+"""The lessons of each class. They need several classes, because a room has a question limit."""
 
 QUESTIONS_PER_KIND = 5
 MIN_FIGURE_HEIGHT = 120
@@ -29,13 +36,13 @@ MIN_FIGURE_HEIGHT = 120
 pytestmark = pytest.mark.parametrize("locale", ["en-US", "zh-CN"])
 
 
-@pytest.mark.parametrize("part", range(PARTS))
+@pytest.mark.parametrize("part", range(len(PARTS)))
 def test_lesson_polls_show_every_choice(
     context: Context, server: Server, locale: str, part: int
 ) -> None:
     hidden = {}
     with open_ballot(context(**SMALL_PHONE, locale=locale), server, sandbox={}) as ballot:
-        for lesson in list(POLLS)[part::PARTS]:
+        for lesson in PARTS[part]:
             ballot.move_to(lesson)
             for step in POLLS[lesson]:
                 ballot.ask_step(step)

@@ -1,4 +1,7 @@
-"""Every lesson's completion screen on a laptop, and every challenge's goals on a phone."""
+"""Every lesson's completion screen on a laptop, and every challenge's goals on a phone.
+
+Run this after you change a lesson's recap or summary, or a challenge's goals. It needs Chromium.
+"""
 
 from __future__ import annotations
 
@@ -8,6 +11,8 @@ from playwright.sync_api import expect
 from raftviz import challenges
 from raftviz.lessons.chapters import ORDER
 from tests.browser.screen_fit import TOUCH_PHONE, Open, assert_completion_fits
+
+SHORT_CASE = "test_completion_screen_fits[election]"
 
 
 @pytest.mark.parametrize("lesson", ORDER)

@@ -1,6 +1,7 @@
-"""Layout of every step of every lesson and of every cluster size, which is too slow for CI.
+"""Layout of every step of every lesson and of every cluster size.
 
-To run a part, name a screen or a lesson: `-k "rules and phone-zh"`, `-k "rules and figure-8"`.
+Run this after you change the stage or the lesson pane. It needs Chromium.
+To run a part, name a screen or a lesson: `make proof ARGS="-k 'lesson_layout and phone-zh'"`.
 """
 
 from __future__ import annotations
@@ -16,6 +17,8 @@ from tests.browser.screen_fit import (
     open_lesson,
 )
 from tests.browser.test_projector_layout import assert_challenge_fits, assert_every_slide_fits
+
+SHORT_CASE = "test_every_step_follows_the_rules[laptop-en-election]"
 
 
 @pytest.mark.parametrize("lesson", [each.id for each in lessons.library()])

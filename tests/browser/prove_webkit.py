@@ -1,4 +1,8 @@
-"""A sandbox, a lesson and a reachability run in WebKit. Each leaves a screenshot in test-output."""
+"""A sandbox, a lesson and a reachability run in WebKit. Each leaves a screenshot in test-output.
+
+Run this after you change the page's CSS, or the browser APIs that it uses. It needs Debian's
+`webkit2gtk-driver` and `xvfb`.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +18,9 @@ from tests.browser.webkit import WebKit
 from tests.browser.window import LINES
 from tests.conventions.files import ROOT
 from tests.server.process import RUN_APP, Server
+
+SHORT_CASE = None
+
 
 SETTLED = "window.raftviz?.model().connection === 'open' && raftviz.settled().then(() => true)"
 COMMANDS = (

@@ -1,4 +1,7 @@
-"""The lesson that `explore --rule` saves replays the harm of each change in the benchmark's list."""
+"""The lesson that `explore --rule` saves replays the harm of each change in the benchmark's list.
+
+Run this after you change a protocol's rules, `explore --rule`, or the lessons that it saves.
+"""
 
 from __future__ import annotations
 
@@ -12,6 +15,9 @@ from raftviz import lessons
 from raftviz.cli import main
 from raftviz.explore.rule_search.harm import is_harm
 from tests.conventions.files import ROOT
+
+SHORT_CASE = "test_saved_lesson_replays_the_harm[vote-for-everyone]"
+
 
 CHANGES = yaml.safe_load((ROOT / "tests/explore/rule_changes.yaml").read_text("utf-8"))
 

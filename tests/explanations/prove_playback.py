@@ -1,4 +1,8 @@
-"""The strip, the side labels and *Why?* stay true while 500 sequences of a sandbox's buttons play."""
+"""The strip, the side labels and *Why?* stay true while 500 sequences of a sandbox's buttons play.
+
+Run this after you change the strip, the side labels or the *Why?* panel. It needs Node, which runs
+the sequences in tests/js/playback.
+"""
 
 from __future__ import annotations
 
@@ -9,17 +13,22 @@ from pathlib import Path
 
 import pytest
 
+from tests.seeds import batches
+
+SHORT_CASE = "test_words_stay_true_during_playback[0..0]"
+
+
 ROOT = Path(__file__).parents[2]
 SEQUENCES = 500
 BATCH = 100
 
 
-@pytest.mark.parametrize("first", range(0, SEQUENCES, BATCH))
-def test_words_stay_true_during_playback(first):
+@pytest.mark.parametrize("seeds", batches(SEQUENCES, BATCH))
+def test_words_stay_true_during_playback(seeds):
     script = ["--import", "./tests/js/english.js", "tests/js/playback/campaign.js"]
     path = os.pathsep.join([str(Path(sys.executable).parent), os.environ["PATH"]])
     done = subprocess.run(
-        ["node", "--min-semi-space-size=64", *script, str(first), str(first + BATCH)],
+        ["node", "--min-semi-space-size=64", *script, str(seeds.start), str(seeds.stop)],
         cwd=ROOT,
         env=os.environ | {"PATH": path},
         capture_output=True,

@@ -1,4 +1,7 @@
-"""The answer about the cluster makes no false claim in 5,000 states."""
+"""The answer about the cluster makes no false claim in 5,000 states.
+
+Run this after you change an answer of *Why?*.
+"""
 
 from __future__ import annotations
 
@@ -9,19 +12,29 @@ import pytest
 from raftviz.simulation import PROTOCOLS
 from tests.explanations.situations import STATES_PER_RUN, false_claims, states
 from tests.explanations.subjects import unnamed_verdicts
+from tests.seeds import batches
+
+SHORT_CASE = "test_answer_about_the_cluster_is_true[raft-0..0]"
+
 
 STATES = dict.fromkeys(PROTOCOLS, 200) | {"raft": 1800, "multipaxos": 1300, "zab": 1300}
 
+pytestmark = pytest.mark.parametrize(
+    ("protocol", "seeds"),
+    [
+        pytest.param(protocol, *batch.values, id=f"{protocol}-{batch.id}")
+        for protocol, count in STATES.items()
+        for batch in batches(count // STATES_PER_RUN, 50)
+    ],
+)
 
-@pytest.mark.parametrize("protocol", STATES)
-def test_answer_about_the_cluster_is_true(protocol):
-    seeds = range(STATES[protocol] // STATES_PER_RUN)
+
+def test_answer_about_the_cluster_is_true(protocol, seeds):
     found = [each for seed in seeds for each in false_claims(protocol, seed)]
     assert not found, "\n".join(found)
 
 
-@pytest.mark.parametrize("protocol", STATES)
-def test_every_verdict_names_its_entry(protocol):
-    for seed in range(STATES[protocol] // STATES_PER_RUN):
+def test_every_verdict_names_its_entry(protocol, seeds):
+    for seed in seeds:
         for scenario, sim in islice(states(protocol, seed), STATES_PER_RUN):
             assert unnamed_verdicts(sim) == [], scenario

@@ -1,4 +1,7 @@
-"""The search finds every injected Paxos bug within a fixed budget. Run this with `make proof`."""
+"""The search finds every injected Paxos bug within a fixed budget.
+
+Run this after you change a protocol's rules, or `explore`. `make bench ARGS=mistakes` runs it too.
+"""
 
 from __future__ import annotations
 
@@ -6,6 +9,9 @@ import pytest
 
 from raftviz.explore import SearchConfig, properties_violated_by, search
 from raftviz.simulation import PROTOCOLS
+
+SHORT_CASE = "test_search_finds_the_bug[paxos-accept-without-promise]"
+
 
 EVENTS = 1_000_000
 BUGS = [(name, bug) for name in ("multipaxos", "paxos") for bug in PROTOCOLS[name].bugs]

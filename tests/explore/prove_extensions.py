@@ -1,4 +1,7 @@
-"""Long searches with roles, quorum sizes and timeouts. Run them with `make proof`."""
+"""Long searches with roles, quorum sizes and timeouts.
+
+Run this after you change `explore`, or a protocol's roles, quorums or timeouts.
+"""
 
 from __future__ import annotations
 
@@ -10,6 +13,9 @@ from raftviz.explore import SearchConfig, properties_violated_by, search
 from raftviz.explore.lesson import replay, text
 from raftviz.protocols.quorums import Quorums
 from raftviz.simulation import PROTOCOLS
+
+SHORT_CASE = "test_violation_is_found_exactly_for_unsafe_sizes[1-1-paxos]"
+
 
 NODES = ["node1", "node2", "node3", "node4"]
 SAFE = [name for name, protocol in PROTOCOLS.items() if not protocol.expected_violations]

@@ -1,4 +1,7 @@
-"""The rule search gives the right verdict for many changes. Run this with `make proof`."""
+"""The rule search gives the right verdict for many changes.
+
+Run this after you change a protocol's rules, or `explore`.
+"""
 
 from __future__ import annotations
 
@@ -10,6 +13,9 @@ import yaml
 from raftviz.explore.rule_search import search_rules
 from raftviz.utils.generators import finish
 from tests.explore.rule_findings import assert_evidence, assert_story, replay
+
+SHORT_CASE = "test_harmful_change_is_found[vote-for-everyone]"
+
 
 CHANGES = yaml.safe_load(Path(__file__).with_name("rule_changes.yaml").read_text("utf-8"))
 

@@ -1,4 +1,7 @@
-"""No scene fails a node for a legal habit, or for a planted mistake that does no harm."""
+"""No scene fails a node for a legal habit, or for a planted mistake that does no harm.
+
+Run this after you change the lab's scenes or their checks.
+"""
 
 from __future__ import annotations
 
@@ -9,6 +12,8 @@ from tests.lab_tests.nodes import clocked
 from tests.lab_tests.nodes.raft import Json
 from tests.lab_tests.nodes.snapshots import SnapshotNode
 from tests.lab_tests.scenes import TABLE, program
+
+SHORT_CASE = "test_legal_habit_passes_every_scene[SavesAlways-timers]"
 
 
 class SavesAlways(SnapshotNode):

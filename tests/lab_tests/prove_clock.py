@@ -1,4 +1,7 @@
-"""The stages on every node variant with a clock: legal ones pass, and faulty ones fail."""
+"""The stages on every node variant with a clock: legal ones pass, and faulty ones fail.
+
+Run this after you change the lab's stages, or how it runs a node that keeps its own timers.
+"""
 
 from __future__ import annotations
 
@@ -9,6 +12,9 @@ from raftviz.lab_runner import stages
 from raftviz.lab_runner.grading import Settings, run_stages
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes import clocked
+
+SHORT_CASE = "test_faulty_variant_fails_a_scene_of_its_stage[vote-twice]"
+
 
 UNREPEATABLE = ("start-remembers", "unseeded-random")
 """Variants whose only mistake in stage 0 is allowed with a clock."""

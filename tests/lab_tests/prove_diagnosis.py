@@ -1,4 +1,7 @@
-"""The diagnosis finds nothing in the passing runs of legal nodes, with or without a clock."""
+"""The diagnosis finds nothing in the passing runs of legal nodes, with or without a clock.
+
+Run this after you change how the lab diagnoses a failure.
+"""
 
 from __future__ import annotations
 
@@ -15,6 +18,9 @@ from raftviz.lab_runner.schedules import ProgramTarget, ProgramTrial
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes.clocked import Clocked
 from tests.lab_tests.scenes import TruncatesEagerly, VotesForLeader, program
+
+SHORT_CASE = "test_legal_node_is_never_blamed[correct-1]"
+
 
 SCHEDULES = 15
 

@@ -1,6 +1,7 @@
 """Import of a live etcd cluster's logs, and of many partial traces of correct and faulty nodes.
 
-The first needs `etcd` on PATH (Debian's `etcd-server`).
+Run this after you change how the lab imports logs and traces. The live cluster needs `etcd` on PATH
+(Debian's `etcd-server`).
 """
 
 from __future__ import annotations
@@ -13,6 +14,9 @@ from raftviz.lab.importing import import_trace
 from tests.lab_tests import etcd_cluster
 from tests.lab_tests.trace_lines import rows, text
 from tests.lab_tests.traced_cluster import TracedCluster, partial_trace
+from tests.seeds import batches
+
+SHORT_CASE = "test_partial_traces_of_correct_nodes_raise_no_alarm[correct-0..0]"
 
 
 @pytest.mark.parametrize("flags", [(), ("--logger=zap", "--pre-vote")], ids=["default", "json"])
@@ -33,6 +37,7 @@ def test_logs_of_a_live_etcd_show_the_failover(tmp_path, flags):
     assert not imported.violations
 
 
+@pytest.mark.parametrize("seeds", batches(150, 150))
 @pytest.mark.parametrize(
     "variant",
     [
@@ -45,8 +50,8 @@ def test_logs_of_a_live_etcd_show_the_failover(tmp_path, flags):
         "every-3+conditional+low-commit",
     ],
 )
-def test_partial_traces_of_correct_nodes_raise_no_alarm(variant):
-    for seed in range(150):
+def test_partial_traces_of_correct_nodes_raise_no_alarm(variant, seeds):
+    for seed in seeds:
         imported = import_trace({"run": partial_trace(variant, seed, 600)})
         assert not imported.simulation.violations, seed
 

@@ -1,6 +1,8 @@
 """The lab's verdicts on Raft libraries that were written without it: etcd's and PySyncObj.
 
-`make proof` installs both. `scripts/find_go.py` names the settings for a Go that it cannot find.
+Run this after you change the lab's stages or its wire protocol. It needs Go, etcd's source and
+PySyncObj. `make proof` installs PySyncObj into build/proof and, as root on Debian, etcd's source
+(900 MB). `scripts/find_go.py` names the settings for a Go that it cannot find.
 """
 
 from __future__ import annotations
@@ -14,6 +16,9 @@ from typing import Any
 
 import pytest
 from find_go import find_etcd_gopath, find_go
+
+SHORT_CASE = None
+
 
 ROOT = Path(__file__).resolve().parents[2]
 ADAPTERS = Path(__file__).parent / "adapters"

@@ -1,4 +1,7 @@
-"""`lab test --mit` passes a correct solution, and fails each mistake in its part of the lab."""
+"""`lab test --mit` passes a correct solution, and fails each mistake in its part of the lab.
+
+Run this after you change the lab's stages or its MIT adapter. It needs Go 1.25 or later.
+"""
 
 from __future__ import annotations
 
@@ -9,6 +12,9 @@ from pathlib import Path
 import pytest
 
 from raftviz.cli import main
+
+SHORT_CASE = "test_a_panic_or_deadlock_is_reported_with_its_line[panic-0-raft.go-rf.log[len(rf.log)].Command]"
+
 
 pytestmark = pytest.mark.timeout(1200)
 

@@ -1,4 +1,7 @@
-"""Building MIT solutions with a real Go: layouts, errors, unfinished parts, hints and reloading."""
+"""Building MIT solutions with a real Go: layouts, errors, unfinished parts, hints and reloading.
+
+Run this after you change how the lab builds an MIT solution. It needs Go 1.25 or later.
+"""
 
 from __future__ import annotations
 
@@ -20,6 +23,11 @@ from raftviz.lab_runner.mit.build import build
 from raftviz.lab_runner.mit.hints import HINT_FILE
 from raftviz.lab_runner.mit.sources import read_sources
 from tests.server.process import ROOT, Client, Server
+
+SHORT_CASE = (
+    "test_compile_error_says_what_is_missing[func Make\\\\(-func New(-mit.make.missing-None]"
+)
+
 
 SOURCE = Path("my labs/src")
 RAFT = SOURCE / "raft1"

@@ -1,4 +1,8 @@
-"""Finding a Raft's state by reflection, on the layouts in `mit_match`. Needs Go 1.25 or later."""
+"""Finding a Raft's state by reflection, on the layouts in `mit_match`.
+
+Run this after you change how the MIT adapter finds a solution's state and messages. It needs Go
+1.25 or later.
+"""
 
 from __future__ import annotations
 
@@ -15,6 +19,9 @@ import pytest
 
 from raftviz.lab_runner import mit
 from raftviz.lab_runner.mit.toolchain import find_go
+
+SHORT_CASE = "test_layout_is_read_in_the_papers_terms[textbook]"
+
 
 Calibrate = Callable[[str], dict[str, Any]]
 

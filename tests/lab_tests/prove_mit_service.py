@@ -1,4 +1,7 @@
-"""The service and labgob report what the course's tester reports, and pass what it passes."""
+"""The service and labgob report what the course's tester reports, and pass what it passes.
+
+Run this after you change the MIT adapter's service or its labgob. It needs Go 1.25 or later.
+"""
 
 from __future__ import annotations
 
@@ -17,6 +20,9 @@ from raftviz.lab_runner.mit.sources import read_sources
 from raftviz.lab_runner.reproduce import Reproduction, shorten
 from raftviz.lab_runner.stages.slow_service import SCENES
 from tests.lab_tests.mit_appliers import LEGAL, MISTAKES, write_solution
+
+SHORT_CASE = "test_appliers_that_keep_the_order_pass[under-lock]"
+
 
 pytestmark = pytest.mark.timeout(600)
 

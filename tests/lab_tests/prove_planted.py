@@ -1,5 +1,8 @@
 """`lab test --mit` fails the planted mistakes that the course's tests fail, and no variation.
 
+Run this after you change the lab's stages, its MIT adapter or our solution. It needs Go 1.25 or
+later.
+
 The edits to our solution are in `planted.yaml`. Keep a mistake that the lab misses in that list.
 """
 
@@ -16,6 +19,9 @@ from find_go import find_recent_go
 from raftviz.cli import main
 from raftviz.lab_runner.mit import cache
 from raftviz.lab_runner.mit.hints import HINT_FILE
+
+SHORT_CASE = "test_the_edits_still_fit_the_solution[snapshot-term-lost]"
+
 
 pytestmark = pytest.mark.timeout(1200)
 

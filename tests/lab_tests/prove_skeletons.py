@@ -1,4 +1,7 @@
-"""The checks of the skeletons that need Go or start many Node.js processes."""
+"""The checks of the skeletons that need Go or start many Node.js processes.
+
+Run this after you change a skeleton of `lab new`, or the lab's wire protocol. It needs Go and Node.
+"""
 
 from __future__ import annotations
 
@@ -15,6 +18,8 @@ from tests.lab_tests.skeletons import (
     assert_rejects_misspelled_role,
     fill_in_request_handler,
 )
+
+SHORT_CASE = "test_go_skeleton_performs_every_action"
 
 
 @pytest.fixture(autouse=True)

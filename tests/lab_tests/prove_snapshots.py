@@ -1,6 +1,6 @@
 """The stages on nodes with snapshots: legal variations pass, and each bug fails in stage 6.
 
-`make proof` runs these checks. The nodes run in this process, so they need no special tools.
+Run this after you change stage 6, or snapshots in the lab's wire protocol.
 """
 
 from __future__ import annotations
@@ -13,6 +13,9 @@ from raftviz.lab_runner.grading import Settings, run_stages
 from raftviz.lab_runner.schedules import ProgramTarget
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes.snapshots import BUGS, VARIATIONS
+
+SHORT_CASE = "test_bug_fails_in_its_scene[rolls-back-1]"
+
 
 SCENES = {scene.name: scene for scene in stages.SCENES if scene.stage == stages.SNAPSHOTS}
 STYLES = ["every-3+everything+whole-log", "conditional+low-commit+reapplies+lazy+no-op"]

@@ -1,6 +1,6 @@
 """The stages on every node variant: legal ones pass, and faulty ones fail in their own stage.
 
-`make proof` runs these checks. The nodes run in this process, so they need no special tools.
+Run this after you change the lab's stages, or how it shrinks a failure.
 """
 
 from __future__ import annotations
@@ -12,6 +12,9 @@ from raftviz.lab_runner import stages
 from raftviz.lab_runner.grading import Settings, run_stages
 from raftviz.lab_runner.reproduce import Reproduction, shorten
 from tests.lab_tests import nodes
+
+SHORT_CASE = "test_scenes_find_the_bug_in_another_style_of_node[vote-twice-sticky+slow]"
+
 
 MAX_COMMANDS = 15
 LONGER = {

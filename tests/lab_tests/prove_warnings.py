@@ -1,4 +1,7 @@
-"""Nodes and MIT solutions with a harmless departure from Figure 2 pass, with one warning."""
+"""Nodes and MIT solutions with a harmless departure from Figure 2 pass, with one warning.
+
+Run this after you change the lab's checks or warnings. The MIT solutions need Go 1.25 or later.
+"""
 
 from __future__ import annotations
 
@@ -10,6 +13,9 @@ from raftviz.lab_runner.grading import Settings, run_stages
 from tests.lab_tests.nodes import clocked, departing
 from tests.lab_tests.nodes.raft import Node
 from tests.lab_tests.scenes import program
+
+SHORT_CASE = "test_node_passes_with_a_warning[ObedientCandidate-lab.candidate-False]"
+
 
 pytestmark = pytest.mark.timeout(1200)
 

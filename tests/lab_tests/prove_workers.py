@@ -1,4 +1,7 @@
-"""`lab test` gives the same report with any number of workers."""
+"""`lab test` gives the same report with any number of workers.
+
+Run this after you change how `lab test` divides its work or merges the results.
+"""
 
 from __future__ import annotations
 
@@ -8,6 +11,10 @@ import pytest
 
 from raftviz.cli import main
 from tests.lab_tests import nodes
+
+SHORT_CASE = (
+    "test_report_does_not_depend_on_the_number_of_workers[vote-twice---stage 1 --stage 3 --stage 5]"
+)
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,8 @@
-"""`analyze` agrees with the exhaustive models on every grid that it can call possible."""
+"""`analyze` agrees with the exhaustive models on every grid that it can call possible.
+
+Run this after you change a reachability rule. It checks every small state, as "Is this possible?"
+in docs/practice.md describes.
+"""
 
 from __future__ import annotations
 
@@ -10,6 +14,8 @@ from raftviz import analyze
 from raftviz.possible.analysis import COMPARED
 from tests.possible import compare_models as compare
 from tests.possible.exhaustive_models import Sizes, paxos_states, raft_states
+
+SHORT_CASE = "test_paxos_rules_are_exact[GridSize(terms=5, entries=0, logs_only=False)]"
 
 
 @pytest.mark.parametrize("size", COMPARED["raft"], ids=str)

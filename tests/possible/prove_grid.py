@@ -1,4 +1,8 @@
-"""A generated grid is read as it is meant, and is rejected only if no release could read it."""
+"""A generated grid is read as it is meant, and is rejected only if no release could read it.
+
+Run this after you change how a grid of logs is read. It needs Git and the project's history,
+because it compares the grids with 0.5.0 and 0.6.0.
+"""
 
 from __future__ import annotations
 
@@ -10,9 +14,11 @@ import pytest
 from bench.comparison.versions import unpack
 from tests.conventions.files import ROOT
 from tests.possible.typed_grids import assert_read_or_rejected, read, type_grid
-from tests.prove_release import RELEASE_0_5
 
-RELEASE_0_6 = "ee55a61a"
+SHORT_CASE = "test_grids_that_a_release_read_correctly_read_the_same[0.6.0-few]"
+
+
+RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a"}
 READER = """
 import json, sys
 from raftviz import Error
@@ -26,12 +32,15 @@ for text, protocol, *_ in json.load(open(sys.argv[1])):
 """
 
 
-@pytest.mark.parametrize("release", [RELEASE_0_5, RELEASE_0_6])
-def test_grids_that_a_release_read_correctly_read_the_same(release: str, tmp_path: Path) -> None:
-    grids = [type_grid(seed) for seed in range(20_000)]
+@pytest.mark.parametrize("seeds", [range(50), range(50, 20_000)], ids=["few", "many"])
+@pytest.mark.parametrize("release", RELEASES)
+def test_grids_that_a_release_read_correctly_read_the_same(
+    release: str, seeds: range, tmp_path: Path
+) -> None:
+    grids = [type_grid(seed) for seed in seeds]
     path = tmp_path / "grids.json"
     path.write_text(json.dumps(grids), "utf-8")
-    output = unpack(ROOT, release, tmp_path).python("-c", READER, str(path))
+    output = unpack(ROOT, RELEASES[release], tmp_path).python("-c", READER, str(path))
     for grid, old in zip(grids, map(json.loads, output.splitlines()), strict=True):
         assert_read_or_rejected(grid)
         if old and old == grid.read:

@@ -1,4 +1,7 @@
-"""Nearly every reachable grid gets a run with a true story, in any order of its rows."""
+"""Nearly every reachable grid gets a run with a true story, in any order of its rows.
+
+Run this after you change the search for a run that reaches a grid.
+"""
 
 from __future__ import annotations
 
@@ -9,6 +12,9 @@ import pytest
 
 from raftviz import analyze
 from tests.possible.witness_oracle import check_witness, reachable_rows
+from tests.seeds import batches
+
+SHORT_CASE = "test_larger_grids_have_a_run[3-True-0..0]"
 
 
 def test_every_small_possible_grid_has_a_run():
@@ -22,9 +28,10 @@ def test_every_small_possible_grid_has_a_run():
             check_witness(grid)
 
 
+@pytest.mark.parametrize("seeds", batches(50, 50))
 @pytest.mark.parametrize("with_terms", [False, True])
 @pytest.mark.parametrize("size", [3, 4, 5])
-def test_larger_grids_have_a_run(size, with_terms):
-    for seed in range(50):
+def test_larger_grids_have_a_run(size, with_terms, seeds):
+    for seed in seeds:
         rows = reachable_rows(seed, size, 9, with_terms)
         check_witness("; ".join(random.Random(seed).sample(rows, size)))

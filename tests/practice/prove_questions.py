@@ -1,10 +1,17 @@
-"""On many seeds, each kind has right keys and much variety, and guessing does badly."""
+"""On many seeds, each kind has right keys and much variety, and guessing does badly.
+
+Run this after you change a practice question. It also measures the shortcuts that docs/practice.md
+lists.
+"""
 
 import pytest
 
 from raftviz.practice.catalog import VERSION, VERSIONS
 from tests.practice import sample, shortcuts
 from tests.practice.oracles import ORACLES
+
+SHORT_CASE = "test_the_key_is_the_oracles[2-vote]"
+
 
 SEEDS = 1000
 

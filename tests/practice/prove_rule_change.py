@@ -1,4 +1,7 @@
-"""The searches behind the rule changes that are said to be correct or safe."""
+"""The searches behind the rule changes that are said to be correct or safe.
+
+Run this after you change a protocol's rules, `explore`, or the pool of rule changes.
+"""
 
 from __future__ import annotations
 
@@ -9,14 +12,19 @@ from raftviz.explore.recovery import LIVENESS_PROPERTIES
 from raftviz.explore.schedule import explore
 from raftviz.practice.kinds.rule_change import SEARCH_RUNS
 from tests.practice.rule_changes import changes, search_config
+from tests.seeds import batches
+
+SHORT_CASE = "test_search_of_the_stated_size_finds_nothing[one-entry-0..0]"
+
 
 SAFETY_RUNS = 300
 
 
+@pytest.mark.parametrize("runs", batches(SEARCH_RUNS, SEARCH_RUNS))
 @pytest.mark.parametrize("name", changes("correct"))
-def test_search_of_the_stated_size_finds_nothing(name: str) -> None:
+def test_search_of_the_stated_size_finds_nothing(name: str, runs: range) -> None:
     config = search_config(changes("correct")[name])
-    for number in range(1, SEARCH_RUNS + 1):
+    for number in range(runs.start + 1, runs.stop + 1):
         assert explore(number, config).broken == (), number
 
 

@@ -1,4 +1,7 @@
-"""Long random runs of primary-backup replication."""
+"""Long random runs of primary-backup replication.
+
+Run this after you change the rules, checks or explanations of primary-backup replication.
+"""
 
 from __future__ import annotations
 
@@ -20,6 +23,8 @@ from tests.primary_backup.runs import (
     stores,
     violated,
 )
+
+SHORT_CASE = "test_runs_without_failures_violate_nothing[2]"
 
 
 @pytest.mark.parametrize("nodes", range(1, 10))

@@ -1,4 +1,7 @@
-"""The random tests of changed rules, with many more seeds. Run them with `make proof`."""
+"""The random tests of changed rules, with many more seeds.
+
+Run this after you change Raft's rules, or the language of changed rules.
+"""
 
 from __future__ import annotations
 
@@ -9,28 +12,26 @@ import pytest
 from raftviz.raft.rulebook import RULES
 from tests.protocols.random_expressions import check_noise, check_value
 from tests.raft import rule_runs
-from tests.tables import for_each
 
-BATCH = 50
+SHORT_CASE = "test_equivalent_rules_give_the_same_run[0]"
+
+
 REPLICATION = [name for name, rule in RULES.items() if rule.group == "replication"]
 
 
-@pytest.mark.parametrize("batch", range(8))
-@for_each("offset", range(BATCH))
-def test_random_rules_crash_nothing(batch: int, offset: int) -> None:
-    rule_runs.check_random_rules(batch * BATCH + offset, steps=90)
+@pytest.mark.parametrize("seed", range(400))
+def test_random_rules_crash_nothing(seed: int) -> None:
+    rule_runs.check_random_rules(seed, steps=90)
 
 
-@pytest.mark.parametrize("batch", range(8))
-@for_each("offset", range(BATCH))
-def test_equivalent_rules_give_the_same_run(batch: int, offset: int) -> None:
-    rule_runs.check_equivalent_rules(batch * BATCH + offset, steps=150)
+@pytest.mark.parametrize("seed", range(400))
+def test_equivalent_rules_give_the_same_run(seed: int) -> None:
+    rule_runs.check_equivalent_rules(seed, steps=150)
 
 
-@pytest.mark.parametrize("batch", range(8))
-@for_each("offset", range(4 * BATCH))
-def test_random_replication_rules_end_every_exchange(batch: int, offset: int) -> None:
-    rng = random.Random(batch * 4 * BATCH + offset)
+@pytest.mark.parametrize("seed", range(1600))
+def test_random_replication_rules_end_every_exchange(seed: int) -> None:
+    rng = random.Random(seed)
     sim = rule_runs.random_cluster(rng, rule_runs.random_rules(rng, REPLICATION))
     sim.do({"option": {"max_entries_per_append": rng.choice([None, 1, 2])}})
     rule_runs.run_randomly(sim, rng, 100)

@@ -1,4 +1,7 @@
-"""Long campaigns with quorum sizes, learners and follower reads."""
+"""Long campaigns with quorum sizes, learners and follower reads.
+
+Run this after you change Raft's quorums, learners or follower reads, or their explanations.
+"""
 
 from __future__ import annotations
 
@@ -7,6 +10,8 @@ import pytest
 from tests.explanations.campaign import findings
 from tests.explanations.scenarios import FIRST_ROLES_SEED
 from tests.raft.quorum_runs import check_run, random_run
+
+SHORT_CASE = "test_explanations_are_true[0]"
 
 
 @pytest.mark.parametrize("first", range(0, 300, 10))

@@ -1,6 +1,7 @@
 """The server on Windows, with an old SQLite and with the oldest libraries that it allows.
 
-`make proof` runs these checks. They need the following settings:
+Run this after you change a dependency, or how the server starts or stores rooms. It needs Wine and
+the following settings:
 
 - PROOF_WINDOWS_PYTHON: a Windows `python.exe` with requirements/run.txt installed. `wine` runs it.
   For a conda build, also set WINEPATH to its `Library/bin`.
@@ -29,6 +30,9 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.http.assets import read_manifest
 from raftviz.server.listener import raise_file_limit
 from tests.server.process import DEADLINE, ROOT, Client, RawSocket, Server
+
+SHORT_CASE = None
+
 
 Start = Callable[..., Server]
 

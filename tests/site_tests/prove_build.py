@@ -1,4 +1,7 @@
-"""The whole site, built by the real command, and what happens when it is published again."""
+"""The whole site, built by the real command, and what happens when it is published again.
+
+Run this after you change how the site is built or published. It needs Chromium and Node.
+"""
 
 from __future__ import annotations
 
@@ -23,6 +26,9 @@ from raftviz.site.output import FILE_LIST
 from tests.conventions.files import ROOT
 from tests.site_tests import inspection
 from tests.site_tests.hosting import BASE, HostedSite, host
+
+SHORT_CASE = "test_notes_are_included_on_request"
+
 
 OWN_NOTES = ("Xylophone", "耳语备注")
 TEACHER_KEY = "a-key-from-the-environment"

@@ -1,4 +1,8 @@
-"""The engine's folder: its size and determinism, and how it starts in a browser."""
+"""The engine's folder: its size and determinism, and how it starts in a browser.
+
+Run this after you change the site's engine, or the modules that it imports. It needs Chromium and
+Node.
+"""
 
 from __future__ import annotations
 
@@ -22,6 +26,9 @@ from raftviz.server.core.paths import WEB
 from raftviz.server.single_user import Host
 from raftviz.site import cache
 from raftviz.site.engine import write_engine
+
+SHORT_CASE = "test_a_bad_download_fails_the_start[room.bin-missing]"
+
 
 WORKER = """
 import { boot } from './boot.js';

@@ -1,4 +1,8 @@
-"""A site's lesson, sandbox and challenge in Firefox."""
+"""A site's lesson, sandbox and challenge in Firefox.
+
+Run this after you change the site's engine, or the browser APIs that its pages use. It needs
+Firefox and Node.
+"""
 
 from __future__ import annotations
 
@@ -10,6 +14,9 @@ from tests.browser.firefox import Firefox
 from tests.browser.walkthrough import STEPS
 from tests.browser.window import LINES
 from tests.site_tests.hosting import HostedSite
+
+SHORT_CASE = "test_challenge_is_solved"
+
 
 NODES = "Object.values(window.raftviz?.model().view?.nodes ?? {})"
 

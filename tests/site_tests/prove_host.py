@@ -1,4 +1,7 @@
-"""The host under Pyodide, with a stack as small as a Web Worker's."""
+"""The host under Pyodide, with a stack as small as a Web Worker's.
+
+Run this after you change the site's host (`single_user`), or the version of Pyodide. It needs Node.
+"""
 
 from __future__ import annotations
 
@@ -13,6 +16,9 @@ from raftviz import lessons
 from raftviz.server.core.paths import WEB
 from raftviz.server.single_user import Host
 from raftviz.site.engine import write_engine
+
+SHORT_CASE = "test_pyodide_answers_like_cpython_and_survives_deep_input"
+
 
 RUN_CALLS = """
 import { json } from 'node:stream/consumers';

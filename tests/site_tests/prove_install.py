@@ -1,4 +1,8 @@
-"""A student installs raftviz with the command on a site's lab page."""
+"""A student installs raftviz with the command on a site's lab page.
+
+Run this after you change the package that a site carries, or its install command. It needs
+Chromium, Node and pip.
+"""
 
 from __future__ import annotations
 
@@ -16,6 +20,9 @@ from raftviz.site.build import build_site
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
 from tests.conventions.files import ROOT
 from tests.site_tests.hosting import BASE, host
+
+SHORT_CASE = "test_command_installs_a_copy_that_publishes_the_same_wheel"
+
 
 REBUILD = (
     f"import raftviz.server.content.wheel as w; open({WHEEL_NAME!r}, 'wb').write(w.build_wheel())"

@@ -1,5 +1,7 @@
 """Every lesson in both languages, with deep links, embeds and worksheets, on a site with no engine.
 
+Run this after you change the site, or how it plays a lesson. It needs Chromium and Node.
+
 The last tests use a site that has one, which a lesson starts only when it needs a room.
 """
 
@@ -19,6 +21,9 @@ from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixtur
 from tests.browser.room import POLL, Room
 from tests.browser.sharing import dialog, save
 from tests.site_tests.hosting import BASE, HostedSite, host
+
+SHORT_CASE = "test_why_waits_for_a_retry_while_the_lesson_goes_on"
+
 
 Visit = Callable[[str], Room]
 

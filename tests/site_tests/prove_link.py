@@ -1,4 +1,7 @@
-"""Rooms in a site's worker: links, reloads, cancellation and the engine's failures, in Chromium."""
+"""Rooms in a site's worker: links, reloads, cancellation and the engine's failures, in Chromium.
+
+Run this after you change how a site's page talks to its worker. It needs Chromium and Node.
+"""
 
 from __future__ import annotations
 
@@ -17,6 +20,9 @@ from tests.browser.challenge_pane import expect_progress, expect_solved, move, p
 from tests.browser.room import Room
 from tests.browser.sharing import FRAGMENT, SAMPLE, link_in
 from tests.site_tests.hosting import BASE, HostedSite, host
+
+SHORT_CASE = "test_invalid_query_is_explained"
+
 
 Visit = Callable[..., Room]
 

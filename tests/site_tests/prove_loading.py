@@ -1,4 +1,8 @@
-"""What a site's pages show while the engine loads, or fails to, in Chromium."""
+"""What a site's pages show while the engine loads, or fails to, in Chromium.
+
+Run this after you change how a site loads its engine or shows the progress. It needs Chromium and
+Node.
+"""
 
 from __future__ import annotations
 
@@ -10,6 +14,9 @@ from playwright.sync_api import Browser, Page, expect
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
 from tests.browser.room import Room
 from tests.site_tests.hosting import HostedSite
+
+SHORT_CASE = "test_progress_blocks_no_control_and_can_be_canceled[/sandbox/-laptop]"
+
 
 COVERED = """panel => {
   const isCovered = ({ left, top, width, height }) => {

@@ -1,4 +1,8 @@
-"""The pages outside a room, in a browser, on a small site with the engine and one without."""
+"""The pages outside a room, in a browser, on a small site with the engine and one without.
+
+Run this after you change a site's home, practice, teaching or editor pages. It needs Chromium and
+Node.
+"""
 
 from __future__ import annotations
 
@@ -15,6 +19,9 @@ from raftviz.practice.catalog import KINDS
 from raftviz.site.build import build_site
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
 from tests.site_tests.hosting import BASE, host
+
+SHORT_CASE = "test_prebuilt_proof_needs_no_python"
+
 
 QUESTIONS = 3
 MARKUP = "</textarea>\"'><blink>x</blink><img src=x onerror=alert(1)>"

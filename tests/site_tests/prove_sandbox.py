@@ -1,4 +1,7 @@
-"""What a site's sandbox shows before its engine has started, in Chromium."""
+"""What a site's sandbox shows before its engine has started, in Chromium.
+
+Run this after you change how a site's sandbox opens. It needs Chromium and Node.
+"""
 
 from __future__ import annotations
 
@@ -10,6 +13,8 @@ from playwright.sync_api import Browser, Route, expect
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
 from tests.browser.room import COMMANDS, Room
 from tests.site_tests.hosting import HostedSite
+
+SHORT_CASE = "test_plain_query_is_drawn_at_once[/sandbox/?nodes=9-raft-9]"
 
 
 @pytest.fixture

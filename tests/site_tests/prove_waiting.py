@@ -1,4 +1,8 @@
-"""The pages of a site show a picture and accept input while the engine starts, in Chromium."""
+"""The pages of a site show a picture and accept input while the engine starts, in Chromium.
+
+Run this after you change what a site's pages do before the engine starts. It needs Chromium and
+Node.
+"""
 
 from __future__ import annotations
 
@@ -13,6 +17,9 @@ from raftviz import Simulation, session
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
 from tests.browser.room import POLL, Room
 from tests.site_tests.hosting import HostedSite
+
+SHORT_CASE = "test_progress_waits_for_its_styles[laptop]"
+
 
 HOLD_ENGINE = """
 const released = new Promise((resolve) => (window.releaseEngine = resolve));

@@ -1,15 +1,21 @@
-"""Long random campaigns for two-phase commit."""
+"""Long random campaigns for two-phase commit.
+
+Run this after you change the rules, checks or explanations of two-phase commit.
+"""
 
 import pytest
 
 from raftviz import explore, narrate
 from raftviz.two_phase_commit.options import BUGS
+from tests.seeds import batches
 from tests.two_phase_commit.checks import (
     assert_all_apply_the_same_commits_in_order,
     assert_blocked_nodes_stay_uncertain,
     narrated_keys,
     random_run,
 )
+
+SHORT_CASE = "test_every_moment_is_narrated_and_explained_even_after_a_disk_is_lost[correct-0..0]"
 
 
 @pytest.mark.parametrize("extended", [False, True])
@@ -29,9 +35,10 @@ def test_random_runs_end_alike_and_are_explained_truthfully():
     assert blocked > 20
 
 
-@pytest.mark.parametrize("bugs", [[], list(BUGS)])
-def test_every_moment_is_narrated_and_explained_even_after_a_disk_is_lost(bugs):
-    for seed in range(40):
+@pytest.mark.parametrize("seeds", batches(40, 40))
+@pytest.mark.parametrize("bugs", [[], list(BUGS)], ids=["correct", "buggy"])
+def test_every_moment_is_narrated_and_explained_even_after_a_disk_is_lost(bugs, seeds):
+    for seed in seeds:
         faults = ("wipe", "backup", "restore") if seed % 2 else ()
         sim = random_run(seed, faults=faults, options={"bugs": bugs})
         assert not {"other", "plain.changed"} & narrated_keys(sim)

@@ -1,12 +1,18 @@
-"""Ten thousand seeded classes, with restarts and with lost, late and repeated messages."""
+"""Ten thousand seeded classes, with restarts and with lost, late and repeated messages.
+
+Run this after you change how a class moves or polls.
+"""
 
 from __future__ import annotations
 
 import pytest
 
+from tests.seeds import batches
 from tests.server.room.class_sequences import check_sequences
 
+SHORT_CASE = "test_random_classes_keep_their_properties[0..0]"
 
-@pytest.mark.parametrize("first", range(0, 10_000, 250))
-def test_random_classes_keep_their_properties(first):
-    assert check_sequences(range(first, first + 250))["reply"] > 0
+
+@pytest.mark.parametrize("seeds", batches(10_000, 250))
+def test_random_classes_keep_their_properties(seeds):
+    assert check_sequences(seeds)["reply"] > 0
