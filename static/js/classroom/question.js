@@ -83,7 +83,7 @@ export function createQuestionCard({ dispatch, richText, saveAnswers, showError,
   );
   /** While the question is open, going forward reveals its answer, so the last button skips it instead. */
   let isOpen = false;
-  const nextLabel = html('span', { class: 'move-label' });
+  const nextLabel = html('span', { class: 'move-label two-lines' });
   const buttons = {
     back: createButton(t('lesson.back'), () => dispatch({ type: 'back' }), { class: 'class-onward' }),
     close: createButton([], () => dispatch({ type: 'closeQuestion' }), { class: 'primary' }),

@@ -148,7 +148,7 @@ export function createRemote(source) {
   ]);
   const progress = html('div', { class: 'lesson-progress', 'aria-hidden': 'true' });
   const buttons = html('div', { class: 'remote-buttons' });
-  const label = html('strong', { class: 'move-label' });
+  const label = html('strong', { class: 'move-label two-lines' });
   const detail = html('span');
   const forward = createButton([label, ' ', detail], pressMain, { class: 'remote-forward primary multiline' });
   const root = html('main', { class: 'remote', 'aria-label': t('remote.title') }, [

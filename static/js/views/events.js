@@ -190,7 +190,7 @@ export function createEvents(root, dispatch) {
         },
         [
           createButton(
-            [html('span', { class: 'event-time' }), html('span', { class: 'event-text' })],
+            [html('span', { class: 'event-time' }), html('span', { class: 'event-text two-lines' })],
             () => dispatch({ type: 'seekSeq', seq }),
             { class: 'event-button multiline' },
           ),

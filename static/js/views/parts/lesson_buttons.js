@@ -44,7 +44,7 @@ export function createLessonButtons(dispatch) {
   const replay = iconButton(t('transport.replay'), 'replay', () => dispatch({ type: 'replay' }), {
     class: 'lesson-replay',
   });
-  const label = html('span', { class: 'move-label' });
+  const label = html('span', { class: 'move-label two-lines' });
   const next = createButton([label], () => guard || dispatch({ type: 'forward' }), { class: 'primary lesson-next' });
   markMoveFrom(next, dispatch);
   const root = html('div', { class: 'lesson-actions', hidden: true }, [back, replay, next]);
