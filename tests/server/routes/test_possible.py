@@ -196,7 +196,7 @@ def test_link_to_a_state_that_a_newer_rule_refutes_opens_with_a_warning(config) 
     [
         ("S1 (leader): 1 2", "S1leader", [1, 2]),
         ("S1 down: 1", "S1down", [1]),
-        ("S1: term=2 1 2", "S1", [1, 2]),
+        ("S1: term=2 2", "S1", [2]),
         ("S1: 1 (2)", "S1", [1, 2]),
         ("S1: 1 [2]", "S1", [1, 2]),
         ("S1 | 1 1 | 2", "S1", [1, 1, 2]),
