@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import functools
 import json
+import zlib
 from collections.abc import Mapping
 
 from raftviz.checks import CHECK_SUITES, LINEARIZABILITY
@@ -49,6 +50,12 @@ def narration_json(lang: str) -> str:
 def glossary_json(lang: str) -> str:
     """Return the body of `/api/glossary/<lang>.json`."""
     return _to_json({"terms": glossary(lang)})
+
+
+@functools.cache
+def version(lang: str) -> str:
+    """Return a checksum of the UI and narration catalogs, which a page adds to their URLs."""
+    return f"{zlib.crc32((ui_json(lang) + narration_json(lang)).encode()):x}"
 
 
 def _to_json(catalog: Mapping[str, object]) -> str:

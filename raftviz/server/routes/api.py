@@ -79,6 +79,13 @@ def blueprint(
 def _add_catalog_routes(api: flask.Blueprint) -> None:
     """Serve the translated texts."""
 
+    @api.app_context_processor
+    def catalog_query() -> dict[str, str]:
+        # A browser may have cached the previous version's catalogs, which lack the new keys.
+        if current_site():  # Its assets are in a folder that is named by their hash.
+            return {}
+        return {"catalog_query": f"?v={catalogs.version(locale.request_language())}"}
+
     @api.get("/api/phrases/<language>.json")
     def phrases(language: str) -> flask.Response:
         if language not in narration.languages():

@@ -1,6 +1,9 @@
 /** Builds URLs for this server, which may be mounted at the root of a host or under a path prefix behind a proxy. */
 
-/** @param {'base'|'shared'|'assets'|'site'} name @returns {string} The URL setting that the server rendered into the page. */
+/**
+ * @param {'base'|'shared'|'assets'|'site'|'catalogs'} name
+ * @returns {string} The URL setting that the server rendered into the page.
+ */
 const pageSetting = (name) => globalThis.document?.documentElement?.dataset?.[name] ?? '';
 
 /** @returns {boolean} Whether the page is part of a static website, which has no server. */
@@ -12,6 +15,9 @@ export const hasEngine = () => pageSetting('site') === 'engine';
 /** Matches the paths that a static website keeps in its assets folder. */
 const ASSET_PATH = /^\/(api|static|engine)\//;
 
+/** Matches the catalogs, whose URLs get a version so that a page never reads an older one from the cache. */
+const CATALOG_PATH = /^\/(static\/words|api\/phrases)\//;
+
 /** @param {string} path @returns {string} The path of a page, which on a static website is a folder. */
 export const pagePath = (path) => (isSite() ? path.replace(/\/?(?=[?#]|$)/, '/') : path);
 
@@ -20,7 +26,8 @@ export const pagePath = (path) => (isSite() ? path.replace(/\/?(?=[?#]|$)/, '/')
  * @returns {string} The path with the base prefix, such as "/raft/edit".
  */
 export function urlOf(path) {
-  if (!isSite() || !path) return `${pageSetting('base')}${path}`;
+  const query = CATALOG_PATH.test(path) ? pageSetting('catalogs') : '';
+  if (!isSite() || !path) return `${pageSetting('base')}${path}${query}`;
   if (ASSET_PATH.test(path)) return `${pageSetting('assets')}${path}`;
   return `${pageSetting('base')}${pagePath(path)}`;
 }

@@ -20,6 +20,12 @@ test("shared links use the server's externally reachable URL", () => {
   assert.equal(sharedBaseUrl(), 'http://127.0.0.1:5000');
 });
 
+test("only a catalog's URL has the version that the server wrote into the page", () => {
+  setLocation({ base: '/raft', catalogs: '?v=1f' }, 'https://school.example/raft/');
+  for (const path of ['/static/words/zh.json', '/api/phrases/en.json']) assert.equal(urlOf(path), `/raft${path}?v=1f`);
+  assert.equal(urlOf('/api/demo.json'), '/raft/api/demo.json');
+});
+
 test('on a static site, pages are folders and the rest is in the assets folder', () => {
   setLocation({ base: '/raft/zh', assets: '/raft/assets/1', site: 'engine' }, 'https://school.example/raft/zh/');
   const urls = {

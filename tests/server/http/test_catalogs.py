@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import time
 from unittest import mock
 
@@ -12,6 +13,7 @@ from raftviz import narrate
 from raftviz.server.app import create_http_app
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits
+from raftviz.server.http import catalogs
 from raftviz.server.manager.registry import RoomRegistry
 
 
@@ -49,6 +51,31 @@ def test_catalog_is_cached_and_revalidated(browser: FlaskClient, url: str) -> No
     assert response.headers["Cache-Control"] == "public, max-age=60"
     assert response.headers["Content-Encoding"] == "gzip"
     assert browser.get(url, headers={"If-None-Match": response.headers["ETag"]}).status_code == 304
+
+
+def catalog_query(browser: FlaskClient, path: str) -> str:
+    """Return the query that a page's scripts add to a catalog's URL. Its preload must match."""
+    page = browser.get(path).text
+    (query,) = re.findall(r'data-catalogs="([^"]+)"', page)
+    assert re.findall(r'href="/static/words/en.json([^"]*)"', page) == [query]
+    return query
+
+
+@pytest.mark.parametrize("path", ["/practice", "/sandbox", "/possible?history=A: W(x,1) 0 5"])
+def test_page_preloads_the_catalog_that_it_will_request(browser: FlaskClient, path: str) -> None:
+    url = "/static/words/en.json"
+    assert browser.get(url + catalog_query(browser, path)).json == browser.get(url).json
+
+
+@pytest.mark.parametrize("changed", ["ui_json", "narration_json"])
+def test_changed_catalog_gets_a_new_url(
+    browser: FlaskClient, changed: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    before = catalog_query(browser, "/practice")
+    monkeypatch.setattr(catalogs, "version", catalogs.version.__wrapped__)
+    assert catalog_query(browser, "/practice") == before
+    monkeypatch.setattr(catalogs, changed, lambda _: "{}")
+    assert catalog_query(browser, "/practice") != before
 
 
 def test_narration_is_revalidated_by_date(browser: FlaskClient) -> None:
