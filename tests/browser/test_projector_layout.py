@@ -141,8 +141,8 @@ def test_presented_sandbox_follows_its_buttons_and_a_clicker(open_room: Open) ->
     room = open_room("/sandbox?play=yes", viewport=PROJECTOR)
     page, press = room.page, room.page.keyboard.press
     room.wait_for("model.playing")
-    for _ in range(2):  # Unlike F, a second F5 stays in full screen.
-        press("F5")
+    for key in ("f", "F5"):  # Unlike a second F, F5 stays in full screen.
+        press(key)
         room.wait_for("model.classroom.projecting && document.fullscreenElement")
     paused, sides = page.locator(".projector-paused"), page.locator(".partition-picker")
     for tool in ("write", "partition", "crash-leader", "heal"):

@@ -1,6 +1,6 @@
-/** Records the rooms in which this browser has taught a class. */
+/** Records the rooms in which this browser has taught a class, and whether it has ever presented. */
 
-import { browserStorage, readStoredValue, writeStoredValue } from './storage.js';
+import { browserStorage, readStored, readStoredValue, writeStored, writeStoredValue } from './storage.js';
 
 /**
  * @typedef {{room: string, title: string, at?: number, code?: string, ended?: boolean}} TaughtRoom `at` is ms since the
@@ -8,6 +8,7 @@ import { browserStorage, readStoredValue, writeStoredValue } from './storage.js'
  */
 
 const KEY = 'raftviz:classes';
+const PRESENTED_KEY = 'raftviz:presented';
 const MAX_ROOMS = 50;
 
 /** @returns {TaughtRoom[]} The recorded rooms, most recent first. */
@@ -15,6 +16,12 @@ export const taughtRooms = () => readStoredValue(KEY, browserStorage) ?? [];
 
 /** @returns {TaughtRoom[]} The recorded rooms whose class is not known to have ended. */
 export const runningClasses = () => taughtRooms().filter(({ ended }) => !ended);
+
+/** Records that this browser has presented or taught. */
+export const rememberPresented = () => writeStored(PRESENTED_KEY, 'yes');
+
+/** Returns whether this browser has presented or taught. Earlier versions recorded only the rooms. */
+export const hasPresented = () => readStored(PRESENTED_KEY) !== null || taughtRooms().length > 0;
 
 /**
  * Records in browser storage that a class was taught in a room. Without a title, removes the room's record instead.
@@ -24,6 +31,7 @@ export const runningClasses = () => taughtRooms().filter(({ ended }) => !ended);
  * @param {string} [code] The class's join code.
  */
 export function rememberTaught(room, title, at, code) {
+  rememberPresented(); // This outlasts the room's record.
   const others = taughtRooms().filter((each) => each.room !== room);
   const all = title === undefined ? others : [{ room, title, at, code }, ...others];
   writeStoredValue(KEY, all.slice(0, MAX_ROOMS), browserStorage);

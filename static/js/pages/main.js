@@ -28,7 +28,7 @@ import { deferIdleUntilDrawn } from '../lib/idle.js';
 import { linkedEdition } from '../lib/lesson_editions.js';
 import { createProgress } from '../lib/lesson_progress.js';
 import { describeBadValues, readPosition } from '../lib/page_query.js';
-import { isPresentable } from '../lib/presenting.js';
+import { presentsOnF5 } from '../lib/presenting.js';
 import { whenSettled } from '../lib/settled.js';
 import { linkedSolution } from '../lib/solution_link.js';
 import { readStored } from '../lib/storage.js';
@@ -440,7 +440,7 @@ const parts = [
 
 guardCharacterKeys();
 guardFocus();
-listenToKeys(dispatch, document, () => !isOfflinePage() && isPresentable(model()));
+listenToKeys(dispatch, document, () => !isOfflinePage() && presentsOnF5(model()));
 listenToQuestions(dispatch);
 addEventListener('pagehide', savePosition);
 

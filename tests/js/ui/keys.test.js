@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { isPresentable } from '../../../static/js/lib/presenting.js';
+import { presentsOnF5 } from '../../../static/js/lib/presenting.js';
+import { writeStoredValue } from '../../../static/js/lib/storage.js';
+import { rememberPresented, rememberTaught } from '../../../static/js/lib/taught_rooms.js';
 import { emptyClassroom } from '../../../static/js/store/classroom.js';
 import { BINDINGS, actionFor, listenToKeys } from '../../../static/js/ui/keys.js';
 
@@ -45,10 +47,14 @@ test('ignores keys while a dialog is open or during IME composition', () => {
   assert.deepEqual(seen, ['forward']);
 });
 
-for (const [name, presents, { keys, classroom, ...fields }] of [
+for (const [name, presents, { keys, classroom, history = rememberPresented, ...fields }] of [
   ["F5 on a teacher's page", true, {}],
   ['Shift+F5', true, { keys: { shiftKey: true } }],
-  ['F5 while presenting', true, { classroom: { projecting: true } }],
+  ['F5 while presenting', true, { classroom: { projecting: true }, history() {} }],
+  ['F5 in a class', true, { classroom: { taught: true }, history() {} }],
+  ['F5 after a class whose room is gone', true, { history: () => (rememberTaught('a', 'A'), rememberTaught('a')) }],
+  ['F5 after a class in 0.7.0', true, { history: () => writeStoredValue('raftviz:classes', [{ room: 'a' }]) }],
+  ['F5 for someone who studies alone', false, { history() {} }],
   ['Ctrl+F5', false, { keys: { ctrlKey: true } }],
   ['Ctrl+R', false, { keys: { key: 'r', ctrlKey: true } }],
   ["a student's F5", false, { role: 'viewer' }],
@@ -59,6 +65,9 @@ for (const [name, presents, { keys, classroom, ...fields }] of [
   ['F5 in a room that is gone', false, { connection: 'gone' }],
 ]) {
   test(`${name} ${presents ? 'presents, even under a dialog' : 'is left to the browser'}`, () => {
+    const stored = new Map();
+    globalThis.localStorage = { getItem: (key) => stored.get(key) ?? null, setItem: stored.set.bind(stored) };
+    history();
     const model = { role: 'presenter', connection: 'open', session: { nodes: ['node1'] }, ...fields };
     model.classroom = { ...emptyClassroom(), ...classroom };
     const [listeners, seen] = [{}, []];
@@ -66,7 +75,7 @@ for (const [name, presents, { keys, classroom, ...fields }] of [
     listenToKeys(
       (action) => seen.push(action),
       page,
-      () => isPresentable(model),
+      () => presentsOnF5(model),
     );
     listeners.keydown({ ...press({ key: 'F5' }), ...keys, preventDefault: () => seen.push('prevented') });
     assert.deepEqual(seen, presents ? ['prevented', { type: 'slides', start: true }] : []);

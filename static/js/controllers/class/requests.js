@@ -2,7 +2,7 @@
 
 import { language } from '../../lib/i18n.js';
 import { readStored, tabStorage, writeStored } from '../../lib/storage.js';
-import { rememberTaught } from '../../lib/taught_rooms.js';
+import { rememberPresented, rememberTaught } from '../../lib/taught_rooms.js';
 import { dateNow } from '../../store/clock.js';
 
 /** Returns whether this tab was presenting a room before a reload. @param {string} room */
@@ -46,6 +46,7 @@ export function createClassRequests(context, press, { onAudienceChanged, bringCl
       const { taught, joining, projecting } = classroom();
       if (!taught && on !== projecting) lessonPlayer.rejoin();
       writeStored(`raftviz:projecting:${uiState.room}`, on ? 'on' : null, tabStorage);
+      if (on) rememberPresented();
       update({ projecting: on });
       onAudienceChanged();
       if (on && greet && isNewClass) press('join');
