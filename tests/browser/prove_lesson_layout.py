@@ -9,6 +9,7 @@ from __future__ import annotations
 import pytest
 
 from raftviz import challenges, lessons
+from tests.browser.projector import assert_challenge_fits, assert_every_slide_fits
 from tests.browser.screen_fit import (
     VIEWS,
     assert_every_step_fits,
@@ -16,7 +17,6 @@ from tests.browser.screen_fit import (
     assert_rules_hold,
     open_lesson,
 )
-from tests.browser.test_projector_layout import assert_challenge_fits, assert_every_slide_fits
 
 SHORT_CASE = "test_every_step_follows_the_rules[laptop-en-election]"
 

@@ -10,8 +10,8 @@ from playwright.sync_api import BrowserContext, Locator, Page, expect
 from raftviz import lessons
 from raftviz.simulation import Simulation
 from tests.browser.layout import LAPTOP, PHONE, measure, room_path
+from tests.browser.projector import present_in_class
 from tests.browser.room import Room
-from tests.browser.test_projector_layout import present_in_class
 from tests.server.process import Server
 
 Open = Callable[..., Room]

@@ -9,8 +9,8 @@ from playwright.sync_api import expect
 
 from tests.browser.classroom import join
 from tests.browser.layout import PHONE, measure
+from tests.browser.projector import dispatch
 from tests.browser.screen_fit import SCREENS, VIEWS, assert_rules_hold, broken_rules, open_lesson
-from tests.browser.test_projector_layout import dispatch
 
 pytestmark = pytest.mark.slow
 
