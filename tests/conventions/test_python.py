@@ -18,6 +18,7 @@ from tests.conventions.files import (
     ROOT,
     assert_no_violations,
     format_violation,
+    matches,
     nodes_of,
     protocol_files,
     python_files,
@@ -34,6 +35,9 @@ DETERMINISTIC = (
     "simulation",
 )
 
+TEST_IMPORT = re.compile(r"^\s*(?:from|import) tests\b.*\b(?:test|prove)_\w+")
+WHEN_TO_RUN = "Run this after you change"
+
 
 def imports_of(path: Path) -> Iterator[tuple[int, str]]:
     """Yield (line, dotted name) for each import in a file; `from a import b` gives a.b."""
@@ -45,6 +49,23 @@ def imports_of(path: Path) -> Iterator[tuple[int, str]]:
             assert node.level == 0, format_violation(path, node.lineno, "use absolute imports")
             for alias in node.names:
                 yield node.lineno, f"{node.module}.{alias.name}"
+
+
+def test_nothing_imports_from_a_test_or_a_proof() -> None:
+    """Such an import breaks when the test changes, and it runs the other file's setup."""
+    files = [path for name in ("tests", "bench", "scripts") for path in python_files(ROOT / name)]
+    assert_no_violations(matches(TEST_IMPORT, files, "move the shared code to a helper module"))
+
+
+def test_every_proof_says_when_to_run_it() -> None:
+    assert_no_violations(
+        [
+            format_violation(path, 1, f'add "{WHEN_TO_RUN} ..." to the docstring')
+            for path in python_files(ROOT / "tests")
+            if path.name.startswith("prove_")
+            and WHEN_TO_RUN not in " ".join((ast.get_docstring(tree_of(path)) or "").split())
+        ]
+    )
 
 
 def files_in(*packages: str) -> list[Path]:
