@@ -1,7 +1,9 @@
-"""The one site that the tests build. Use it from a single file, or each xdist worker builds its own."""
+"""The one site that the tests build."""
 
 from __future__ import annotations
 
+import fcntl
+import os
 from collections.abc import Iterator
 
 import pytest
@@ -13,8 +15,15 @@ RENDERED_IDS = ("election", "partition", "elect-node3", "two-leaders", "grant-th
 """The lessons and challenges that get pages. prove_build.py builds all of them."""
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def built_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[HostedSite]:
-    with host(tmp_path_factory.mktemp("site")) as site:
-        build_site(site.folder, base=BASE, questions=1, only=RENDERED_IDS)
+    """Yield the site on the module's own server. All workers share its files, so do not edit them."""
+    shared = tmp_path_factory.getbasetemp()
+    if "PYTEST_XDIST_WORKER" in os.environ:
+        shared = shared.parent
+    with host(shared / "built-site") as site:
+        with (shared / "built-site.lock").open("w") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            if not (site.folder / "index.html").exists():
+                build_site(site.folder, base=BASE, questions=1, only=RENDERED_IDS)
         yield site

@@ -23,6 +23,7 @@ from raftviz.lessons.loader import ORDER
 from raftviz.practice.catalog import KINDS, VERSION
 from raftviz.site.build import QUESTIONS_PER_KIND, build_site
 from raftviz.site.output import FILE_LIST
+from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
 from tests.conventions.files import ROOT
 from tests.site_tests import inspection
 from tests.site_tests.hosting import BASE, HostedSite, host

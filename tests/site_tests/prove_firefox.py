@@ -10,6 +10,7 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
 from tests.browser.firefox import Firefox
 from tests.browser.walkthrough import STEPS
 from tests.browser.window import LINES

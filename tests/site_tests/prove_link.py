@@ -14,12 +14,11 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, Locator, expect
 
 from raftviz.cli import main
-from raftviz.site.build import build_site
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
 from tests.browser.challenge_pane import expect_progress, expect_solved, move, press
 from tests.browser.room import Room
 from tests.browser.sharing import FRAGMENT, SAMPLE, link_in
-from tests.site_tests.hosting import BASE, HostedSite, host
+from tests.site_tests.hosting import HostedSite
 
 SHORT_CASE = "test_invalid_query_is_explained"
 
@@ -34,12 +33,10 @@ BLOCK_STORAGE = """for (const name of ['localStorage', 'sessionStorage'])
 RUN = """() => JSON.stringify([raftviz.store.journal().events, raftviz.store.branches().length])"""
 
 
-@pytest.fixture(scope="module")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[HostedSite]:
-    with host(tmp_path_factory.mktemp("site")) as hosted:
-        build_site(hosted.folder, base=BASE, questions=1, only=("partition", "two-leaders"))
-        yield hosted
-        assert hosted.missing == []
+@pytest.fixture
+def site(built_site: HostedSite) -> Iterator[HostedSite]:
+    yield built_site
+    assert built_site.missing == []
 
 
 @pytest.fixture
