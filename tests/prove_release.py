@@ -36,6 +36,8 @@ from tests.docs.example_setup import HEAD, SETUP_COMMANDS, WRITTEN
 from tests.docs.pages import command_examples, examples, table_urls
 from tests.server.process import DEADLINE, Client, Server
 
+SHORT_CASE = "test_term_before_a_log_is_read_as_in_0_6"
+
 PREVIOUS_RELEASE = "25d3bfde"
 
 RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "0.7.0": "25d3bfde"}
