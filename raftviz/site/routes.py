@@ -185,6 +185,7 @@ SERVER_ONLY = {
     "health.export_metrics",
     # Redirects, and responses that depend on a query
     "manual.normalize",
+    "pages.favicon",
     "api.picture",
     # The build writes its own, which may have notes
     "package.download",

@@ -66,6 +66,11 @@ def _add_index_pages(pages: flask.Blueprint, lesson_library: LessonLibrary) -> N
             "home.html", title="raftviz", chapters=chapters, optional_lessons=optional
         )
 
+    @pages.get("/favicon.ico")
+    def favicon() -> Response:
+        # Browsers request this for a response that names no icon, such as JSON.
+        return flask.redirect(flask.url_for("static", filename="icon.svg"))
+
     @pages.get("/glossary", strict_slashes=False)
     def glossary() -> str:
         letters = glossary_by_letter(lesson_library, locale.request_language())

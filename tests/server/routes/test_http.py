@@ -179,6 +179,10 @@ def test_api_endpoints(server: Server) -> None:
     assert get(server, "/healthz").json()["ok"] is True
 
 
+def test_response_without_an_icon_causes_no_failed_request(server: Server) -> None:
+    assert requests.get(f"{server.url}/favicon.ico", timeout=DEADLINE).text.startswith("<svg")
+
+
 def test_static_files_are_cached_and_compressed(server: Server) -> None:
     for accepted, coding in (("gzip, deflate, br", "br"), ("gzip", "gzip"), ("identity", None)):
         answer = get(server, "/static/js/pages/main.js", **{"Accept-Encoding": accepted})
