@@ -8,6 +8,8 @@ OPEN ?= $(or $(RAFTVIZ_OPEN),auto)
 ARGS ?=
 JOBS ?= auto
 BASELINE ?=
+RESUME ?=
+RECORD ?= build/test-results.tsv
 OUT ?= build/site
 
 BIN = $(firstword $(wildcard .venv/bin) $(wildcard .venv/Scripts) .venv/bin)
@@ -18,7 +20,7 @@ export PATH := $(CURDIR)/.venv/bin:$(CURDIR)/.venv/Scripts:$(PATH)
 # The tests start many Python processes, and each would otherwise compile raftviz again.
 unexport PYTHONDONTWRITEBYTECODE
 
-PYTEST = $(BIN)/python -m pytest -n $(JOBS)
+PYTEST = $(BIN)/python -m pytest -n $(JOBS) --record="$(RECORD)"
 
 # $(call run_tests,JS ARGS,PYTEST ARGS) runs both suites at once, and fails if either does.
 run_tests = log=$$(mktemp); left_out=$$(mktemp); scripts/test_js.sh $(1) >"$$log" 2>&1 & js=$$!; \
@@ -49,7 +51,7 @@ test: ## Run the default Python and JavaScript suites (ARGS="-k name" for pytest
 test-newest: ## Run the default Python suite on the newest supported Python
 	@scripts/test_newest.sh
 
-test-rest: test-tools firefox go ## Run the tests that `make test` leaves out
+test-rest: test-tools firefox go ## Run the tests that `make test` leaves out, with a sample of each sweep
 	@$(call run_tests,--rest,--rest)
 
 test-slow: test-tools firefox ## Run only the slow tests: campaigns, fault series, sweeps and long browser scenarios
@@ -58,10 +60,10 @@ test-slow: test-tools firefox ## Run only the slow tests: campaigns, fault serie
 test-all: test-tools firefox go ## Run all tests, including those that need browsers, Redis or Go
 	@$(call run_tests,,--all)
 
-proof: build/proof ## Run the checks that need special tools or much time: tests/**/prove_*.py (ARGS="-k name")
-	@scripts/environment.sh dev
+# A single file can take longer than all others together, so the workers share each file's cases.
+proof: build/proof firefox ## Run every case of the proofs and sweeps (ARGS="-k name", RESUME=yes after an interruption)
 	@$(BIN)/python scripts/find_go.py --install --etcd || true
-	@$(BIN)/python -m pytest --all -n 0 -o 'python_files=prove_*.py' $(ARGS)
+	@$(PYTEST) --proof --dist worksteal --continue-on-collection-errors --each-file $(if $(filter yes,$(RESUME)),--resume) $(ARGS)
 
 build/proof: requirements/proof.txt
 	@scripts/environment.sh test

@@ -1,8 +1,13 @@
-"""A pytest plugin that selects the default suite, which is short and needs only Python."""
+"""A pytest plugin that selects a suite. The default one is short and needs only Python.
+
+CI adds `--rest`, which has a fixed sample of each sweep and each proof's `SHORT_CASE`. `--proof` has all their cases.
+"""
 
 from __future__ import annotations
 
 import sys
+from collections import Counter
+from collections.abc import Generator
 from pathlib import Path
 from typing import Any
 
@@ -15,6 +20,9 @@ TESTS = Path(__file__).resolve().parent
 
 NOT_COLLECTED = ("browser", "conventions", "docs", "fuzz", "test_comparison.py")
 """Entries of `tests` with nothing for the default suite. Some import packages that it lacks."""
+
+SAMPLE_STRIDE = 7
+"""`--rest` runs every seventh case of a sweep. A prime keeps all parameters of a product varying."""
 
 EXTERNAL_FIXTURES = {"chrome", "firefox"}
 
@@ -31,25 +39,33 @@ INSTALL_GO = ("conda install -c conda-forge go-nocgo", "brew install go")
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--all", action="store_true", help="run all tests, not only the default suite")
-    parser.addoption("--rest", action="store_true", help="run what the default suite leaves out")
+    parser.addoption("--all", action="store_true", help="run all tests, and one case of each proof")
+    parser.addoption("--rest", action="store_true", help="run the other tests, sampling the sweeps")
+    parser.addoption("--proof", action="store_true", help="run every case of the proofs and sweeps")
     parser.addoption("--quick", action="store_true", help="run only tests of the default suite")
     parser.addoption("--left-out-file", type=Path, help="write the last line to this file instead")
 
 
+def _named_paths(config: pytest.Config) -> set[Path]:
+    folder = config.invocation_params.dir
+    return {(folder / each.partition("::")[0]).resolve() for each in config.args}
+
+
 def _selects_default(config: pytest.Config) -> bool:
     """Return whether to run the default suite. A marker or a named file asks for specific tests."""
-    if config.getoption("all") or config.getoption("rest"):
+    if any(map(config.getoption, ("all", "rest", "proof"))):
         return False
-    paths = [config.invocation_params.dir / each.partition("::")[0] for each in config.args]
-    named = any(path.is_file() or _is_not_collected(path.resolve()) for path in paths)
+    named = any(path.is_file() or _is_not_collected(path) for path in _named_paths(config))
     return config.getoption("quick") or not (named or config.getoption("markexpr"))
 
 
+def _is_proof(path: Path) -> bool:
+    return path.match("prove_*.py")
+
+
 def _is_not_collected(path: Path) -> bool:
-    return path.is_relative_to(TESTS) and any(
-        part in NOT_COLLECTED for part in path.relative_to(TESTS).parts[:1]
-    )
+    top = path.relative_to(TESTS).parts[:1] if path.is_relative_to(TESTS) else ()
+    return _is_proof(path) or any(part in NOT_COLLECTED for part in top)
 
 
 def _is_default(item: pytest.Item) -> bool:
@@ -64,14 +80,64 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     return (_is_not_collected(collection_path) and _selects_default(config)) or None
 
 
+@pytest.hookimpl(wrapper=True)
+def pytest_make_collect_report(
+    collector: pytest.Collector,
+) -> Generator[None, pytest.CollectReport, pytest.CollectReport]:
+    """Reject a proof whose `SHORT_CASE` is missing or outdated, because CI would run none of it."""
+    report = yield
+    if report.passed and isinstance(collector, pytest.Module) and _is_proof(collector.path):
+        names = [each.name for each in report.result]
+        if getattr(collector.obj, "SHORT_CASE", "") not in (*names, None):
+            report.outcome = "failed"
+            report.longrepr = (
+                f"Set SHORT_CASE to the name of a case for CI to run, such as {names[:1]}, "
+                "or to None if every case needs a tool that CI lacks."
+            )
+    return report
+
+
+def _function(item: pytest.Item) -> str:
+    return item.nodeid.partition("[")[0]
+
+
+def _sample(items: list[pytest.Item]) -> list[pytest.Item]:
+    """Thin out each test function's slow cases, always keeping the function's first case."""
+    seen: Counter[str] = Counter()
+    kept = []
+    for item in items:
+        function = _function(item)
+        is_swept = item.get_closest_marker("slow") and not _is_proof(item.path)
+        if not is_swept or seen[function] % SAMPLE_STRIDE == 0:
+            kept.append(item)
+        seen[function] += 1
+    return kept
+
+
+def _select(config: pytest.Config, items: list[pytest.Item]) -> list[pytest.Item]:
+    if _selects_default(config):
+        return [item for item in items if _is_default(item)]
+    if config.getoption("proof"):
+        sweeps = {_function(item) for item in set(items) - set(_sample(items))}
+        return [item for item in items if _is_proof(item.path) or _function(item) in sweeps]
+    if config.getoption("rest"):
+        items = [item for item in _sample(items) if not _is_default(item)]
+    named = _named_paths(config)
+    return [
+        item
+        for item in items
+        if not _is_proof(item.path) or item.path in named or item.name == item.module.SHORT_CASE
+    ]
+
+
+@pytest.hookimpl(tryfirst=True)  # `-k` and `-m` must not shift the sample.
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    wants_default = _selects_default(config)
-    if wants_default or config.getoption("rest"):
-        others = [item for item in items if _is_default(item) != wants_default]
-        items[:] = [item for item in items if _is_default(item) == wants_default]
-        config.hook.pytest_deselected(items=others)
-        config.stash[LEFT_OUT] = len(others)
-        getattr(config, "workeroutput", {})["left_out"] = len(others)
+    selected = _select(config, items)
+    others = list(set(items) - set(selected))
+    items[:] = selected
+    config.hook.pytest_deselected(items=others)
+    config.stash[LEFT_OUT] = len(others)
+    getattr(config, "workeroutput", {})["left_out"] = len(others)
 
 
 def pytest_testnodedown(node: Any) -> None:

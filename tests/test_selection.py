@@ -1,27 +1,55 @@
-"""The default suite and the rest together run every test once."""
+"""CI runs every test function and each proof's short case, and `make proof` the other cases."""
 
-import subprocess
 import sys
 
 import pytest
 
 from tests import selection
+from tests.nested_pytest import run_pytest
 
-FOLDERS = ["tests/toy", "tests/utils"]
+TESTS = """
+import pytest
+from tests.campaigns import campaign
 
+@pytest.mark.parametrize("seed", campaign(range(10), fast=2))
+def test_campaign(seed): pass
 
-def collected(root, *arguments):
-    command = [sys.executable, "-m", "pytest", "--collect-only", "-q", *arguments]
-    done = subprocess.run(command, cwd=root, capture_output=True, text=True, check=True)
-    return {line for line in done.stdout.splitlines() if "::" in line}
+@pytest.mark.slow
+@pytest.mark.parametrize("size", "ab")
+def test_sweep(size): pass
+
+@pytest.mark.slow
+def test_scenario(): pass
+
+@pytest.mark.integration
+@pytest.mark.parametrize("tool", "ab")
+def test_tool(tool): pass
+"""
+
+PROOF = """
+SHORT_CASE = "test_short"
+def test_long(): pass
+def test_short(): pass
+"""
 
 
 @pytest.mark.integration
-def test_default_suite_and_rest_partition_all_tests(root):
-    default, rest = collected(root, *FOLDERS), collected(root, "--rest", *FOLDERS)
-    assert default and rest and not default & rest
-    assert default | rest == collected(root, "--all", *FOLDERS)
-    assert collected(root, "tests/toy/test_toy.py") & rest
+def test_suites_cover_every_function_and_the_proof_every_other_case(tmp_path):
+    def collected(*arguments):
+        done = run_pytest(tmp_path, "--collect-only", "-q", *arguments)
+        assert done.returncode == 0, done.stdout
+        return {line.partition("::test_")[2] for line in done.stdout.splitlines() if "::" in line}
+
+    (tmp_path / "test_a.py").write_text(TESTS)
+    (tmp_path / "prove_b.py").write_text(PROOF)
+    (tmp_path / "prove_c.py").write_text("SHORT_CASE = None\ndef test_special(): pass")
+    sweeps = {"sweep[a]", "sweep[b]", *(f"campaign[{seed}]" for seed in range(10))}
+    unswept = {"scenario", "tool[a]", "tool[b]", "short"}
+    assert collected() == {"campaign[0]", "campaign[1]"}
+    assert collected("--rest") == {"campaign[7]", "sweep[a]", *unswept}
+    assert collected("--all") == sweeps | unswept
+    assert collected("--proof") == {*sweeps, "short", "long", "special"}
+    assert collected("test_a.py", "prove_b.py") == {*sweeps, *unswept, "long"}
 
 
 def test_last_line_names_each_missing_tool_with_its_command(monkeypatch):

@@ -1,0 +1,148 @@
+"""A pytest plugin that records each test's result and duration, and can resume from that record.
+
+The record has one tab-separated line per test: commit, result, seconds and test ID.
+"""
+
+from __future__ import annotations
+
+import subprocess
+from collections import defaultdict
+from collections.abc import Iterable
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import pytest
+
+SLOWEST_FILES = 10
+
+
+class Result(NamedTuple):
+    commit: str
+    outcome: str
+    seconds: float
+    test: str
+
+    @property
+    def file(self) -> str:
+        return self.test.partition("::")[0]
+
+    def line(self) -> str:
+        return f"{self.commit}\t{self.outcome}\t{self.seconds:.3f}\t{self.test}\n"
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--record", type=Path, help="record each test's result and time in this file")
+    parser.addoption(
+        "--resume", action="store_true", help="leave out the tests that passed at this commit"
+    )
+    parser.addoption("--each-file", action="store_true", help="list every file's time and result")
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    if hasattr(config, "workerinput"):
+        return
+    if path := config.getoption("record"):
+        config.pluginmanager.register(Recorder(config, path), "recorder")
+    elif config.getoption("resume") or config.getoption("each_file"):
+        raise pytest.UsageError("--resume and --each-file need --record=FILE")
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    recorder = config.pluginmanager.get_plugin("recorder")
+    passed = set(
+        recorder.passed if recorder else getattr(config, "workerinput", {}).get("passed", ())
+    )
+    config.hook.pytest_deselected(items=[item for item in items if item.nodeid in passed])
+    items[:] = [item for item in items if item.nodeid not in passed]
+
+
+def read_record(path: Path) -> dict[str, Result]:
+    """Return each test's latest result. An interruption may have cut off the last line."""
+    lines = path.read_text("utf-8", "replace").split("\n")[:-1] if path.exists() else []
+    rows = (line.split("\t", 3) for line in lines)
+    return {
+        test: Result(commit, outcome, float(time), test) for commit, outcome, time, test in rows
+    }
+
+
+def _current_commit(folder: Path) -> str:
+    try:
+        done = subprocess.run(
+            ["git", "rev-parse", "--short=8", "HEAD"], cwd=folder, capture_output=True, check=True
+        )
+    except (OSError, subprocess.CalledProcessError):
+        return "unknown"
+    return done.stdout.decode().strip()
+
+
+def _file_lines(results: Iterable[Result]) -> list[str]:
+    """Return a line for each file with its time and result, starting with the slowest."""
+    files: dict[str, list[Result]] = defaultdict(list)
+    for result in results:
+        files[result.file].append(result)
+    lines = []
+    for file, own in files.items():
+        seconds = sum(each.seconds for each in own)
+        failed = sum(each.outcome == "failed" for each in own)
+        verdict = f"{failed} of {len(own)} FAILED" if failed else f"{len(own)} passed"
+        lines.append((seconds, f"{seconds:8.1f} s  {verdict:<20} {file}"))
+    return [line for _, line in sorted(lines, reverse=True)]
+
+
+class Recorder:
+    """Writer of the record. Under xdist, it runs in the controller, which gets every report."""
+
+    def __init__(self, config: pytest.Config, path: Path) -> None:
+        self._config, self._path = config, path
+        self._commit = _current_commit(config.rootpath)
+        self._running: dict[str, Result] = {}
+        earlier = read_record(path)
+        self._results = {
+            test: result
+            for test, result in earlier.items()
+            if config.getoption("resume") and result[:2] == (self._commit, "passed")
+        }
+        self.passed = list(self._results)
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text("".join(each.line() for each in earlier.values()), "utf-8")
+
+    def _save(self, result: Result) -> None:
+        self._results[result.test] = result
+        with self._path.open("a", encoding="utf-8") as file:
+            file.write(result.line())
+
+    @pytest.hookimpl(optionalhook=True)
+    def pytest_configure_node(self, node: Any) -> None:
+        """Give every worker the same list, also one that replaces a crashed worker."""
+        node.workerinput["passed"] = self.passed
+
+    def pytest_collectreport(self, report: pytest.CollectReport) -> None:
+        if report.failed:
+            self._save(Result(self._commit, "failed", 0, report.nodeid))
+
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        """Add up a test's phases. It has passed only once its teardown has."""
+        before = self._running.pop(report.nodeid, Result(self._commit, "passed", 0, report.nodeid))
+        result = before._replace(
+            outcome="failed" if report.failed else before.outcome,
+            seconds=before.seconds + report.duration,
+        )
+        if report.when in ("setup", "call"):
+            self._running[report.nodeid] = result
+        else:  # The teardown, or a worker's crash.
+            self._save(result)
+
+    def pytest_sessionfinish(self, session: pytest.Session) -> None:
+        """Let a resumed run succeed if nothing was left to do."""
+        if self.passed and session.exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
+            session.exitstatus = pytest.ExitCode.OK
+
+    def pytest_terminal_summary(self, terminalreporter: Any, exitstatus: int) -> None:
+        each_file = self._config.getoption("each_file")
+        title = "files" if each_file else "slowest files"
+        terminalreporter.section(f"{title} (every test is in {self._path})")
+        for line in _file_lines(self._results.values())[: None if each_file else SLOWEST_FILES]:
+            terminalreporter.line(line)
+        if each_file and exitstatus == pytest.ExitCode.INTERRUPTED:
+            terminalreporter.line("The run is incomplete. To continue it, add RESUME=yes.")

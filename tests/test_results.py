@@ -1,0 +1,66 @@
+"""`make proof` records every result, survives failures, and resumes after an interruption."""
+
+import pytest
+
+from tests.nested_pytest import run_pytest
+from tests.results import read_record
+
+pytestmark = pytest.mark.integration
+
+PROOF = """
+import os, pytest
+
+SHORT_CASE = "test_case[0]"
+
+@pytest.fixture
+def tidy():
+    yield
+    assert "FAULTS" not in os.environ
+
+def test_teardown(tidy):
+    pass
+
+@pytest.mark.parametrize("number", range(3))
+def test_case(number):
+    with open("ran", "a") as file:
+        file.write(str(number))
+    if number == 1 and "FAULTS" in os.environ:
+        raise KeyboardInterrupt
+"""
+
+
+def prove(folder, *arguments, **environment):
+    """Run the proofs in a folder, and return the exit code and the cases that ran."""
+    (folder / "ran").write_text("")
+    options = ["--proof", "--continue-on-collection-errors", "--each-file", "--record=record.tsv"]
+    done = run_pytest(folder, *options, *arguments, **environment)
+    return done.returncode, (folder / "ran").read_text()
+
+
+def outcomes(folder):
+    return {test: each.outcome for test, each in read_record(folder / "record.tsv").items()}
+
+
+def test_interrupted_run_resumes_with_the_cases_that_did_not_pass(tmp_path):
+    (tmp_path / "prove_a.py").write_text("import missing_module")
+    (tmp_path / "prove_b.py").write_text(PROOF)
+    (tmp_path / "prove_c.py").write_text("SHORT_CASE = 'test_old'\ndef test_new(): pass")
+    assert prove(tmp_path, FAULTS="1") == (pytest.ExitCode.INTERRUPTED, "01")
+    assert outcomes(tmp_path) == {
+        "prove_a.py": "failed",
+        "prove_b.py::test_teardown": "failed",
+        "prove_b.py::test_case[0]": "passed",
+        "prove_c.py": "failed",
+    }
+
+    with (tmp_path / "record.tsv").open("a") as record:
+        record.write("a line that was cut of")
+    assert prove(tmp_path, "prove_b.py", "--resume", "-n", "1") == (0, "12")
+    assert outcomes(tmp_path)["prove_b.py::test_teardown"] == "passed"
+    assert prove(tmp_path, "prove_b.py", "--resume") == (0, "")
+
+
+def test_results_of_another_commit_are_not_resumed(tmp_path):
+    (tmp_path / "prove_b.py").write_text(PROOF)
+    (tmp_path / "record.tsv").write_text("0123abcd\tpassed\t1.0\tprove_b.py::test_case[0]\n")
+    assert prove(tmp_path, "--resume") == (0, "012")
