@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from itertools import combinations, count, pairwise
-from typing import TYPE_CHECKING, Any, Literal, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from raftviz.errors import ClusterError, format_user_value, suggestion_params
 from raftviz.paxos.protocol import PaxosRules
@@ -67,16 +67,6 @@ class Analysis:
     run: Simulation | None = field(default=None, kw_only=True)
     """A Raft run from empty logs that ends with these logs and terms, if one was found."""
 
-    if not TYPE_CHECKING:  # Type checkers would accept any attribute.
-
-        def __getattr__(self, name: str) -> object:
-            """Compute a field that `_defer_search` has left unset."""
-            if name not in ("run", "is_reached"):
-                return object.__getattribute__(self, name)
-            value = find_witness(self.given) if name == "run" else self.run is not None
-            object.__setattr__(self, name, value)
-            return value
-
     @property
     def possible(self) -> bool:
         """Whether the state breaks none of the protocol's rules. If false, no run reaches it."""
@@ -135,8 +125,10 @@ def require_grid_protocol(protocol: str) -> None:
         raise ClusterError(kind="grid.protocol", where="protocol", name=name, **known)
 
 
-def analyze_rows(rows: Sequence[Row], protocol: str, options: Mapping[str, object]) -> Analysis:
-    """Analyze parsed rows as `analyze` does, but without adding any."""
+def analyze_rows(
+    rows: Sequence[Row], protocol: str, options: Mapping[str, object], *, search: bool = True
+) -> Analysis:
+    """Analyze parsed rows as `analyze` does, but without adding any. `search` looks for a `run`."""
     if not rows:
         raise ClusterError(kind="grid.empty", where="logs")
     names = [row.name for row in rows]
@@ -157,20 +149,13 @@ def analyze_rows(rows: Sequence[Row], protocol: str, options: Mapping[str, objec
         else:
             if options:
                 return Analysis(given, None, simulation)
-            analysis = Analysis(given, None, simulation, _is_proved(fresh, typed, given))
-            return _defer_search(analysis) if protocol == "raft" else analysis
+            run = find_witness(given) if search and protocol == "raft" else None
+            is_reached = run is not None or _is_proved(fresh, typed, given)
+            return Analysis(given, None, simulation, is_reached, run=run)
     if tolerated := next((each for each in failed if each.opens_in_sandbox), None):
         return tolerated
     _check_spelling(rows)
     return failed[-1]
-
-
-def _defer_search(analysis: Analysis) -> Analysis:
-    """Unset the fields that need the search for a run, so that it starts when one is first read."""
-    object.__delattr__(analysis, "run")
-    if not analysis.is_reached:
-        object.__delattr__(analysis, "is_reached")
-    return analysis
 
 
 def _check_spelling(rows: Sequence[Row]) -> None:

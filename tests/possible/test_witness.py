@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from copy import copy
-from dataclasses import replace
 from itertools import permutations
 from unittest import mock
 
@@ -11,8 +9,6 @@ import pytest
 
 from raftviz import analyze
 from raftviz.possible import plan
-from raftviz.possible.analysis import Analysis
-from raftviz.possible.witness import find_witness
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.limits import Limits
 from tests.campaigns import campaign
@@ -59,24 +55,10 @@ def test_run_that_misses_the_grid_is_not_a_witness(monkeypatch: pytest.MonkeyPat
     assert analyze("1; 1; 1").run is None
 
 
-def test_search_starts_only_when_its_result_is_read_and_runs_once() -> None:
-    logs = "1 2 4; 1 2; 1 2; 1; 1 3"
-    with mock.patch("raftviz.possible.analysis.find_witness", wraps=find_witness) as search:
-        start_sandbox({"logs": logs}, Limits())
-        analysis = analyze(logs)
-        assert analysis.possible and not hasattr(analysis, "witness")
-        search.assert_not_called()
-        assert analysis.is_reached and analysis.run is analysis.run
-        search.assert_called_once()
-
-
-def test_analysis_is_a_complete_value_before_its_run_is_read() -> None:
-    for duplicate in (copy, replace):
-        analysis = analyze("1 2 4; 1 2; 1 2; 1; 1 3")
-        twin = duplicate(analysis)
-        assert (twin, repr(twin)) == (analysis, repr(analysis))
-        assert twin.is_reached and twin.run is not None
-    assert Analysis(analysis.given, None, analysis.simulation).run is None
+def test_sandbox_starts_from_logs_without_a_search() -> None:
+    with mock.patch("raftviz.possible.analysis.find_witness") as search:
+        start_sandbox({"logs": "1 2 4; 1 2; 1 2; 1; 1 3"}, Limits())
+    search.assert_not_called()
 
 
 def test_stated_commit_index_of_zero_is_reached() -> None:

@@ -118,7 +118,7 @@ def _analyze_logs(grid: Sequence[Row], config: SandboxConfig, protocol: str) -> 
     """Return the analysis of a grid. Raises Error if it is invalid or impossible."""
     from raftviz.possible.analysis import analyze_rows
 
-    analysis = analyze_rows(grid, protocol, config.get("options") or {})
+    analysis = analyze_rows(grid, protocol, config.get("options") or {}, search=False)
     if analysis.error is not None and not analysis.opens_in_sandbox:
         raise analysis.error
     rows = len(analysis.given)
