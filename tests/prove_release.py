@@ -36,7 +36,8 @@ from tests.docs.example_setup import HEAD, SETUP_COMMANDS, WRITTEN
 from tests.docs.pages import command_examples, examples, table_urls
 from tests.server.process import DEADLINE, Client, Server
 
-SHORT_CASE = "test_term_before_a_log_is_read_as_in_0_6"
+SHORT_CASE = "test_term_before_a_log_is_read_as_before[HEAD]"
+"""A shallow clone has no earlier commit."""
 
 PREVIOUS_RELEASE = "25d3bfde"
 
@@ -328,8 +329,9 @@ print(json.dumps(found))
 """
 
 
-def test_term_before_a_log_is_read_as_in_0_6(release: Release) -> None:
-    versions = release("0.6.0"), Version(ROOT)
+@pytest.mark.parametrize("baseline", ["0.6.0", "HEAD"])
+def test_term_before_a_log_is_read_as_before(release: Release, baseline: str) -> None:
+    versions = release(baseline), Version(ROOT)
     right, new = (json.loads(each.python("-c", TERMS_BEFORE_LOGS)) for each in versions)
     assert new == right
 

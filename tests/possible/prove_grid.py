@@ -15,10 +15,10 @@ from bench.comparison.versions import unpack
 from tests.conventions.files import ROOT
 from tests.possible.typed_grids import assert_read_or_rejected, read, type_grid
 
-SHORT_CASE = "test_grids_that_a_release_read_correctly_read_the_same[0.6.0-few]"
+SHORT_CASE = "test_grids_that_a_release_read_correctly_read_the_same[HEAD-few]"
+"""A shallow clone has no earlier commit."""
 
-
-RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a"}
+RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "HEAD": "HEAD"}
 READER = """
 import json, sys
 from raftviz import Error
