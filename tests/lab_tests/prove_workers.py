@@ -12,9 +12,7 @@ import pytest
 from raftviz.cli import main
 from tests.lab_tests import nodes
 
-SHORT_CASE = (
-    "test_report_does_not_depend_on_the_number_of_workers[vote-twice---stage 1 --stage 3 --stage 5]"
-)
+SHORT_CASE = "test_report_does_not_depend_on_the_number_of_workers[vote-twice---stage 1]"
 
 
 @pytest.mark.parametrize(
@@ -22,6 +20,7 @@ SHORT_CASE = (
     [
         ("correct", "--stage 0 --stage 1 --stage 5 --schedules 80"),
         ("stale-reads", ""),
+        ("vote-twice", "--stage 1"),
         ("vote-twice", "--stage 1 --stage 3 --stage 5"),
     ],
 )

@@ -11,14 +11,14 @@ import random
 import pytest
 
 from raftviz import analyze
-from raftviz.possible.analysis import COMPARED
+from raftviz.possible.analysis import COMPARED, GridSize
 from tests.possible import compare_models as compare
 from tests.possible.exhaustive_models import Sizes, paxos_states, raft_states
 
-SHORT_CASE = "test_paxos_rules_are_exact[GridSize(terms=5, entries=0, logs_only=False)]"
+SHORT_CASE = "test_raft_rules_are_exact[GridSize(terms=2, entries=1, logs_only=True)]"
 
 
-@pytest.mark.parametrize("size", COMPARED["raft"], ids=str)
+@pytest.mark.parametrize("size", [GridSize(2, 1, logs_only=True), *COMPARED["raft"]], ids=str)
 def test_raft_rules_are_exact(size):
     assert compare.disagreements(compare.raft_grids(*size), "raft") == []
 

@@ -10,7 +10,7 @@ from raftviz.practice.catalog import VERSION, VERSIONS
 from tests.practice import sample, shortcuts
 from tests.practice.oracles import ORACLES
 
-SHORT_CASE = "test_the_key_is_the_oracles[2-vote]"
+SHORT_CASE = "test_the_key_is_the_oracles[2-vote-20]"
 
 
 SEEDS = 1000
@@ -24,10 +24,11 @@ def latest(kind):
     return sample.questions(kind, SEEDS, VERSION)
 
 
+@pytest.mark.parametrize("count", [20, SEEDS])
 @each_kind
 @each_version
-def test_the_key_is_the_oracles(kind, version):
-    assert sample.wrong_keys(sample.questions(kind, SEEDS, version)) == []
+def test_the_key_is_the_oracles(kind, version, count):
+    assert sample.wrong_keys(sample.questions(kind, count, version)) == []
 
 
 @each_kind
