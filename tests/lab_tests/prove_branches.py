@@ -13,7 +13,7 @@ from tests.lab_tests.nodes.raft import Json
 from tests.lab_tests.nodes.snapshots import SnapshotNode
 from tests.lab_tests.scenes import TABLE, program
 
-SHORT_CASE = "test_legal_habit_passes_every_scene[SavesAlways-timers]"
+SHORT_CASE = "test_mistake_without_harm_passes_every_scene[keeps-term/RequestVote/new-term/leader]"
 
 
 class SavesAlways(SnapshotNode):

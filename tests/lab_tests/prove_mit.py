@@ -13,7 +13,7 @@ import pytest
 
 from raftviz.cli import main
 
-SHORT_CASE = "test_a_panic_or_deadlock_is_reported_with_its_line[panic-0-raft.go-rf.log[len(rf.log)].Command]"
+SHORT_CASE = "test_a_lock_held_while_waiting_cannot_be_checked[sleep-under-lock-election.go-time.Sleep(tick)]"
 
 
 pytestmark = pytest.mark.timeout(1200)

@@ -24,9 +24,7 @@ from raftviz.lab_runner.mit.hints import HINT_FILE
 from raftviz.lab_runner.mit.sources import read_sources
 from tests.server.process import ROOT, Client, Server
 
-SHORT_CASE = (
-    "test_compile_error_says_what_is_missing[func Make\\\\(-func New(-mit.make.missing-None]"
-)
+SHORT_CASE = "test_concurrent_builds_share_one_result"
 
 
 SOURCE = Path("my labs/src")

@@ -20,7 +20,7 @@ from raftviz.cli import main
 from raftviz.lab_runner.mit import cache
 from raftviz.lab_runner.mit.hints import HINT_FILE
 
-SHORT_CASE = "test_the_edits_still_fit_the_solution[snapshot-term-lost]"
+SHORT_CASE = "test_a_vote_that_is_saved_only_in_a_new_term_fails_a_scene"
 
 
 pytestmark = pytest.mark.timeout(1200)

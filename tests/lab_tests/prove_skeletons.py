@@ -19,7 +19,7 @@ from tests.lab_tests.skeletons import (
     fill_in_request_handler,
 )
 
-SHORT_CASE = "test_go_skeleton_performs_every_action"
+SHORT_CASE = "test_javascript_skeleton_passes_stage_0_and_fails_stage_1"
 
 
 @pytest.fixture(autouse=True)

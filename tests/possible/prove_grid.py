@@ -22,7 +22,10 @@ RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "HEAD": "HEAD"}
 READER = """
 import json, sys
 from raftviz import Error
-from raftviz.simulation.grid import format_grid, parse_grid
+try:
+    from raftviz.simulation.grid import format_grid, parse_grid
+except ModuleNotFoundError:  # The module moved in 0.7.0.
+    from raftviz.possible.grid import format_grid, parse_grid
 
 for text, protocol, *_ in json.load(open(sys.argv[1])):
     try:

@@ -28,7 +28,7 @@ from tests.conventions.files import ROOT
 from tests.site_tests import inspection
 from tests.site_tests.hosting import BASE, HostedSite, host
 
-SHORT_CASE = "test_notes_are_included_on_request"
+SHORT_CASE = "test_site_at_another_address_says_how_to_fix_it"
 
 
 OWN_NOTES = ("Xylophone", "耳语备注")
@@ -121,23 +121,28 @@ def test_builds_are_identical_whatever_the_hash_seed_and_number_of_workers(tmp_p
 # In a browser.
 
 
+def build_version(folder: Path, title: str) -> Path:
+    lesson, out = folder / "mine.yaml", folder / "out"
+    lesson.write_text(starter_lesson("mine", title), "utf-8")
+    only = ["mine", "partition"]
+    build_site(out, base=BASE, lessons=[lesson], engine=False, questions=2, only=only)
+    return out
+
+
 @pytest.fixture(scope="module")
-def versions(tmp_path_factory: pytest.TempPathFactory) -> list[Path]:
-    folder = tmp_path_factory.mktemp("versions")
-    for title in ("Old", "New"):
-        lesson = folder / "mine.yaml"
-        lesson.write_text(starter_lesson("mine", title), "utf-8")
-        only = ["mine", "partition"]
-        build_site(
-            folder / title, base=BASE, lessons=[lesson], engine=False, questions=2, only=only
-        )
-    return [folder / "Old", folder / "New"]
+def old(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return build_version(tmp_path_factory.mktemp("old"), "Old")
+
+
+@pytest.fixture(scope="module")
+def new(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return build_version(tmp_path_factory.mktemp("new"), "New")
 
 
 @pytest.fixture
-def site(tmp_path: Path, versions: list[Path]) -> Iterator[HostedSite]:
+def site(tmp_path: Path, old: Path) -> Iterator[HostedSite]:
     with host(tmp_path) as hosted:
-        shutil.copytree(versions[0], hosted.folder)
+        shutil.copytree(old, hosted.folder)
         yield hosted
 
 
@@ -156,19 +161,17 @@ def publish(version: Path, site: HostedSite) -> str:
 
 
 @pytest.mark.parametrize("path", ["", "lesson/partition/"])
-def test_cached_page_reloads(page: Page, site: HostedSite, versions: list[Path], path: str) -> None:
-    assets = publish(versions[1], site)
-    cached = versions[0] / path / "index.html"
+def test_cached_page_reloads(page: Page, site: HostedSite, old: Path, new: Path, path: str) -> None:
+    assets = publish(new, site)
+    cached = old / path / "index.html"
     page.route(f"{site.url}/{path}", lambda route: route.fulfill(path=cached), times=1)
     page.goto(f"{site.url}/{path}", wait_until="commit")
     expect(page.locator("html")).to_have_attribute("data-assets", assets)
 
 
-def test_open_page_reloads_when_a_fetch_fails(
-    page: Page, site: HostedSite, versions: list[Path]
-) -> None:
+def test_open_page_reloads_when_a_fetch_fails(page: Page, site: HostedSite, new: Path) -> None:
     page.goto(f"{site.url}/docs/", wait_until="networkidle")
-    assets = publish(versions[1], site)
+    assets = publish(new, site)
     page.evaluate("void fetch(`${document.documentElement.dataset.assets}/api/demo.json`)")
     expect(page.locator("html")).to_have_attribute("data-assets", assets)
 
@@ -185,14 +188,14 @@ def test_page_that_stays_outdated_reloads_only_once(page: Page, site: HostedSite
 
 
 def test_site_at_another_address_says_how_to_fix_it(
-    page: Page, site: HostedSite, versions: list[Path]
+    page: Page, site: HostedSite, old: Path
 ) -> None:
     shutil.rmtree(site.folder)
-    shutil.copytree(versions[0], site.folder / "moved")
+    shutil.copytree(old, site.folder / "moved")
     for path in ("", "zh/lesson/partition/"):
         page.goto(f"{site.url}/moved/{path}", wait_until="commit")
         expect(page.locator("body")).to_contain_text(f"--base {BASE}/moved”")
-    page.goto((versions[0] / "index.html").as_uri())
+    page.goto((old / "index.html").as_uri())
     expect(page.locator("body")).to_contain_text("http.server")
 
 

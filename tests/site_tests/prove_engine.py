@@ -13,6 +13,7 @@ import shutil
 import sys
 import threading
 from collections.abc import Iterator
+from contextlib import suppress
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
@@ -101,7 +102,8 @@ class PoorServer(SimpleHTTPRequestHandler):
 
     def copyfile(self, source: Any, outputfile: Any) -> None:
         is_cut = Path(f"{source.name}.cut").exists()
-        outputfile.write(source.read(100_000 if is_cut else -1))
+        with suppress(ConnectionError):  # A failed start abandons the other downloads.
+            outputfile.write(source.read(100_000 if is_cut else -1))
 
     def log_message(self, *_: Any) -> None:
         pass

@@ -241,7 +241,10 @@ def test_why_waits_for_a_retry_while_the_lesson_goes_on(page: Page, built_site: 
     expect(failure).to_be_visible()
     assert page.evaluate(FINISH) == []
     room.press("Back to the last step")
-    room.do_to_node("node2", "Why this state?")
+    # `do_to_node` would wait for the answer, which needs the engine.
+    room.settle()
+    room.node("node2").click()
+    room.menu().get_by_role("button", name="Why this state?").click()
     page.context.unroute("**/engine/**")
     failure.get_by_role("button").first.click()
     room.wait_for("model.waits?.problem === null")

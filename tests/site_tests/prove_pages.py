@@ -28,12 +28,22 @@ MARKUP = "</textarea>\"'><blink>x</blink><img src=x onerror=alert(1)>"
 
 
 @pytest.fixture(scope="module")
-def origin(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    folder = tmp_path_factory.mktemp("pages")
-    for name, engine in (("full", True), ("lean", False)):
-        build_site(
-            folder / name, base=f"/{name}", engine=engine, questions=QUESTIONS, only={"partition"}
-        )
+def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return tmp_path_factory.mktemp("pages")
+
+
+@pytest.fixture(scope="module")
+def full(folder: Path) -> None:
+    build_site(folder / "full", base="/full", questions=QUESTIONS, only={"partition"})
+
+
+@pytest.fixture(scope="module")
+def lean(folder: Path) -> None:
+    build_site(folder / "lean", base="/lean", engine=False, questions=QUESTIONS, only={"partition"})
+
+
+@pytest.fixture(scope="module")
+def origin(folder: Path) -> Iterator[str]:
     with host(folder) as site:
         yield site.url.removesuffix(BASE)
     assert site.missing == []
@@ -61,6 +71,7 @@ def answer(page: Page) -> None:
     expect(page.locator(".practice")).to_have_attribute("data-state", "answered")
 
 
+@pytest.mark.usefixtures("lean")
 def test_language_follows_the_switch_and_the_query(page: Page, origin: str) -> None:
     page.goto("/lean/?q=vote")
     page.locator(".languages a").click()
@@ -78,6 +89,7 @@ def test_language_follows_the_switch_and_the_query(page: Page, origin: str) -> N
         expect(page).to_have_url(f"{origin}/lean{wanted}")
 
 
+@pytest.mark.usefixtures("lean")
 def test_plans_follow_the_query(page: Page) -> None:
     page.goto("/lean/teach/")
     page.locator("[name=plan]").last.check()
@@ -93,6 +105,7 @@ def test_plans_follow_the_query(page: Page) -> None:
 
 
 @pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.usefixtures("full")
 def test_practice_needs_no_python(page: Page, kind: str) -> None:
     page.goto(f"/full/practice/{kind}/")
     for _ in range(QUESTIONS + 1):
@@ -101,6 +114,7 @@ def test_practice_needs_no_python(page: Page, kind: str) -> None:
     assert page.workers == []
 
 
+@pytest.mark.usefixtures("lean")
 def test_prebuilt_proof_needs_no_python(page: Page) -> None:
     page.goto("/lean/practice/vote/?v=1&seed=0")
     answer(page)
@@ -108,6 +122,7 @@ def test_prebuilt_proof_needs_no_python(page: Page) -> None:
     expect(page.locator(".watch .node").first).to_be_visible()
 
 
+@pytest.mark.usefixtures("lean")
 def test_parts_without_an_engine_say_so(page: Page) -> None:
     for path in ("/edit/", "/possible/?history=x"):
         page.goto(f"/lean{path}")
@@ -121,6 +136,7 @@ def test_parts_without_an_engine_say_so(page: Page) -> None:
     expect(page.locator(".demo-caption")).to_contain_text("unavailable")
 
 
+@pytest.mark.usefixtures("full")
 def test_other_seed_and_its_proof_come_from_the_engine(page: Page) -> None:
     page.goto("/full/zh/practice/election/?v=1&seed=7301")
     answer(page)
@@ -128,6 +144,7 @@ def test_other_seed_and_its_proof_come_from_the_engine(page: Page) -> None:
     expect(page.locator(".watch .node").first).to_be_visible()
 
 
+@pytest.mark.usefixtures("full")
 def test_is_this_possible_keeps_one_engine_and_shows_links_as_text(page: Page) -> None:
     workers: list[str] = []
     page.on("worker", lambda worker: workers.append(worker.url))
@@ -157,6 +174,7 @@ def test_is_this_possible_keeps_one_engine_and_shows_links_as_text(page: Page) -
     assert len(workers) == 1
 
 
+@pytest.mark.usefixtures("full")
 def test_question_bank_is_downloaded(page: Page) -> None:
     page.goto("/full/teach/")
     page.locator("#bank-open").click()
@@ -171,6 +189,7 @@ def test_question_bank_is_downloaded(page: Page) -> None:
     expect(page.locator("#bank-status")).to_contain_text("4711")
 
 
+@pytest.mark.usefixtures("full")
 def test_lesson_is_written_and_published(page: Page, tmp_path: Path) -> None:
     page.goto("/full/zh/edit/")
     expect(page.locator("#state")).to_have_attribute("data-state", "good")
@@ -187,6 +206,7 @@ def test_lesson_is_written_and_published(page: Page, tmp_path: Path) -> None:
         expect(page.locator(".node").first).to_be_visible()
 
 
+@pytest.mark.usefixtures("full")
 def test_home_page_cluster_takes_a_command(page: Page) -> None:
     page.goto("/full/")
     page.locator(".demo [name=crash][aria-disabled=false]").click()
