@@ -2,7 +2,7 @@
 
 Run this after you change the site, or how it plays a lesson. It needs Chromium and Node.
 
-The last tests use a site that has one, which a lesson starts only when it needs a room.
+The last tests use a site with an engine, which a lesson starts only when it needs a room.
 """
 
 from __future__ import annotations
