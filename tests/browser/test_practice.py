@@ -145,7 +145,9 @@ def test_main_button_leads_to_choices_that_are_out_of_view(context, server):
     page = context(viewport=PHONE).new_page()
     page.goto(f"{server.url}/practice/commit?v=1&seed=123360231&lang=en")
     first = page.locator("[name=choice]").first
-    page.get_by_role("button", name="Go to the choices").click()
+    # A locator's click may scroll the choices into view first, which changes what the button does.
+    box = page.get_by_role("button", name="Go to the choices").bounding_box()
+    page.mouse.click(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
     expect(first).to_be_focused()
     expect(first).to_be_in_viewport()
     expect(page.locator("#status")).to_be_empty()
