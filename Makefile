@@ -51,8 +51,8 @@ test: ## Run the default Python and JavaScript suites (ARGS="-k name" for pytest
 test-newest: ## Run the default Python suite on the newest supported Python
 	@scripts/test_newest.sh
 
-test-rest: test-tools firefox go ## Run the tests that `make test` leaves out, with a sample of each sweep
-	@$(call run_tests,--rest,--rest)
+test-rest: test-tools firefox go ## Run the tests that `make test` and `make check` leave out, with a sample of each sweep
+	@$(call run_tests,--rest,--rest --ignore=tests/conventions)
 
 test-slow: test-tools firefox ## Run only the slow tests: campaigns, fault series, sweeps and long browser scenarios
 	@$(PYTEST) -m slow $(ARGS)

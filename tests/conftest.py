@@ -20,6 +20,11 @@ from tests.cleanup import OPENED
 if TYPE_CHECKING:
     from playwright.sync_api import Browser
 
+# Failed assertions in helper modules show their values, as they do in tests.
+pytest.register_assert_rewrite(
+    *(f"tests.{folder.name}" for folder in Path(__file__).parent.iterdir() if folder.is_dir())
+)
+
 ROOT = Path(__file__).resolve().parent.parent
 
 # Servers started by tests store their rooms here, not in the user's data directory.

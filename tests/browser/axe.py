@@ -22,18 +22,21 @@ RUN = """async ([where, tags]) => {
 TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
 """WCAG 2.2 at level AA, which includes the earlier versions, and axe's own advice."""
 
+COLOR_RULES = ["color-contrast", "link-in-text-block"]
+"""The rules in `TAGS` that a theme can affect."""
+
 
 def axe_violations(page: Page, where: str | None = None, *, phone: bool = False) -> list[str]:
     """Return the axe violations of the page, or of the part that the selector `where` matches.
 
-    Every rule runs in both themes. `phone` adds a check of the phone layout.
+    Colors are checked in both themes. `phone` adds a check of the phone layout.
     """
     if not page.evaluate("'axe' in window"):
         page.evaluate(f"() => {{ {AXE} }}")
     found = []
-    for theme in ("dark", "light"):
+    for theme, rules in (("dark", COLOR_RULES), ("light", TAGS)):
         page.emulate_media(color_scheme=theme)
-        found += [f"{theme}: {each}" for each in page.evaluate(RUN, [where, TAGS])]
+        found += [f"{theme}: {each}" for each in page.evaluate(RUN, [where, rules])]
     if phone:
         size = page.viewport_size
         page.set_viewport_size(PHONE)

@@ -13,11 +13,12 @@ ROOT = Path(__file__).parents[2]
 
 
 @pytest.mark.slow
-def test_story_ends_with_the_lost_write_on_50_seeds():
+@pytest.mark.parametrize("seeds", ["5", "50"])
+def test_story_ends_with_the_lost_write(seeds):
     path = os.pathsep.join([str(Path(sys.executable).parent), os.environ["PATH"]])
     subprocess.run(
         ["node", "--import", "./tests/js/english.js", "tests/js/views/story.test.js"],
         cwd=ROOT,
-        env={**os.environ, "PATH": path, "STORY_SEEDS": "50"},
+        env={**os.environ, "PATH": path, "STORY_SEEDS": seeds},
         check=True,
     )

@@ -70,6 +70,7 @@ ROUTES = {
     "pages.lectures": "/lectures?answers=1",
     "pages.lesson_format": "/format",
     "pages.glossary": "/glossary",
+    "pages.favicon": "/favicon.ico",
     "pages.sandbox": "/sandbox?nodes=9",
     "manual.page": "/docs/lesson-format",
     "manual.search": "/api/search/manual.json",
