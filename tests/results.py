@@ -6,7 +6,7 @@ The record has one tab-separated line per test: commit, result, seconds and test
 from __future__ import annotations
 
 import subprocess
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -84,9 +84,9 @@ def _file_lines(results: Iterable[Result]) -> list[str]:
     lines = []
     for file, own in files.items():
         seconds = sum(each.seconds for each in own)
-        failed = sum(each.outcome == "failed" for each in own)
-        verdict = f"{failed} of {len(own)} FAILED" if failed else f"{len(own)} passed"
-        lines.append((seconds, f"{seconds:8.1f} s  {verdict:<20} {file}"))
+        counts = Counter(each.outcome for each in own)
+        verdict = ", ".join(f"{count} {outcome}" for outcome, count in sorted(counts.items()))
+        lines.append((seconds, f"{seconds:8.1f} s  {verdict:<30} {file}"))
     return [line for _, line in sorted(lines, reverse=True)]
 
 
@@ -101,9 +101,9 @@ class Recorder:
         self._results = {
             test: result
             for test, result in earlier.items()
-            if config.getoption("resume") and result[:2] == (self._commit, "passed")
+            if config.getoption("resume") and result.commit == self._commit and "::" in test
         }
-        self.passed = list(self._results)
+        self.passed = [test for test, each in self._results.items() if each.outcome == "passed"]
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text("".join(each.line() for each in earlier.values()), "utf-8")
 
@@ -117,9 +117,16 @@ class Recorder:
         """Give every worker the same list, also one that replaces a crashed worker."""
         node.workerinput["passed"] = self.passed
 
+    @pytest.hookimpl(optionalhook=True)
+    def pytest_xdist_node_collection_finished(self, ids: Iterable[str]) -> None:
+        self._results |= {test: Result(self._commit, "not run", 0, test) for test in ids}
+
+    def pytest_collection_finish(self, session: pytest.Session) -> None:
+        self.pytest_xdist_node_collection_finished(item.nodeid for item in session.items)
+
     def pytest_collectreport(self, report: pytest.CollectReport) -> None:
         if report.failed:
-            self._save(Result(self._commit, "failed", 0, report.nodeid))
+            self._save(Result(self._commit, "collection error", 0, report.nodeid))
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         """Add up a test's phases. It has passed only once its teardown has."""

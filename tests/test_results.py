@@ -47,10 +47,10 @@ def test_interrupted_run_resumes_with_the_cases_that_did_not_pass(tmp_path):
     (tmp_path / "prove_c.py").write_text("SHORT_CASE = 'test_old'\ndef test_new(): pass")
     assert prove(tmp_path, FAULTS="1") == (pytest.ExitCode.INTERRUPTED, "01")
     assert outcomes(tmp_path) == {
-        "prove_a.py": "failed",
+        "prove_a.py": "collection error",
         "prove_b.py::test_teardown": "failed",
         "prove_b.py::test_case[0]": "passed",
-        "prove_c.py": "failed",
+        "prove_c.py": "collection error",
     }
 
     with (tmp_path / "record.tsv").open("a") as record:
@@ -64,3 +64,10 @@ def test_results_of_another_commit_are_not_resumed(tmp_path):
     (tmp_path / "prove_b.py").write_text(PROOF)
     (tmp_path / "record.tsv").write_text("0123abcd\tpassed\t1.0\tprove_b.py::test_case[0]\n")
     assert prove(tmp_path, "--resume") == (0, "012")
+
+
+def test_report_counts_earlier_failures_and_the_cases_that_remain(tmp_path):
+    (tmp_path / "prove_b.py").write_text(PROOF)
+    options = ["--proof", "--each-file", "--record=record.tsv"]
+    assert "1 failed, 2 not run, 1 passed" in run_pytest(tmp_path, *options, FAULTS="1").stdout
+    assert "1 failed, 3 passed " in run_pytest(tmp_path, *options, "--resume", "-k", "case").stdout
