@@ -18,7 +18,7 @@ Context = Callable[..., BrowserContext]
 
 PHONE = {"viewport": {"width": 375, "height": 667}, "is_mobile": True, "has_touch": True}
 CARDS = "#stage [data-node]"
-ASSETS = re.compile(r"-raftviz-(main|room)(?!-lazy)[^/]*$|\.json$")
+ASSETS = re.compile(r"-raftviz-(main|room)(?!-lazy)[^/]*$|\.json(\?v=\w+)?$")
 
 # Counts the color values that differ by more than antialiasing explains, in two base64 images.
 COUNT_CHANGES = """async (images) => {
