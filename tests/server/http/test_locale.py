@@ -34,7 +34,7 @@ def test_page_language_is_negotiated(
         cookies={locale.COOKIE: cookie} if cookie else {},
         timeout=DEADLINE,
     )
-    assert f'<html lang="{expected}">' in page.text
+    assert f'<html lang="{expected}"' in page.text
     assert f"words/{expected}.json" in page.text
 
 
@@ -43,9 +43,9 @@ def test_language_from_the_url_is_remembered(server: Server) -> None:
     with requests.Session() as browser:
         browser.headers["Accept"] = "text/html"
         browser.get(f"{server.url}/?lang=zh", timeout=DEADLINE)
-        assert '<html lang="zh">' in browser.get(server.url, timeout=DEADLINE).text
+        assert '<html lang="zh"' in browser.get(server.url, timeout=DEADLINE).text
         browser.get(f"{server.url}/?lang=tlh", timeout=DEADLINE)
-        assert '<html lang="zh">' in browser.get(server.url, timeout=DEADLINE).text
+        assert '<html lang="zh"' in browser.get(server.url, timeout=DEADLINE).text
 
 
 @pytest.mark.integration
@@ -62,7 +62,7 @@ def test_language_switch_links_to_the_same_page(server: Server, path: str) -> No
     there = path + ("&" if "?" in path else "?") + "lang=zh"
     assert f'href="{there}" hreflang="zh"' in unescape(page.text)
     assert (
-        '<html lang="zh">'
+        '<html lang="zh"'
         in requests.get(server.url + there, headers=headers, timeout=DEADLINE).text
     )
 

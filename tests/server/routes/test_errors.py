@@ -135,7 +135,7 @@ def get(server: Server, path: str, language: str = "en") -> str:
 @for_each(("language", "space"), [("en", " "), ("zh", "")])
 def test_error_page_is_translated(server: Server, path: str, language: str, space: str) -> None:
     page = get(server, path, language)
-    assert f'<html lang="{language}">' in page
+    assert f'<html lang="{language}"' in page
     body = page.split("<h1>")[1]
     paragraphs = [text for text in re.findall(r"<p[^>]*>(.*?)</p>", body, re.S) if "<a" not in text]
     assert space.join(paragraphs) == EXPECTED_MESSAGES[path][language == "zh"]

@@ -71,7 +71,7 @@ def test_offline_page_has_answers_and_outcomes_but_no_notes() -> None:
     responses = recording(page)
     assert "A secret" not in page + json.dumps(responses)
     assert "192.0.2.1" not in page
-    assert '<html lang="zh">' in page
+    assert '<html lang="zh"' in page
     assert responses["open"]["session"]["lesson"]["steps"][1]["predict"]["answer"] == "node1"
     assert responses["why"]["main"]["last"] == len(responses["open"]["events"])
     assert json.loads(baked(page, "/api/lessons/first-vote/outcome/2.json"))["events"]
