@@ -10,7 +10,7 @@ import { createPlayer } from '../../static/js/store/player.js';
 import { createStore } from '../../static/js/store/store.js';
 import { actionFor } from '../../static/js/ui/keys.js';
 import { createPhrases } from '../../static/js/ui/phrases.js';
-import { stepText } from '../../static/js/views/parts/last_step.js';
+import { stepText } from '../../static/js/views/strip/last_step.js';
 import { createTransport } from '../../static/js/views/transport.js';
 import { PHRASES } from './english.js';
 import { flush } from './fake_dom.js';

@@ -4,7 +4,7 @@ import { isQuiet } from '../geometry/message_weight.js';
 import { firstAtLeast } from '../geometry/time_scale.js';
 import { ROLE_NAMES, hasTerms, roleStyle } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
-import { legendTexts } from '../views/legend.js';
+import { legendTexts } from '../views/strip/legend.js';
 import { arrowEndTime, hasEnded } from '../views/parts/diagram.js';
 import { svgElement, widthOf } from './svg_markup.js';
 

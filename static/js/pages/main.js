@@ -69,7 +69,7 @@ import { createTheme } from '../ui/theme.js';
 import { createViews } from '../views/index.js';
 import { skipBetweenEvents } from '../views/parts/between_events.js';
 import { notationLines, lineText } from '../views/notation.js';
-import { stepText } from '../views/parts/last_step.js';
+import { stepText } from '../views/strip/last_step.js';
 import { prefersReducedMotion } from '../views/parts/when_visible.js';
 
 /** @import { Model } from '../types.js' */

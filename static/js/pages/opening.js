@@ -18,7 +18,7 @@ import { dateNow } from '../store/clock.js';
 import { INSPECT_KEY, SHOW_EVERYTHING_KEY } from '../store/model.js';
 import { createTheme } from '../ui/theme.js';
 import { stageSize } from '../views/parts/when_visible.js';
-import { NO_SUGGESTIONS_KEY } from '../views/suggestion.js';
+import { NO_SUGGESTIONS_KEY } from '../views/strip/suggestion.js';
 
 const page = document.body.dataset;
 

@@ -3,10 +3,10 @@ import test from 'node:test';
 
 import { t } from '../../../static/js/lib/i18n.js';
 import { createAnnouncer, MAX_SENTENCES, shownSituation, shownSuggestion } from '../../../static/js/ui/announce.js';
-import { stepText } from '../../../static/js/views/parts/last_step.js';
+import { stepText } from '../../../static/js/views/strip/last_step.js';
 import { createPhrases } from '../../../static/js/ui/phrases.js';
 import { createStatus } from '../../../static/js/views/status.js';
-import { createCaption } from '../../../static/js/views/caption.js';
+import { createCaption } from '../../../static/js/views/strip/caption.js';
 import { PHRASES } from '../english.js';
 import { openRoom, texts } from '../room_page.js';
 

@@ -4,8 +4,8 @@ import { test } from 'node:test';
 import { t } from '../../../static/js/lib/i18n.js';
 import { parseTopic } from '../../../static/js/lib/why_topic.js';
 import { createPhrases } from '../../../static/js/ui/phrases.js';
-import { createCaption } from '../../../static/js/views/caption.js';
-import { stepText } from '../../../static/js/views/parts/last_step.js';
+import { createCaption } from '../../../static/js/views/strip/caption.js';
+import { stepText } from '../../../static/js/views/strip/last_step.js';
 import { PHRASES } from '../english.js';
 import { openRoom } from '../room_page.js';
 

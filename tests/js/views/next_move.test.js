@@ -3,8 +3,8 @@ import test from 'node:test';
 
 import { createChosenValue } from '../../../static/js/lib/chosen_value.js';
 import { t } from '../../../static/js/lib/i18n.js';
-import { moveTexts, nextMove } from '../../../static/js/views/parts/next_move.js';
-import { ENDING_GUARD_TIME } from '../../../static/js/views/suggestion.js';
+import { moveTexts, nextMove } from '../../../static/js/views/strip/next_move.js';
+import { ENDING_GUARD_TIME } from '../../../static/js/views/strip/suggestion.js';
 import { all, openRoom, texts } from '../room_page.js';
 
 /** Returns the suggested move for the state that a room displays. */

@@ -9,8 +9,8 @@ import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { createModel, createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
-import { lastAnswer } from '../../../static/js/views/parts/last_answer.js';
-import { moveTexts, nextMove } from '../../../static/js/views/parts/next_move.js';
+import { lastAnswer } from '../../../static/js/views/strip/last_answer.js';
+import { moveTexts, nextMove } from '../../../static/js/views/strip/next_move.js';
 import { leaderOf } from '../../../static/js/views/parts/roles.js';
 import { request } from '../room_page.js';
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import { newRound } from '../../../static/js/store/prediction_round.js';
-import { createCaption } from '../../../static/js/views/caption.js';
+import { createCaption } from '../../../static/js/views/strip/caption.js';
 import { describeCluster } from '../../../static/js/views/stage/summary.js';
 import { openRoom } from '../room_page.js';
 import { openLesson } from './withheld_verdicts.js';

@@ -7,7 +7,7 @@ import { isHeartbeat } from '../../lib/messages.js';
 import { isLeading } from '../../lib/protocol.js';
 import { isRoutine } from '../../lib/routine.js';
 import { eventsOfPress, findStep, findStop, idleLeader, isRejection, isStop } from '../../lib/steps.js';
-import { nodeList } from './run_facts.js';
+import { nodeList } from '../parts/run_facts.js';
 
 /** @import { Message, Model, WireEvent } from '../../types.js' */
 /** @import { Run, Step } from '../../lib/steps.js' */

@@ -1,16 +1,16 @@
 /** The strip's suggestion: the answer to its last question, a new one, and the move that answers it. */
 
-import { createChosenValue } from '../lib/chosen_value.js';
-import { attr, createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
-import { t } from '../lib/i18n.js';
-import { showsRules } from '../lib/rule_editing.js';
-import { readStored, tabStorage, writeStored } from '../lib/storage.js';
-import { iconButton } from './parts/icons.js';
-import { answerText, moveTexts, nextMove } from './parts/next_move.js';
-import { requestCount } from './parts/quick_commands.js';
-import { requestText } from './parts/request_text.js';
+import { createChosenValue } from '../../lib/chosen_value.js';
+import { attr, createButton, firstClickOnly, hide, html, text } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { showsRules } from '../../lib/rule_editing.js';
+import { readStored, tabStorage, writeStored } from '../../lib/storage.js';
+import { iconButton } from '../parts/icons.js';
+import { answerText, moveTexts, nextMove } from './next_move.js';
+import { requestCount } from '../parts/quick_commands.js';
+import { requestText } from '../parts/request_text.js';
 
-/** @import { Model } from '../types.js' */
+/** @import { Model } from '../../types.js' */
 
 /** The storage key for whether this tab has dismissed the sandbox's suggestions. */
 export const NO_SUGGESTIONS_KEY = 'raftviz:no-suggestions';
@@ -43,12 +43,12 @@ function showText(element, words) {
 /**
  * Creates the strip's suggestion. The announcer reads its `data-announce` after the events that led to it.
  * @param {HTMLElement} root
- * @param {import('../types.js').Dispatch} dispatch
- * @returns {import('../types.js').ViewPart}
+ * @param {import('../../types.js').Dispatch} dispatch
+ * @returns {import('../../types.js').ViewPart}
  */
 export function createSuggestion(root, dispatch) {
   let isDismissed = readStored(NO_SUGGESTIONS_KEY, tabStorage) !== null;
-  /** @type {import('./parts/next_move.js').Move|null} */
+  /** @type {import('./next_move.js').Move|null} */
   let move = null;
   /** Whether the move has been sent. The displayed state lags behind, and a second crash, say, would be rejected. */
   let isSent = false;

@@ -6,9 +6,9 @@ import { entryAt, lastIndex, snapshotIndex } from '../../lib/log.js';
 import { hasLeaders, hasLog, termText } from '../../lib/protocol.js';
 import { quorumSize } from '../../lib/quorums.js';
 import { entryFor } from './lost_write.js';
-import { leaderOf } from './roles.js';
-import { activeBugs } from './options.js';
-import { entryInFlight, latestAction, latestMark, votingOf, writeBeforeCrash } from './sandbox_state.js';
+import { leaderOf } from '../parts/roles.js';
+import { activeBugs } from '../parts/options.js';
+import { entryInFlight, latestAction, latestMark, votingOf, writeBeforeCrash } from '../parts/sandbox_state.js';
 
 /** @import { Entry, Mark, Model, NodeView } from '../../types.js' */
 

@@ -1,10 +1,10 @@
 /** The one-line legend under the stage, which explains the cells of a log and a lesson's blue outlines. */
 
-import { hide, html } from '../lib/dom.js';
-import { t } from '../lib/i18n.js';
-import { sampleCells } from '../lib/sample_cells.js';
+import { hide, html } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { sampleCells } from '../../lib/sample_cells.js';
 
-/** @import { Protocol } from '../lib/protocol.js' */
+/** @import { Protocol } from '../../lib/protocol.js' */
 
 /**
  * @param {Protocol} protocol
@@ -30,7 +30,7 @@ const item = (sample, long, short) =>
 /**
  * Creates the legend.
  * @param {HTMLElement} root
- * @returns {import('../types.js').ViewPart}
+ * @returns {import('../../types.js').ViewPart}
  */
 export function createLegend(root) {
   let shown = '';

@@ -3,20 +3,20 @@
  * during playback, and the step just taken at a paused cursor. The caption also marks joint consensus.
  */
 
-import { attr, hide, html, text } from '../lib/dom.js';
-import { withOutput } from '../lib/program.js';
-import { isRefused } from '../lib/protocol.js';
-import { t } from '../lib/i18n.js';
-import { whyTopic } from '../lib/why_topic.js';
-import { attachDropdown, dropdownItem } from './parts/dropdown.js';
-import { icon } from './parts/icons.js';
-import { stepText } from './parts/last_step.js';
-import { createHeadlines } from './parts/narration.js';
-import { currentConfiguration } from './parts/roles.js';
+import { attr, hide, html, text } from '../../lib/dom.js';
+import { withOutput } from '../../lib/program.js';
+import { isRefused } from '../../lib/protocol.js';
+import { t } from '../../lib/i18n.js';
+import { whyTopic } from '../../lib/why_topic.js';
+import { attachDropdown, dropdownItem } from '../parts/dropdown.js';
+import { icon } from '../parts/icons.js';
+import { stepText } from './last_step.js';
+import { createHeadlines } from '../parts/narration.js';
+import { currentConfiguration } from '../parts/roles.js';
 
-/** @import { Model, WireEvent } from '../types.js' */
+/** @import { Model, WireEvent } from '../../types.js' */
 
-/** @typedef {import('./parts/last_step.js').StepText & {output?: string}} Last The words, and what a program printed. */
+/** @typedef {import('./last_step.js').StepText & {output?: string}} Last The words, and what a program printed. */
 
 /** In a larger cluster, the first sentence of "Now" can need a third line on a phone. */
 const MAX_NODES_IN_TWO_LINES = 5;
@@ -37,7 +37,7 @@ const INPUTS = /** @type {const} */ ([
 
 /**
  * @param {Model} model
- * @returns {import('../lib/i18n.js').TranslationKey} The hint to show until there is an event to narrate.
+ * @returns {import('../../lib/i18n.js').TranslationKey} The hint to show until there is an event to narrate.
  */
 function openingHint({ role, session, protocol, screen }) {
   if ('recorded' in document.body.dataset || (session.program && session.program.source !== 'live'))
@@ -68,8 +68,8 @@ const isQuiet = ({ session }, { kind, data }) =>
 /**
  * Returns the phrase for "Now". The projector has no suggestion to point out an old leader, so it names one itself.
  * @param {Model} model
- * @param {import('../types.js').Situation} situation
- * @returns {import('../types.js').Say}
+ * @param {import('../../types.js').Situation} situation
+ * @returns {import('../../types.js').Say}
  */
 function nowPhrase({ classroom }, { say, headline, outlook, stale }) {
   if (outlook !== 'commits' || stale.length !== 1 || !classroom.projecting) return say;
@@ -118,8 +118,8 @@ function createLine(name, ask) {
 /**
  * Creates the caption below the stage.
  * @param {HTMLElement} root
- * @param {import('../types.js').Dispatch} dispatch
- * @returns {import('../types.js').ViewPart}
+ * @param {import('../../types.js').Dispatch} dispatch
+ * @returns {import('../../types.js').ViewPart}
  */
 export function createCaption(root, dispatch) {
   let topic = '';

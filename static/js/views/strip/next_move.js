@@ -8,7 +8,7 @@ import { entryLabel } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { entryAt } from '../../lib/log.js';
 import { hasLeaders, hasLog, isLeading, protocolText, termText } from '../../lib/protocol.js';
-import { hasElectionQuorum } from './election_quorum.js';
+import { hasElectionQuorum } from '../parts/election_quorum.js';
 import { lastAnswer } from './last_answer.js';
 import { findLostWrite } from './lost_write.js';
 import {
@@ -23,14 +23,14 @@ import {
   splitSizes,
   startOfRun,
   writeCommands,
-} from './quick_commands.js';
-import { requestText } from './request_text.js';
-import { leaderOf } from './roles.js';
-import { entryInFlight, latestAction, latestMark, writeBeforeCrash } from './sandbox_state.js';
+} from '../parts/quick_commands.js';
+import { requestText } from '../parts/request_text.js';
+import { leaderOf } from '../parts/roles.js';
+import { entryInFlight, latestAction, latestMark, writeBeforeCrash } from '../parts/sandbox_state.js';
 
 /** @import { Mark, Model, NodeView } from '../../types.js' */
 /** @import { Chosen } from '../../lib/chosen_value.js' */
-/** @import { Command } from './quick_commands.js' */
+/** @import { Command } from '../parts/quick_commands.js' */
 
 /**
  * @typedef {object} Move
