@@ -187,6 +187,25 @@
  * @property {Record<string, any>} data
  * @property {Change[]} changes
  * @property {Say} [say] The narration; absent if the event has none.
+ * @property {WireMoment} [moment] The moment of the step that this event ends, if it has one.
+ */
+
+/**
+ * A point at which a teacher would speak, with one or two sentences about the whole cluster.
+ * @typedef {object} WireMoment
+ * @property {string} kind campaign, elected, append, commit, step_down, lost, violation, event, …
+ * @property {NodeId[]} nodes
+ * @property {Say} say
+ * @property {number} about The event that *Why?* explains for it.
+ * @property {true} [verdict] Present if it states a verdict, which waits while a question is open.
+ * @property {Say} [loss] If entries were lost, a short sentence to keep beside later moments.
+ */
+
+/** @typedef {WireMoment & {seq: number, time: number}} StoryMoment A moment, with its event's number and time. */
+
+/**
+ * The state after event `seq`. `moments` has those until then that are still shown, such as the latest.
+ * @typedef {{view: View, seq: number, moments?: StoryMoment[]}} Snapshot
  */
 
 /** @typedef {{election_timeout: [number, number], heartbeat: number, latency: [number, number]}} Timing All in µs. */
@@ -301,7 +320,7 @@
  * @property {string} branch The active branch.
  * @property {WireEvent[]} events
  * @property {number} [from] The sequence number of the first event, if earlier ones are omitted.
- * @property {{view: View, seq: number}|null} [snapshot] The state before `events`, if earlier events are omitted.
+ * @property {Snapshot|null} [snapshot] The state before `events`, if earlier events are omitted.
  * @property {LogPart} [log] The branch's commands, in the response to `resync`.
  * @property {Playing} playing
  * @property {SituationUpdate|null} [situation] The situation after the last event.
@@ -524,6 +543,9 @@
  * @property {(seq: number) => Situation|null} situationNear Returns the last known situation at or before an event.
  * @property {Mark[]} marks The timeline marks, sorted by p. The array grows in place, so also compare `last` to detect
  *   changes.
+ * @property {StoryMoment[]} moments The branch's known moments in order, also those after the cursor and verdicts that
+ *   wait: select with lib/moments.js. The first few may precede event `first`. The array grows in place.
+ * @property {number[]} actions The stored commands that do more than let time pass, by sequence number.
  * @property {number} reveal The furthest event shown so far.
  * @property {[number, number]} span The first and last presentation time of the branch.
  * @property {string|null} compare The comparison target in URL form: the name of a rule set, "branch:" and an id, or
@@ -538,7 +560,7 @@
  *   while unchanged.
  * @property {TimeWindow} whole The time window of the whole branch, with some headroom if it is growing.
  * @property {boolean} partial Whether the branch extends beyond the visible window, so that an overview is needed.
- * @property {readonly Moment[]} moments The kinds of moments that "next moment" jumps to.
+ * @property {readonly Moment[]} jumpKinds The kinds of moments that "next moment" jumps to.
  * @property {import('./store/classroom.js').Classroom} classroom
  * @property {string|null} tab The selected tab of the Inspect drawer.
  * @property {number|null} pointed The message under the pointer, anywhere on the page.

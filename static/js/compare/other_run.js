@@ -49,7 +49,7 @@ export const EARLIER_EVENTS = 50_000;
  * @returns {Journal}
  */
 function journalOf({ snapshot, events, now }) {
-  const journal = createJournal(stateBefore(snapshot));
+  const journal = createJournal(stateBefore(snapshot), 0, snapshot?.moments);
   journal.append(events, now);
   return journal;
 }

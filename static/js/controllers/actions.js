@@ -440,7 +440,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
   function toMoment(direction) {
     player.finish();
     const find = direction > 0 ? nextMark : previousMark;
-    const mark = find(player.journal().marks, player.seq(), kindsOf(uiState.moments));
+    const mark = find(player.journal().marks, player.seq(), kindsOf(uiState.jumpKinds));
     if (mark) jump(() => player.seekSeq(mark.seq));
     else showNotice(t(direction > 0 ? 'note.moment.none' : 'note.moment.first'));
   }
@@ -542,7 +542,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     seekSeq: ({ seq }) => jump(() => player.seekSeq(seq)),
     moment: ({ direction }) => toMoment(direction),
     earlier: () => jump(() => void fetchAndSeek({ store, player, uiState, room, changed }, store.journal().first - 1)),
-    moments: ({ moments }) => void (uiState.moments = moments),
+    moments: ({ moments }) => void (uiState.jumpKinds = moments),
     zoom: ({ factor, p }) => uiState.timeWindows.zoom(factor, p),
     pan: ({ share }) => uiState.timeWindows.pan(share),
     timeWindow: ({ timeWindow }) => uiState.timeWindows.show(timeWindow),

@@ -1,15 +1,10 @@
 /** Finds the part of a sandbox's run that belongs to one action, without the idle time after it. */
 
 import { isRoutine } from '../lib/routine.js';
-import { advancesTime } from '../lib/steps.js';
-
-/** @import { WireEvent } from '../types.js' */
+import { isAction } from '../lib/steps.js';
 
 /** The time kept after the last change, so that its messages arrive, µs. */
 const TAIL = 50_000;
-
-/** @param {WireEvent} event */
-const isAction = (event) => event.kind === 'command' && !advancesTime(event);
 
 /**
  * Returns the time window of the last action at or before an event. The start of the run counts as an action.

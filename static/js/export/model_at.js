@@ -16,8 +16,12 @@ import { arrowEndTime } from '../views/parts/diagram.js';
 export function freezeRun(model, live) {
   const journal = live.fork(model.last);
   journal.append([], live.now());
-  const { events, marks, roles, pOf, timeAt, presentation } = journal;
-  return { model: { ...model, events, marks, roles, pOf, timeAt, arrows: presentation.arrows }, journal };
+  const { events, marks, roles, pOf, timeAt, presentation, story } = journal;
+  const { moments, actions } = story;
+  return {
+    model: { ...model, events, marks, moments, actions, roles, pOf, timeAt, arrows: presentation.arrows },
+    journal,
+  };
 }
 
 /**

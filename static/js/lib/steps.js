@@ -24,6 +24,9 @@ const TIME_COMMANDS = ['advance', 'step', 'run_until', 'settle'];
 export const advancesTime = ({ kind, data }) =>
   kind === 'command' && TIME_COMMANDS.some((name) => name in data.command);
 
+/** Returns whether an event is a command that does more than let time pass. @param {WireEvent} event */
+export const isAction = (event) => event.kind === 'command' && !advancesTime(event);
+
 /** @param {WireEvent} event */
 const isNarrated = (event) =>
   Boolean(event.say) && !advancesTime(event) && (event.kind !== 'rule_used' || differsFromRaft(event));

@@ -33,15 +33,27 @@ function toStoredBlock(dictionary) {
  * @param {Array<[number, string, string|null, number|null, any, any, any?]>} events Compact events, as encoded by
  *   raftviz/server/wire/frames.py.
  * @param {number} first The sequence number of the first event.
+ * @param {Record<number, import('../types.js').WireMoment>} [moments] The events' moments, by sequence number.
  * @returns {WireEvent[]}
  */
-export function expandEvents(events, first) {
+export function expandEvents(events, first, moments = {}) {
   let time = 0;
   return events.map(([since, kind, node, back, data, changes, say], index) => {
     time += since;
     const seq = first + index;
     const cause = back === null ? null : seq - back;
-    return { seq, time, kind, node, cause, data, changes, ...(say !== undefined && { say }) };
+    const moment = moments[seq];
+    return {
+      seq,
+      time,
+      kind,
+      node,
+      cause,
+      data,
+      changes,
+      ...(say !== undefined && { say }),
+      ...(moment && { moment }),
+    };
   });
 }
 
@@ -94,7 +106,7 @@ export function createUnpacker(fetchDictionary) {
     const id = [...bytes.subarray(0, ID_BYTES)].map((each) => each.toString(16).padStart(2, '0')).join('');
     const { beginning, length } = await dictionaryOf(id);
     const text = await inflate([beginning, bytes.subarray(ID_BYTES)], length);
-    const frame = JSON.parse(text);
-    return { ...frame, events: expandEvents(frame.events, frame.first) };
+    const { moments, ...frame } = JSON.parse(text);
+    return { ...frame, events: expandEvents(frame.events, frame.first, moments) };
   };
 }

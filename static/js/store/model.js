@@ -30,7 +30,7 @@ import { createTimeWindows } from './time_window.js';
  *   Model,
  *   (
  *     | 'selection' | 'question' | 'waits' | 'observer' | 'tool' | 'connection' | 'reason' | 'savedRunKind' | 'room'
- *     | 'error' | 'notice' | 'warning' | 'compare' | 'toOtherModel' | 'answers' | 'theme' | 'pointed' | 'moments'
+ *     | 'error' | 'notice' | 'warning' | 'compare' | 'toOtherModel' | 'answers' | 'theme' | 'pointed' | 'jumpKinds'
  *     | 'classroom' | 'tab' | 'parallelRun' | 'inspect' | 'trying' | 'editing' | 'marksMove'
  *   )
  * > & import('./lesson_screen.js').Reader & {
@@ -88,7 +88,7 @@ export function createUiState() {
     theme: 'light',
     pointed: null,
     marksMove: false,
-    moments: ALL_MOMENTS,
+    jumpKinds: ALL_MOMENTS,
     classroom: emptyClassroom(),
     tab: null,
     phone: false,
@@ -314,6 +314,8 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     roles: journal.roles,
     situationNear: journal.situations.near,
     marks: journal.marks,
+    moments: journal.story.moments,
+    actions: journal.story.actions,
     session,
     nodes: nodesAt(view, session),
     ...layoutAt(store, player, lessonPlayer, uiState),

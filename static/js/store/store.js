@@ -94,7 +94,7 @@ export function createStore(texts = null) {
     let journal = journals.get(id);
     const follows = journal && !snapshot && (!events.length || events[0].seq <= journal.last() + 1);
     if (!journal || !follows) {
-      journal = createJournal(stateBefore(snapshot));
+      journal = createJournal(stateBefore(snapshot), 0, snapshot?.moments);
       journals.set(id, journal);
     }
     const lastStored = journal.last();
@@ -111,7 +111,7 @@ export function createStore(texts = null) {
   function earlier(id, { events, snapshot }) {
     const known = journals.get(id);
     if (!known || events.at(-1)?.seq !== known.first - 1) return;
-    journals.set(id, known.with(events, stateBefore(snapshot)));
+    journals.set(id, known.with(events, stateBefore(snapshot), snapshot?.moments));
   }
 
   /** @type {Store['opened']} */
@@ -148,7 +148,7 @@ export function createStore(texts = null) {
     const seq = Math.max(from, journal.first - 1);
     return {
       session: rawSession,
-      snapshot: { view: journal.viewAt(seq), seq },
+      snapshot: { view: journal.viewAt(seq), seq, moments: journal.story.recap(seq) },
       events: journal.events.filter((event) => event.seq > seq && event.seq <= to),
       isLesson: Boolean(branchOf(active)?.lesson),
     };

@@ -19,7 +19,7 @@ const CLOCK_FRAMES = 6;
  * @param {Model} model
  * @param {Dispatch} dispatch
  */
-function jumpMenu({ protocol, moments }, dispatch) {
+function jumpMenu({ protocol, jumpKinds }, dispatch) {
   /** @param {string} label @param {import('../types.js').Action} action @param {string} key */
   const item = (label, action, key) => dropdownItem(label, () => dispatch(action), key);
   const offered = ALL_MOMENTS.filter((each) => protocol.moments.includes(each));
@@ -27,7 +27,7 @@ function jumpMenu({ protocol, moments }, dispatch) {
     html('input', {
       type: 'checkbox',
       value: moment,
-      checked: moments.includes(moment),
+      checked: jumpKinds.includes(moment),
       onchange: () => dispatch({ type: 'moments', moments: offered.filter((_, i) => boxes[i].checked) }),
     }),
   );
