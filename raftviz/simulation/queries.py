@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
 from itertools import chain, takewhile
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from raftviz.checks import Monitor, Verdict
 from raftviz.checks.linearizability import checking_linearizability
@@ -36,6 +36,9 @@ from raftviz.utils.coerce import to_builtin
 from raftviz.utils.generators import finish
 from raftviz.utils.yielding import yield_point
 from raftviz.validation import check, integer
+
+if TYPE_CHECKING:
+    from raftviz.story import StoryMoment, Teller
 
 _SLOT = integer(1)
 
@@ -105,6 +108,16 @@ class SimulationQueries:
                     **suggestion_params(kind, known),
                 )
         return [event.row() for event in self._events if not kinds or event.kind in kinds]
+
+    def story(self) -> list[StoryMoment]:
+        """Return the run's moments: the points at which a teacher would speak, with their text."""
+        return self.teller().read(len(self._events))
+
+    def teller(self, start: int = 0) -> Teller:
+        """Return a reader of the moments after event `start`. It is not a public interface."""
+        from raftviz.story import Teller
+
+        return Teller(self._events, self.view_at, start)
 
     @property
     def violations(self) -> list[Event]:

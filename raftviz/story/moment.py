@@ -1,0 +1,55 @@
+"""A moment of the story, and the beats that it is made of."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable
+from dataclasses import dataclass
+
+from raftviz.i18n.narration import Sentence, text
+from raftviz.narrate.spoken import require_language
+
+
+@dataclass(frozen=True, slots=True)
+class StoryMoment:
+    """A point of a run at which a teacher would speak."""
+
+    seq: int
+    """The last event of its step. A step has at most one moment, which may tell several things."""
+    time: int
+    """The virtual time in microseconds."""
+    kind: str
+    """Such as "elected", "commit" or "lost". For "event", the text is an event's own narration."""
+    nodes: tuple[str, ...]
+    sentence: Sentence
+    about: int
+    """The event that *Why?* explains for it."""
+    verdict: bool = False
+    """Whether it states a conclusion that no node has drawn, which could answer a question."""
+    loss: Sentence | None = None
+    """If entries were lost, a very short form to keep beside later moments."""
+
+    def localize(self, lang: str = "en") -> str:
+        """Return the moment's text in `lang`. Raise `raftviz.Error` for an unknown language."""
+        return text(self.sentence, require_language(lang))
+
+    @property
+    def text(self) -> str:
+        """The moment's text in English."""
+        return self.localize()
+
+
+@dataclass(slots=True)
+class Beat:
+    """One thing that happens in a step. Without sentences, it is only remembered.
+
+    Its kind, nodes, `about` and `topic` are remembered, so they must not depend on earlier beats:
+    otherwise a moment would depend on where its teller started.
+    """
+
+    kind: str
+    about: int
+    nodes: tuple[str, ...] = ()
+    said: tuple[Sentence, ...] = ()
+    topic: Hashable = None
+    """What two beats of one kind share if the second repeats the first."""
+    loss: Sentence | None = None

@@ -1,0 +1,69 @@
+"""The notable events, whose narration is the moment if the story has no sentence of its own."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from raftviz.engine.core.commands import TIME_COMMANDS
+from raftviz.engine.core.events import Event
+from raftviz.narrate import describe_event
+from raftviz.narrate.context import Lookup, causing_message
+from raftviz.protocols import event_data as ev
+from raftviz.protocols.description import leading_roles
+from raftviz.story.moment import Beat
+
+_NOTABLE = frozenset[str](
+    (
+        *(ev.ROLE_CHANGED, ev.CRASHED, ev.PAUSED, ev.RESUMED, ev.LOG_TRUNCATED, ev.CLIENT_REPLY),
+        *(ev.INVARIANT_VIOLATED, ev.OPTION_CHANGED, ev.TRANSFER_CHANGED, ev.LEASE_CHANGED),
+        *(ev.VOTE_CLEARED, ev.BALLOT_REPLACED, ev.SNAPSHOT_INSTALLED, ev.SNAPSHOT_APPLIED),
+        *(ev.LEARNER_CHANGED, ev.NODE_ADDED, ev.CLOCK_CHANGED, ev.CLUSTER_FORCED, ev.DISK_COPIED),
+        *(ev.DISK_RESTORED, ev.CLIENT_GAVE_UP, ev.CHECKED, ev.PROGRAM_OUTPUT, ev.PROGRAM_FAILED),
+    )
+)
+_MINOR = (ev.COMMAND, ev.RULE_USED, ev.PROGRAM_OUTPUT, ev.LEASE_CHANGED, ev.TERM_CHANGED)
+"""Notable kinds that give way to any other one in their step, the least important first."""
+
+
+def is_action(event: Event) -> bool:
+    """Return whether an event is a command that does more than start the run or advance time."""
+    command = event.data_if(ev.COMMAND)
+    return command is not None and not {"start", *TIME_COMMANDS} & command["command"].keys()
+
+
+def is_step_down(event: Event) -> bool:
+    """Return whether a running node stops leading in this event."""
+    change = event.data_if(ev.ROLE_CHANGED)
+    return change is not None and change["from"] in leading_roles()
+
+
+def is_notable(event: Event, lookup: Lookup) -> bool:
+    """Return whether an event is worth telling, as `isHeadline` does for the page's lists."""
+    if use := event.data_if(ev.RULE_USED):
+        return use["value"] != use["raft"]
+    if snapshot := event.data_if(ev.SNAPSHOT_TAKEN):
+        return snapshot["why"] != "given"
+    if members := event.data_if(ev.CONFIGURATION_CHANGED):
+        message = causing_message(event, lookup)
+        is_copy = message is not None and not message["reply"]
+        return members["why"] == "truncated" or (members["why"] == "appended" and not is_copy)
+    if index := event.data_if(ev.INDEX_CHANGED):
+        return index["what"] == "commitIndex" and index["why"] in ("majority", "chosen", "reported")
+    if term := event.data_if(ev.TERM_CHANGED):
+        return term["why"] == "election"
+    if event.kind == ev.RESTARTED:
+        return lookup(event.seq - 1).kind != ev.DISK_RESTORED
+    return event.kind in _NOTABLE or is_action(event)
+
+
+def narrate(event: Event, lookup: Lookup, kind: str = "event") -> Beat | None:
+    """Return a beat with an event's own narration, or None if it has none."""
+    said = describe_event(event, lookup)
+    return said and Beat(kind, event.seq, (event.node,) if event.node else (), (said,))
+
+
+def headline(events: Sequence[Event], lookup: Lookup) -> Beat | None:
+    """Return the narration of the latest notable event, preferring any to a minor one."""
+    notable = [event for event in reversed(events) if is_notable(event, lookup)]
+    notable.sort(key=lambda event: -_MINOR.index(event.kind) if event.kind in _MINOR else -99)
+    return next(filter(None, (narrate(event, lookup) for event in notable)), None)
