@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
 from itertools import chain, takewhile
 from pathlib import Path
@@ -16,6 +17,7 @@ from raftviz.engine.actions.leader import LEADER
 from raftviz.engine.changes import View, advance, copy_view, empty_view
 from raftviz.engine.core import view as visible
 from raftviz.engine.core.cluster import Cluster
+from raftviz.engine.core.commands import TIME_COMMANDS
 from raftviz.engine.core.events import KINDS, Event
 from raftviz.engine.event_log import EventLog
 from raftviz.engine.journal import CommandLogItem, Journal
@@ -219,6 +221,17 @@ class SimulationQueries:
         """Return up to `most` command log entries, skipping the first `count`."""
         end = None if most is None else count + most
         return [entry.to_json() for entry in self._journal.entries[count:end]]
+
+    def last_action(self, seq: int) -> int:
+        """Return the last command up to event `seq` that does more than advance time, or else 1."""
+        entries = self._journal.entries
+        current = bisect_left(entries, seq, key=lambda entry: entry.end_seq)
+        for position in reversed(range(min(current + 1, len(entries)))):
+            command = entries[position].command
+            before = entries[position - 1].end_seq if position else self._journal.keyframes[0].seq
+            if command and command.name not in TIME_COMMANDS and before < seq:
+                return before + 1
+        return 1
 
     def state(self, node: NodeId) -> dict[str, Any]:
         """Return a node's visible state as a dict. Pass "leader" for the current leader.

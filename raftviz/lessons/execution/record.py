@@ -1,7 +1,7 @@
 """Recording of a run as a lesson: commands become steps, and outcomes become expectations.
 
 Each user action starts a step, which also covers the time until the next action. The title names the
-action, and the text narrates its consequences.
+action, and the text tells its moments.
 """
 
 from __future__ import annotations
@@ -16,13 +16,7 @@ from raftviz.engine.core.commands import TIME_COMMANDS
 from raftviz.engine.core.events import Event
 from raftviz.engine.journal import CommandLogItem
 from raftviz.errors import LessonError
-from raftviz.lessons.execution.waits import (
-    Wait,
-    WaitRewriter,
-    committed_index,
-    is_election_win,
-    is_time_command,
-)
+from raftviz.lessons.execution.waits import Wait, WaitRewriter, is_time_command
 from raftviz.lessons.format.document import Expect, LessonDocument, StepDocument, expect_nodes
 from raftviz.lessons.format.links import escape_links
 from raftviz.lessons.format.schema_parts import GAP
@@ -34,6 +28,7 @@ from raftviz.protocols.description import leading_roles
 from raftviz.protocols.fields import ValueType
 from raftviz.simulation import Simulation
 from raftviz.simulation.inputs import LessonConfig, initial_config
+from raftviz.story import StoryMoment, notable
 from raftviz.utils.generators import batches, finish, yielding
 
 #: Commands that run scheduled items in order, exactly as the passing of time does.
@@ -44,7 +39,9 @@ _MAX_COMMANDS = 100
 _EVENTS_PER_SLICE = 400
 _KEPT_EVENTS = 20_000
 """Number of recent events that the replay keeps in memory."""
-_MAX_SENTENCES = 4
+_MAX_MOMENTS = 6
+"""Maximum number of moments in a step's text."""
+_OUTCOMES = ("elected", "commit", "step_down")
 _MAX_TITLE_LENGTH = 120
 _START = -1
 _MAX_STEPS = 100
@@ -56,14 +53,12 @@ class _Step:
     """A step being recorded.
 
     `is_action` means that the title names an action or an outcome, whose consequences belong here.
-    `notable` holds the first few events of
-    each rank that are worth narrating.
     """
 
     title: str
     is_action: bool = False
     do: list[Command] = field(default_factory=list)
-    notable: dict[int, list[Event]] = field(default_factory=dict)
+    moments: list[StoryMoment] = field(default_factory=list)
 
 
 def recorded(
@@ -131,7 +126,7 @@ def recording(
         lesson["cluster"]["allow_unreachable"] = True
     titles = _titles(script, lang, log) if script else {}
     plan = yield from _planning(log, events, titles)
-    headlines = yield from _finding_headlines(events)
+    headlines = yield from _choosing_titles(simulation)
     recorder = _Recorder(replay, events, headlines, lang, titles, max_events)
     lesson["steps"] = yield from recorder.steps(plan)
     return (yield from dumping(lesson))
@@ -178,29 +173,23 @@ def _merged_steps(first: Command | Wait, second: Command) -> int:
     return total if total <= _MAX_MERGED_STEPS else 0
 
 
-def _finding_headlines(events: Sequence[Event]) -> Generator[None, None, dict[int, Event]]:
-    """Return the most important event after each number of user actions, if there is one."""
-    headlines: dict[int, Event] = {}
-    actions = 0
-    for batch in batches(events, _EVENTS_PER_SLICE):
+def _choosing_titles(simulation: Simulation) -> Generator[None, None, dict[int, StoryMoment]]:
+    """Return the most important moment after each number of user actions, if there is one."""
+    chosen: dict[int, StoryMoment] = {}
+    teller, actions = simulation.teller(), 0
+    for batch in batches(simulation.event_log, _EVENTS_PER_SLICE):
+        moments = {moment.seq: moment for moment in teller.read(batch[-1].seq)}
         for event in batch:
-            actions += event.kind == ev.COMMAND and event.seq > 1 and not is_time_command(event)
-            rank = _rank(event)
-            if rank and (actions not in headlines or rank > _rank(headlines[actions])):
-                headlines[actions] = event
+            actions += notable.is_action(event)
+            if moment := moments.get(event.seq):
+                chosen[actions] = max(chosen.get(actions, moment), moment, key=_importance)
         yield
-    return headlines
+    return chosen
 
 
-def _rank(event: Event) -> int:
-    """Return how much `event` deserves a sentence in a step's text, or 0 if it does not."""
-    if event.kind == ev.INVARIANT_VIOLATED:
-        return 4
-    if is_election_win(event) or event.kind == ev.CHECKED:
-        return 3
-    if event.kind in (ev.CLIENT_REPLY, ev.CLIENT_GAVE_UP, ev.LOG_TRUNCATED, ev.CHOSEN):
-        return 2
-    return int(event.kind in (ev.ROLE_CHANGED, ev.SNAPSHOT_INSTALLED) or committed_index(event) > 0)
+def _importance(moment: StoryMoment) -> tuple[bool, ...]:
+    """Return a sort key for choosing among a step's moments."""
+    return moment.kind == "violation", moment.loss is not None, moment.kind in _OUTCOMES
 
 
 def _check_length(events: Sequence[Event], max_events: int | None) -> None:
@@ -217,14 +206,14 @@ def id_of(title: str) -> str:
 class _Recorder:
     """Recorder that replays a run and produces one lesson step per action.
 
-    `headlines` are the events of the `original` run that may title a step that has no action.
+    `headlines` are the moments of the `original` run that may title a step that has no action.
     """
 
     def __init__(
         self,
         simulation: Simulation,
         original: Sequence[Event],
-        headlines: Mapping[int, Event],
+        headlines: Mapping[int, StoryMoment],
         lang: str,
         titles: Mapping[int, str | None],
         max_events: int | None,
@@ -234,7 +223,7 @@ class _Recorder:
         self._max_events = max_events
         self._headlines = headlines
         self._action_count = 0
-        self._commit_index = 0
+        self._teller, self._told = simulation.teller(), 0
         self._seen = 0
         """Number of events so far, not counting time commands."""
         self._lang = lang
@@ -254,14 +243,14 @@ class _Recorder:
 
     def _observe(self, event: Event) -> None:
         self._seen += not is_time_command(event)
-        index = committed_index(event)
-        if 0 < index <= self._commit_index:
-            return  # Another node only learns what has been narrated already.
-        self._commit_index = max(self._commit_index, index)
-        if rank := _rank(event):
-            events = self._step.notable.setdefault(rank, [])
-            if len(events) < _MAX_SENTENCES:
-                events.append(event)
+
+    def _listening(self) -> Generator[None, None, None]:
+        """Add the replay's new moments to the current step."""
+        end = len(self._simulation.event_log)
+        while self._told < end:
+            self._told = min(self._told + _EVENTS_PER_SLICE, end)
+            self._step.moments += self._teller.read(self._told)
+            yield
 
     def steps(self, plan: Sequence[Command | Wait]) -> Generator[None, None, list[StepDocument]]:
         """Replay the commands and waits in `plan`, yielding periodically, and return the steps."""
@@ -299,13 +288,14 @@ class _Recorder:
         self._step.do.append(command)
         yield from yielding(None, self._simulation.redoing(command))
         _check_length(self._simulation.event_log, self._max_events)
+        yield from self._listening()
         self._simulation.forget(_KEPT_EVENTS)
 
     def _start_headline_step(self) -> None:
         """Start a step for what happens before the next action, unless nothing notable does."""
-        event = self._headlines.get(self._action_count)
-        if event and event.time > self._simulation.now_us:
-            self._start_step(_as_title(_narrate(event, self._original, self._lang)), is_action=True)
+        moment = self._headlines.get(self._action_count)
+        if moment and moment.time > self._simulation.now_us:
+            self._start_step(_as_title(moment.localize(self._lang)), is_action=True)
 
     def _start_step(self, title: str, is_action: bool = False) -> None:
         """Finish the lesson step being recorded, and start a new one with `title`."""
@@ -339,13 +329,12 @@ class _Recorder:
         return written
 
     def _narration(self, step: _Step) -> str:
-        """Narrate a step's most important events in order, without repeating its title."""
+        """Tell a step's most important moments in order, without repeating its title."""
         sentences: dict[str, int] = {}
-        for rank in sorted(step.notable, reverse=True):
-            for event in step.notable[rank]:
-                sentence = _narrate(event, self._simulation.event_log, self._lang)
-                if len(sentences) < _MAX_SENTENCES and _as_title(sentence) != step.title:
-                    sentences.setdefault(sentence, event.seq)
+        for moment in sorted(step.moments, key=_importance, reverse=True):
+            sentence = moment.localize(self._lang)
+            if len(sentences) < _MAX_MOMENTS and _as_title(sentence) != step.title:
+                sentences.setdefault(sentence, moment.seq)
         return " ".join(sorted(sentences, key=sentences.__getitem__))
 
     def _expect_changes(self) -> Expect:

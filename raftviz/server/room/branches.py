@@ -7,12 +7,10 @@ changes. A branch that is abandoned before anything happens on it is removed.
 
 from __future__ import annotations
 
-import json
 import math
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from functools import partial
 
 from raftviz.engine.core.events import Event
 from raftviz.engine.journal import CommandLogItem
@@ -20,9 +18,11 @@ from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.event_store import IN_MEMORY, EventStore
 from raftviz.server.room.programs import coverage
+from raftviz.server.room.recap import recap
 from raftviz.server.wire.broadcasts import BranchInfo, LogUpdate
+from raftviz.server.wire.events import EventEncoder
 from raftviz.server.wire.responses import CatchUp, EventPage, SessionInfo, Snapshot
-from raftviz.server.wire.serialize import ITEMS_PER_BATCH, Encoded, Say, WireEvent, encode_event
+from raftviz.server.wire.serialize import ITEMS_PER_BATCH, Encoded, Say, wire_event
 from raftviz.session import Moment, SavedBranch, Session, file_text, save
 from raftviz.simulation import Simulation
 from raftviz.utils.yielding import yield_point
@@ -38,30 +38,6 @@ Browsers store only shorter runs locally.
 
 RETAINED_EVENTS = 5_000
 """Number of recent events per branch that stay in memory as objects, for the narrator to look up causes."""
-
-
-class _EventsBySeq(dict[int, Event]):
-    """A cache of a run's events by number, because narration looks up many that are nearby."""
-
-    def __init__(self, log: Sequence[Event], events: Sequence[Event]) -> None:
-        super().__init__({event.seq: event for event in events})
-        self._log = log
-
-    def __missing__(self, seq: int) -> Event:
-        event = self[seq] = self._log[seq - 1]
-        return event
-
-
-def _encode_range(simulation: Simulation, first: int, end: int) -> list[str]:
-    """Serialize the simulation's events from index `first` up to `end`, each as a JSON string."""
-    return list(_encoding(simulation, first, end))
-
-
-def _encoding(simulation: Simulation, first: int, end: int) -> Iterator[str]:
-    log = simulation.event_log
-    events = log[first:end]
-    lookup = _EventsBySeq(log, events).__getitem__
-    return (encode_event(event, lookup) for event in events)
 
 
 def _read_log(simulation: Simulation, start: int) -> list[CommandLogItem]:
@@ -119,12 +95,14 @@ class Branch:
     """Virtual time of the fork point, in µs."""
     snapshot_due: int = 0
     """Number of events from which the stored snapshot, if any, should be replaced."""
+    _encoder: EventEncoder = field(init=False, repr=False)
 
     def __post_init__(self) -> None:
+        self._encoder = EventEncoder(self.simulation)
         if self.at and self.forked is None:
             self.forked = self.simulation.event_log[self.at - 1].time
         if not self.encoded.complete:
-            self.encoded.write = partial(_encode_range, self.simulation)
+            self.encoded.write = EventEncoder(self.simulation).encode
 
     @property
     def named(self) -> bool:
@@ -175,13 +153,13 @@ class Branch:
         events = self.simulation.event_log
         have = len(self.encoded)
         if have < lazy_count:
-            self.encoded.write = partial(_encode_range, self.simulation)
+            self.encoded.write = EventEncoder(self.simulation).encode
             self.encoded.skip_to(min(lazy_count, len(events)))
             if self.first_command is None:
                 self._record_first_command(events[have : len(self.encoded)])
         if len(events) >= lazy_count:
             first, size = len(self.encoded), 0
-            for text in _encoding(self.simulation, first, len(events)):
+            for text in self._encoder.encode(first, len(events)):
                 size += len(text)
                 if size > max_bytes:
                     raise RequestError(ErrorCode.LIMIT, kind="solution.replay", most=max_bytes)
@@ -194,8 +172,7 @@ class Branch:
         """Remember the narration of this branch's first own command, if it is among `events`."""
         for event in events:
             if event.kind == "command" and event.seq > (self.at or 1):
-                (text,) = _encode_range(self.simulation, event.seq - 1, event.seq)
-                encoded: WireEvent = json.loads(text)
+                encoded = wire_event(event, lambda seq: self.simulation.event_log[seq - 1])
                 self.first_command, self.first_command_seq = encoded.get("say"), event.seq
                 return
 
@@ -227,11 +204,11 @@ class Branch:
         seq = self.sent - len(events)
         if seq == have:
             return {"from": have + 1, "events": Encoded(events)}
-        return {
-            "from": seq + 1,
-            "snapshot": {"view": self.simulation.view_at(seq), "seq": seq},
-            "events": Encoded(events),
-        }
+        return {"from": seq + 1, "snapshot": self._snapshot(seq), "events": Encoded(events)}
+
+    def _snapshot(self, seq: int) -> Snapshot:
+        moments = recap(self.simulation, self.encoded, seq)
+        return {"view": self.simulation.view_at(seq), "seq": seq, "moments": moments}
 
     def range_before(self, seq: int, limits: Limits) -> tuple[int, int]:
         """Return the index range of the page of events that precedes event `seq`."""
@@ -243,8 +220,7 @@ class Branch:
         first, last = self.range_before(seq, limits)
         events = self.encoded.latest(first, last, limits.response_bytes)
         first = max(0, last - len(events))
-        snapshot = Snapshot(view=self.simulation.view_at(first), seq=first) if first else None
-        return {"snapshot": snapshot, "events": Encoded(events)}
+        return {"snapshot": self._snapshot(first) if first else None, "events": Encoded(events)}
 
     def line(self) -> SavedBranch:
         """Return this branch as a `SavedBranch`, for saving in a session file."""

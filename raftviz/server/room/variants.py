@@ -25,10 +25,12 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.room.branches import RETAINED_EVENTS, Branch
 from raftviz.server.room.event_store import EventStore
+from raftviz.server.wire.events import EventEncoder
 from raftviz.server.wire.requests import Compare
 from raftviz.server.wire.responses import SkippedCommand, StatsChanges, VariantResponse
-from raftviz.server.wire.serialize import Encoded, encode_event
+from raftviz.server.wire.serialize import Encoded
 from raftviz.simulation import Simulation
+from raftviz.utils.generators import batches
 from raftviz.variants import Rerun, rule_set
 
 EVENTS_PER_YIELD = 200
@@ -86,6 +88,7 @@ class _CachedVariant:
         self._rerun = Rerun(original, **rerun_options, hold=True)
         self.reached = (0, 0)
         self.events = EventStore()
+        self._encoder = EventEncoder(self._rerun.simulation)
         self.now_us = 0
         self.quiet = False
         """Whether the variant has nothing pending."""
@@ -104,16 +107,11 @@ class _CachedVariant:
             set_progress(self._rerun.simulation.now_us, original.now_us)
             yield
         simulation = self._rerun.simulation
-        events = simulation.event_log
-
-        def lookup(seq: int) -> Event:
-            return events[seq - 1]
-
-        new_events = events[len(self.events) :]
-        for event in new_events:
-            self.events.append(encode_event(event, lookup))
-            if event.seq % EVENTS_PER_YIELD == 0:
-                yield
+        new_events = simulation.event_log[len(self.events) :]
+        for batch in batches(new_events, EVENTS_PER_YIELD):
+            for text in self._encoder.encode(batch[0].seq - 1, batch[-1].seq):
+                self.events.append(text)
+            yield
         yield from self.variant_stats.observe(new_events)
         yield from self.original_stats.observe(
             original.event_log[self.original_stats.seen : reached[0]]

@@ -59,11 +59,12 @@ class FramePacker:
 
     def pack(self, frame: Frame) -> bytes:
         """Compress a frame and prefix it with the dictionary id."""
-        events = frame["events"]
-        payload = {
-            **frame,
-            "events": delta_encode(events.decode() if isinstance(events, Encoded) else events),
-        }
+        given = frame["events"]
+        events = given.decode() if isinstance(given, Encoded) else given
+        payload = {**frame, "events": delta_encode(events)}
+        # Beside the events, because version 0.7.0 would misread a moment without a narration.
+        if moments := {event["seq"]: event["moment"] for event in events if "moment" in event}:
+            payload["moments"] = moments
         if len(events) > ITEMS_PER_BATCH:
             payload = encode_long_lists(payload)
         packed = deflate(_json(payload), 6, wbits=-zlib.MAX_WBITS, zdict=self.dictionary)
@@ -112,8 +113,11 @@ def unpack(packed: bytes, dictionary: bytes) -> Frame:
     """Decompress a frame produced by `FramePacker.pack`."""
     text = zlib.decompressobj(-zlib.MAX_WBITS, zdict=dictionary).decompress(packed[ID_BYTES:])
     payload = json.loads(text)
+    events = delta_decode(payload["events"], payload["first"])
+    for seq, moment in payload.pop("moments", {}).items():
+        events[int(seq) - payload["first"]]["moment"] = moment
     frame: Frame = payload
-    return {**frame, "events": delta_decode(payload["events"], frame["first"])}
+    return {**frame, "events": events}
 
 
 def _json(value: object) -> bytes:

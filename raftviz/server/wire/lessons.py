@@ -7,8 +7,8 @@ from copy import deepcopy
 from pathlib import Path
 from typing import TYPE_CHECKING, NotRequired, TypedDict, TypeVar
 
-from raftviz.engine.core.events import Event
-from raftviz.server.wire.serialize import Encoded, encode_event
+from raftviz.server.wire.events import EventEncoder
+from raftviz.server.wire.serialize import Encoded
 from raftviz.simulation import Simulation
 
 if TYPE_CHECKING:
@@ -340,10 +340,5 @@ def outcome_of(
     fork = simulation.fork(at=start)
     for command in commands:
         fork.do(command)
-    events = fork.event_log
-
-    def lookup(seq: int) -> Event:
-        return events[seq - 1]
-
-    encoded = [encode_event(event, lookup) for event in events[start:]]
+    encoded = list(EventEncoder(fork).encode(start, len(fork.event_log)))
     return {"events": Encoded(encoded), "now": fork.now_us}

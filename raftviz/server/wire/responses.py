@@ -18,7 +18,14 @@ from raftviz.server.wire.broadcasts import (
 from raftviz.server.wire.challenges import ChallengeInfo, ChallengeKey
 from raftviz.server.wire.lessons import LessonInfo, Outcome, StepNotes, StepQuestion
 from raftviz.server.wire.requests import PlannedLesson, PollDefinition, Position
-from raftviz.server.wire.serialize import Encoded, Json, Say, deflate, encode_long_lists
+from raftviz.server.wire.serialize import (
+    Encoded,
+    Json,
+    RecapMoment,
+    Say,
+    deflate,
+    encode_long_lists,
+)
 from raftviz.session.schema import Diagnosis, SavedCluster, SessionDocument
 
 MIN_PACK_CHARACTERS = 8 * 1024
@@ -96,10 +103,11 @@ def public_session(session: SessionInfo) -> SessionInfo:
 
 
 class Snapshot(TypedDict):
-    """The state of the cluster after event `seq`."""
+    """The state of the cluster after event `seq`, and the moments until then that are still shown."""
 
     view: Mapping[str, object]
     seq: int
+    moments: list[RecapMoment]
 
 
 CatchUp = TypedDict("CatchUp", {"from": int, "snapshot": NotRequired[Snapshot], "events": Encoded})

@@ -10,12 +10,15 @@ import json
 import secrets
 import zlib
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, NoReturn, NotRequired, TypedDict
+from typing import TYPE_CHECKING, Any, Literal, NoReturn, NotRequired, TypedDict
 
 from raftviz.engine.core.events import Event
 from raftviz.narrate import describe_event, languages, wire
 from raftviz.protocols import event_data as ev
 from raftviz.utils.yielding import yield_between, yield_point, yielding_slices
+
+if TYPE_CHECKING:
+    from raftviz.story import StoryMoment
 
 _PLACEHOLDER = secrets.token_hex(16)
 """Unguessable placeholder for pre-encoded arrays while the surrounding message is encoded."""
@@ -32,6 +35,24 @@ Say = list[object]
 """A narration sentence: its catalog key and its parameters."""
 
 
+class WireMoment(TypedDict):
+    """A moment of the story, as a part of the event that ends its step."""
+
+    kind: str
+    nodes: list[str]
+    say: Say
+    about: int
+    verdict: NotRequired[Literal[True]]
+    loss: NotRequired[Say]
+
+
+class RecapMoment(WireMoment):
+    """A moment that is sent without its event."""
+
+    seq: int
+    time: int
+
+
 class WireEvent(TypedDict):
     """An event as the browser receives it. Each change is a path and its new value."""
 
@@ -43,6 +64,7 @@ class WireEvent(TypedDict):
     data: Mapping[str, object]
     changes: list[list[object]]
     say: NotRequired[Say]
+    moment: NotRequired[WireMoment]
 
 
 class Encoded:
@@ -98,10 +120,35 @@ def wire_event(event: Event, lookup: Callable[[int], Event]) -> WireEvent:
     return payload
 
 
-def encode_event(event: Event, lookup: Callable[[int], Event]) -> str:
-    """Return an event's wire form as a compact JSON string."""
+def wire_moment(moment: StoryMoment) -> WireMoment:
+    """Convert a moment to wire format."""
+    payload: WireMoment = {
+        "kind": moment.kind,
+        "nodes": list(moment.nodes),
+        "say": wire(moment.sentence),
+        "about": moment.about,
+    }
+    if moment.verdict:
+        payload["verdict"] = True
+    if moment.loss is not None:
+        payload["loss"] = wire(moment.loss)
+    return payload
+
+
+def encode_event(
+    event: Event, lookup: Callable[[int], Event], moment: StoryMoment | None = None
+) -> str:
+    """Return an event's wire form as a compact JSON string, with its `moment` if it has one."""
     yield_point()
-    return _encode(wire_event(event, lookup))
+    payload = wire_event(event, lookup)
+    if moment is not None:
+        payload["moment"] = wire_moment(moment)
+    return _encode(payload)
+
+
+def has_moment(text: str) -> bool:
+    """Return whether an encoded event has a moment. Any other event ends with a list."""
+    return text.endswith("}}")
 
 
 class Json:
