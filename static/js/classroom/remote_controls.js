@@ -32,7 +32,10 @@ const forward = (label) => control(label, { type: 'forward' });
 
 const ASK = control('remote.ask', { type: 'composeQuestion' });
 const CHALLENGE = control('remote.challenge', { type: 'chooseChallenge' });
-const STEP = control('transport.forward', { type: 'wholeStep', direction: 1 });
+const STEPS = [
+  control('transport.back', { type: 'wholeStep', direction: -1 }),
+  control('transport.forward', { type: 'wholeStep', direction: 1 }),
+];
 const BACK = control('lesson.back', { type: 'back' });
 const NO_WAY_BACK = { ...BACK, disabled: true };
 
@@ -86,8 +89,8 @@ export function remoteControls(model) {
       const play = control(model.playing ? 'transport.pause.name' : 'transport.play.name', { type: 'toggle' });
       // Returning discards the cluster, so it does not take the place of the button that was just pressed to continue.
       if (model.classroom.detour)
-        return [play, STEP, control(returnLabel(model.classroom), { type: 'endDetour' }), ASK, CHALLENGE];
-      return [...(model.session.lesson ? [forward('remote.resume')] : []), play, STEP, ASK, CHALLENGE];
+        return [play, ...STEPS, control(returnLabel(model.classroom), { type: 'endDetour' }), ASK, CHALLENGE];
+      return [...(model.session.lesson ? [forward('remote.resume')] : []), play, ...STEPS, ASK, CHALLENGE];
     }
   }
 }

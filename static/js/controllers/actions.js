@@ -436,12 +436,29 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     else showNotice(t(`note.${kind}.yet`));
   }
 
-  /** Seeks to the next or previous timeline mark of the selected kinds. @param {1|-1} direction */
+  /**
+   * Finds the story's next or previous moment, or a timeline mark if the user has filtered the jumps.
+   * @param {1|-1} direction
+   * @returns {{seq: number}|null|undefined}
+   */
+  function findMoment(direction) {
+    const { moments, marks } = player.journal();
+    const { jumpKinds } = uiState;
+    const at = player.seq();
+    const offered = protocolNamed(store.session()?.cluster?.protocol).moments;
+    if (offered.some((kind) => !jumpKinds.includes(kind)))
+      return (direction > 0 ? nextMark : previousMark)(marks, at, kindsOf(jumpKinds));
+    const isLoaded = (/** @type {number} */ seq) => seq >= player.journal().first - 1;
+    return direction > 0
+      ? moments.find(({ seq }) => seq > at)
+      : moments.findLast(({ seq }) => seq < at && isLoaded(seq));
+  }
+
+  /** Seeks to the next or previous moment. @param {1|-1} direction */
   function toMoment(direction) {
     player.finish();
-    const find = direction > 0 ? nextMark : previousMark;
-    const mark = find(player.journal().marks, player.seq(), kindsOf(uiState.jumpKinds));
-    if (mark) jump(() => player.seekSeq(mark.seq));
+    const moment = findMoment(direction);
+    if (moment) jump(() => player.seekSeq(moment.seq));
     else showNotice(t(direction > 0 ? 'note.moment.none' : 'note.moment.first'));
   }
 

@@ -1,62 +1,26 @@
-/** Announces events to screen readers. Announcements are throttled, and only the most important events are read. */
+/** Announces a run's moments and the user's steps to screen readers. Announcements are throttled. */
 
-import { differsFromRaft } from '../lib/changed_rules.js';
 import { branchName } from '../lib/format.js';
-import { isDecided } from '../lib/log.js';
 import { t } from '../lib/i18n.js';
+import { latestMoment, momentsAt, momentText } from '../lib/moments.js';
 import { shownStep } from '../lib/shown_step.js';
-import { isLeading } from '../lib/protocol.js';
 
-/** @import { Model, WireEvent } from '../types.js' */
+/** @import { Model, StoryMoment } from '../types.js' */
 /** @typedef {(model: Model) => {text: string, seq: number}|null} StepNarrator Narrates the step at the cursor. */
 
 /** The minimum interval between announcements, ms. */
 export const MIN_INTERVAL = 1500;
 
-/** The maximum number of skipped events to search for an important one. */
-const LOOK_BACK = 200;
+/** The maximum number of lines that wait for an announcement. Only a jump or fast playback passes more moments. */
+export const MAX_LINES = 5;
 
-/** The maximum number of sentences in one announcement. */
-export const MAX_SENTENCES = 3;
+/** @typedef {{text: string, priority: number}} Line Priority 1 is kept before priority 0. */
 
-/** The priority of a message from the page, which outranks every event. */
-const PAGE_PRIORITY = 6;
-
-/** @typedef {{text: string, priority: number}} Line */
-
-/** The kinds of event that are always worth announcing, from priority 1 to priority 5. */
-const KINDS_BY_PRIORITY = [
-  ['snapshot_taken', 'lease_changed', 'voted', 'pre_voted', 'vote_cleared', 'ballot_replaced'],
-  ['snapshot_installed', 'clock_changed', 'disk_copied', 'paused', 'resumed'],
-  ['client_request', 'learner_changed', 'transfer_changed', 'log_truncated'],
-  [
-    'client_reply',
-    'client_gave_up',
-    'link_changed',
-    'crashed',
-    'disk_restored',
-    'restarted',
-    'cluster_forced',
-    'node_added',
-    'checked',
-  ],
-  ['invariant_violated'],
-];
-
-/**
- * Returns an event's priority for screen-reader announcements. Higher is more important, and 0 means that it is not
- * announced.
- * @param {WireEvent} event
- * @returns {number}
- */
-function priorityOf(event) {
-  const { kind, data } = event;
-  if (differsFromRaft(event)) return 2;
-  if (kind === 'role_changed') return isLeading(data.to) || isLeading(data.from) ? 4 : 2;
-  if (kind === 'index_changed') return isDecided(data) ? 3 : 0;
-  if (kind === 'configuration_changed') return data.why === 'appended' || data.why === 'truncated' ? 3 : 0;
-  return KINDS_BY_PRIORITY.findIndex((kinds) => kinds.includes(kind)) + 1;
-}
+/** @param {Model} model @param {StoryMoment} moment @returns {Line} */
+const momentLine = (model, { say, kind, loss }) => ({
+  text: momentText(model, say),
+  priority: Number(Boolean(loss) || kind === 'violation'),
+});
 
 /**
  * Returns the most important lines, in their original order. Of equally important ones, the latest are kept.
@@ -64,7 +28,7 @@ function priorityOf(event) {
  */
 function mostImportant(lines) {
   const distinct = lines.filter(({ text }, i) => lines.findLastIndex((each) => each.text === text) === i);
-  const kept = [...distinct].sort((a, b) => a.priority - b.priority).slice(-MAX_SENTENCES);
+  const kept = [...distinct].sort((a, b) => a.priority - b.priority).slice(-MAX_LINES);
   return distinct.filter((line) => kept.includes(line));
 }
 
@@ -88,44 +52,47 @@ function pageMessage(model, previous) {
       title: shownStep(model)?.title ?? '',
     });
   }
-  // Someone who steps through the events hears each of them.
-  const event = !model.playing && Math.abs(model.seq - previous.seq) === 1 ? model.event(model.seq) : undefined;
-  return (event && model.explain(event)?.text) ?? null;
+  return null;
 }
 
 /**
- * Narrates the important events that the cursor has passed, oldest first.
+ * Narrates the event or the step at which the cursor has come to rest. A lesson's steps and a challenge have their own
+ * words.
  * @param {Model} model
  * @param {Model} previous
- * @returns {Line[]}
+ * @param {StepNarrator} stepText
+ * @returns {ReturnType<StepNarrator>}
  */
-function eventLines(model, previous) {
-  const lines = [];
-  for (let seq = Math.max(previous.seq + 1, model.seq - LOOK_BACK); seq <= model.seq; seq += 1) {
-    const event = model.event(seq);
-    const priority = event ? priorityOf(event) : 0;
-    if (!event || priority === 0) continue;
-    // A partition changes many links. Its command names the sides, as the caption does.
-    const cause = event.kind === 'link_changed' ? model.event(event.cause ?? 0) : undefined;
-    const text = model.explain(cause?.kind === 'command' && cause.say ? cause : event)?.text;
-    if (text) lines.push({ text, priority });
-  }
-  return lines;
+function restingText(model, previous, stepText) {
+  const { seq } = model;
+  // Pausing a live run is not a step.
+  if (model.playing || (seq === previous.seq && !previous.playing) || (previous.live && seq >= previous.seq))
+    return null;
+  // Someone who steps through the events hears each of them.
+  const event = Math.abs(seq - previous.seq) === 1 ? model.event(seq) : undefined;
+  const text = event && model.explain(event)?.text;
+  if (text) return { text, seq };
+  const step = !model.lesson && !model.session.challenge ? stepText(model) : null;
+  // A command is announced by its effects, in words that suit speech.
+  return step && model.event(step.seq)?.kind !== 'command' ? step : null;
 }
 
 /**
- * Narrates the step at which the cursor has come to rest. A lesson's steps and a challenge have their own words.
+ * Narrates the moments that the cursor has passed, and then where it rests, unless a moment tells that.
  * @param {Model} model
  * @param {Model} previous
  * @param {StepNarrator} stepText
  * @returns {Line[]}
  */
-function stepLines(model, previous, stepText) {
-  const hasStopped = !model.playing && (previous.playing || model.seq !== previous.seq);
-  const step = hasStopped && !model.lesson && !model.session.challenge ? stepText(model) : null;
-  const event = step && model.event(step.seq);
-  // A command is announced by its effects, in words that suit speech.
-  return step && event?.kind !== 'command' ? [{ text: step.text, priority: PAGE_PRIORITY }] : [];
+function runLines(model, previous, stepText) {
+  if (model.seq === previous.seq && model.playing === previous.playing) return [];
+  const rest = restingText(model, previous, stepText);
+  const from = rest?.seq ?? model.seq;
+  const after = model.seq < previous.seq ? from - 1 : previous.seq;
+  const latest = latestMoment(model)?.seq ?? 0;
+  const moments = latest > after ? momentsAt(model).filter(({ seq }) => seq > after) : [];
+  const lines = moments.map((moment) => momentLine(model, moment));
+  return rest && latest < from ? [...lines, { text: rest.text, priority: 1 }] : lines;
 }
 
 /** Returns the words of "Now"; '' if there are none. */
@@ -140,7 +107,8 @@ export const shownSuggestion = () =>
  * @param {Element} region The ARIA live region.
  * @param {(callback: () => void, ms: number) => void} [schedule]
  * @param {() => string} [readSuggestion] Returns the current suggestion, which is read after the pending lines.
- * @param {() => string} [readSituation] Returns the current situation, which is read before the suggestion.
+ * @param {() => string} [readSituation] Returns the current situation, which is read only where the story has no
+ *   sentence of its own.
  * @param {StepNarrator} [stepText]
  * @returns {{update: (model: Model, previous: Model|null) => void}}
  */
@@ -156,14 +124,16 @@ export function createAnnouncer(
   let waiting = false;
   let lastSuggestion = '';
   let lastSituation = '';
+  /** Whether the latest moment describes the whole cluster, as the situation would. */
+  let isTold = false;
 
   function speak() {
     // Only the current situation is read, so one that passes between two announcements is never heard.
     const situation = readSituation() || lastSituation;
-    if (situation !== lastSituation) pending.push({ text: situation, priority: PAGE_PRIORITY });
+    if (situation !== lastSituation && !isTold) pending.push({ text: situation, priority: 1 });
     lastSituation = situation;
     const suggestion = readSuggestion();
-    if (suggestion && suggestion !== lastSuggestion) pending.push({ text: suggestion, priority: PAGE_PRIORITY });
+    if (suggestion && suggestion !== lastSuggestion) pending.push({ text: suggestion, priority: 1 });
     lastSuggestion = suggestion;
     waiting = pending.length > 0;
     if (!waiting) return;
@@ -177,11 +147,9 @@ export function createAnnouncer(
       if (!previous) return;
       const message = pageMessage(model, previous);
       // The user has acted since the pending lines, so a message replaces them.
-      if (message) pending = [{ text: message, priority: PAGE_PRIORITY }];
-      else {
-        const lines = [...eventLines(model, previous), ...stepLines(model, previous, stepText)];
-        if (lines.length > 0) pending = mostImportant([...pending, ...lines]);
-      }
+      if (message) pending = [{ text: message, priority: 1 }];
+      else pending = mostImportant([...pending, ...runLines(model, previous, stepText)]);
+      isTold = (latestMoment(model)?.kind ?? 'event') !== 'event';
       if (!waiting) speak();
     },
   };

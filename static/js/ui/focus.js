@@ -1,4 +1,4 @@
-/** Keeps the keyboard focus on the page when the focused control is hidden, removed or disabled. */
+/** Keeps the keyboard focus on the page when the focused control is hidden, removed or disabled, and in view. */
 
 import { afterPaint } from '../lib/frame_loop.js';
 
@@ -10,6 +10,15 @@ const isUsable = (element) =>
   element.getClientRects().length > 0 &&
   !element.matches(':disabled') &&
   getComputedStyle(element).visibility === 'visible';
+
+/** Closes the popovers that the keyboard has left, because they may cover the focus. @param {Element} focused */
+function closePopovers(focused) {
+  if (!focused.matches(':focus-visible')) return;
+  for (const popover of document.querySelectorAll('[popover=auto]')) {
+    const isLeft = !popover.contains(focused) && focused.getAttribute('popovertarget') !== popover.id;
+    if (isLeft && popover instanceof HTMLElement && isUsable(popover)) popover.hidePopover();
+  }
+}
 
 /** Moves a lost focus to the control's panel, or else to the stage. A view that knows a better place can act first. */
 export function guardFocus() {
@@ -37,6 +46,7 @@ export function guardFocus() {
   document.addEventListener('focusout', check);
   document.addEventListener('focusin', ({ target }) => {
     if (!(target instanceof Element)) return;
+    closePopovers(target);
     control = target;
     panel = target.closest(PANELS);
     sizes.disconnect();

@@ -1,16 +1,17 @@
 /**
  * The event list: one line of narration per event, with its source. The list is virtualized, so even 100,000 events
- * scroll smoothly.
+ * scroll smoothly. The first filter shows the story instead.
  */
 
 import { firstAtLeast } from '../geometry/time_scale.js';
-import { attr, createButton, html, keyed, style, text, toggle } from '../lib/dom.js';
+import { attr, createButton, hide, html, keyed, style, text, toggle } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { displayedRunKey } from '../lib/shown_run.js';
 import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
 import { protocolText } from '../lib/protocol.js';
 import { revealLimit } from './parts/reveal_limit.js';
+import { createStoryList } from './parts/story_list.js';
 import { fontScale, whenVisible } from './parts/when_visible.js';
 
 /** @import { Model } from '../types.js' */
@@ -21,10 +22,11 @@ const ROW_HEIGHT = 38;
 /**
  * The kinds of events that each filter shows.
  * @type {ReadonlyArray<
- *   [id: 'all'|'roles'|'messages'|'log'|'members'|'clients'|'faults', kinds: string[]|null]
+ *   [id: 'story'|'all'|'roles'|'messages'|'log'|'members'|'clients'|'faults', kinds: string[]|null]
  * >}
  */
 const FILTERS = [
+  ['story', []],
   ['all', null],
   [
     'roles',
@@ -115,7 +117,8 @@ export function createEvents(root, dispatch) {
     sheet,
   ]);
   const empty = html('p', { class: 'empty', text: t('events.none') });
-  root.append(bar, scroller, empty);
+  const story = createStoryList(dispatch);
+  root.append(bar, story.root, scroller, empty);
 
   /** @type {Model|null} */
   let lastModel = null;
@@ -141,6 +144,8 @@ export function createEvents(root, dispatch) {
   /** @param {string} id */
   function setFilter(id) {
     filter = id;
+    hide(story.root, id !== 'story');
+    hide(scroller, id === 'story');
     FILTERS.forEach(([each], i) => {
       attr(chips[i], 'aria-checked', each === id ? 'true' : 'false');
       attr(chips[i], 'tabindex', each === id ? 0 : -1);
@@ -242,6 +247,11 @@ export function createEvents(root, dispatch) {
       });
     }
     lastModel = model;
+    if (filter === 'story') {
+      empty.hidden = true;
+      story.draw(model);
+      return;
+    }
     rowHeight = ROW_HEIGHT * fontScale();
     scan(model);
     const revealedSeq = revealLimit(model);
@@ -267,6 +277,7 @@ export function createEvents(root, dispatch) {
       lastModel.last === model.last &&
       lastModel.reveal === model.reveal &&
       lastModel.branch === model.branch &&
+      lastModel.screen === model.screen &&
       lastModel.explain === model.explain &&
       lastModel.pointed === model.pointed &&
       lastModel.observer === model.observer

@@ -35,15 +35,24 @@ export function createTransport(root, dispatch) {
     ]);
   const replay = button('replay', t('transport.replay'), t('transport.replay.hint'), { type: 'replay' }, 'replay');
   const play = createPlayButton(dispatch);
-  /** Steps a sandbox, or a presented lesson by one event. @param {{held?: boolean}} [press] */
-  const stepForward = (press) =>
-    dispatch('lesson' in root.dataset ? { type: 'step' } : { type: 'wholeStep', direction: 1, ...press });
-  const step = iconButton(t('transport.forward'), 'end', () => stepForward());
-  step.addEventListener('keydown', (event) => {
-    if (event.key !== 'Enter' || !event.repeat) return;
-    event.preventDefault(); // A held key must not queue presses that would run after its release.
-    stepForward({ held: true });
-  });
+  /**
+   * Creates a button that steps a sandbox, or a presented lesson by one event.
+   * @param {1|-1} direction
+   * @param {string} name
+   * @param {string} iconName
+   */
+  function stepButton(direction, name, iconName) {
+    const type = direction > 0 ? 'step' : 'stepBack';
+    /** @param {{held?: boolean}} [press] */
+    const step = (press) => dispatch('lesson' in root.dataset ? { type } : { type: 'wholeStep', direction, ...press });
+    const element = iconButton(name, iconName, () => step());
+    element.addEventListener('keydown', (event) => {
+      if (event.key !== 'Enter' || !event.repeat) return;
+      event.preventDefault(); // A held key must not queue presses that would run after its release.
+      step({ held: true });
+    });
+    return element;
+  }
   const speed = createSpeedButton('speed-button', dispatch);
   const tryIt = button('plain try-button wide-only', t('transport.try'), t('transport.try.hint'), { type: 'tryIt' });
   const arrangements = ARRANGEMENTS.map((arrangement) =>
@@ -59,7 +68,8 @@ export function createTransport(root, dispatch) {
   attr(inspect, 'aria-controls', 'tabs');
   const playback = html('div', { class: 'transport-buttons', role: 'group', 'aria-label': t('transport.title') }, [
     play.element,
-    step,
+    stepButton(-1, t('transport.back'), 'start'),
+    stepButton(1, t('transport.forward'), 'end'),
   ]);
   root.prepend(replay, playback);
   const viewTools = /** @type {HTMLElement} */ (document.getElementById('view-tools'));

@@ -41,6 +41,7 @@ function diagnosisFor(model, { seq, kind }) {
  */
 export function createWhy(root, dispatch) {
   const body = html('div', { class: 'panel-scroll why', tabindex: 0, role: 'group', 'aria-label': t('tab.why') });
+  attr(body, 'aria-describedby', 'why-answer');
   root.append(body);
   // A question asked before this panel had loaded left the focus on its tab.
   if (document.activeElement?.getAttribute('aria-controls') === root.id) body.focus({ preventScroll: true });
@@ -62,6 +63,23 @@ export function createWhy(root, dispatch) {
   /** The topic that the button at the end asks about. */
   let suggested = whyTopic('all');
   const suggestion = createButton('', () => dispatch({ type: 'ask', about: suggested }), { class: 'quiet why-all' });
+
+  /** The control from which the keyboard's focus came to the answer. @type {HTMLElement|SVGElement|null} */
+  let asker = null;
+  body.addEventListener('keydown', (event) => {
+    if (event.key !== 'Escape' || !asker?.isConnected) return;
+    event.stopPropagation();
+    asker.focus();
+    asker = null;
+  });
+
+  /** Moves the focus to the answer if the keyboard asked for it, so that a screen reader reads it. Escape returns. */
+  function focusAnswer() {
+    const focused = /** @type {HTMLElement|SVGElement|null} */ (document.activeElement);
+    if (!focused?.matches(':focus-visible') || !focused.closest('[data-ask], .caption')) return;
+    asker = focused;
+    body.focus({ preventScroll: true });
+  }
 
   /**
    * Replaces the panel's content, keeping focus in the panel if the focused button is removed.
@@ -138,7 +156,7 @@ export function createWhy(root, dispatch) {
       html('h3', {
         text: wait && hasNoPast ? t('why.node.waiting', { node: question.node }) : questionText(model, question),
       }),
-      html('p', { class: 'why-answer', text: limit || sentence }),
+      html('p', { class: 'why-answer', id: 'why-answer', text: limit || sentence }),
       ...(diagnosis?.consequence ? [html('p', { text: diagnosis.consequence })] : []),
       ...(isAboutCluster ? [] : moment),
       ...(isWaitFirst ? waiting : []),
@@ -256,6 +274,7 @@ export function createWhy(root, dispatch) {
     if (lastQuestion !== question || inputs.some((each, index) => each !== lastInputs[index])) {
       if (question && isLoaded) {
         draw(model, question);
+        if (lastQuestion !== question) focusAnswer();
       } else {
         links = new Map();
         setContent(html('p', { class: 'empty', text: protocolText(model.protocol, 'why.ask') }), suggestion);

@@ -246,10 +246,12 @@ export function createToolMenus(root, opener, dispatch) {
     close();
     event.stopPropagation();
   });
-  document.addEventListener('pointerdown', ({ target }) => {
+  /** @param {Event} event */
+  function closeIfOutside({ target }) {
     const isInside = target instanceof Node && [menu, sheet, opener].some((each) => each.contains(target));
     if (!isInside) close(false);
-  });
+  }
+  for (const name of ['pointerdown', 'focusin']) document.addEventListener(name, closeIfOutside);
   addEventListener('resize', () => open && place(open === 'form' ? sheet : menu));
 
   return {

@@ -1,6 +1,7 @@
 /**
  * Makes the stage usable with the keyboard. Tab moves between nodes, links, clients and messages, and the arrow keys
- * move within each kind. Enter, the context menu key, a right click and a long press open a menu.
+ * move within each kind. Enter, the context menu key, a right click and a long press open a menu. Messages take the
+ * focus only while the run is paused, because they vanish during playback.
  */
 
 import { pairsOf, routePath } from '../../geometry/routes.js';
@@ -149,12 +150,14 @@ export function createStageKeyboard(root, svgRoot, clients, messageLayer, open) 
         attr(each, 'role', 'button');
         attr(each, 'aria-haspopup', 'dialog');
       }
-      setTabStop(messageLayer);
+      if (model.playing) for (const each of messageLayer.children) attr(each, 'tabindex', -1);
+      else setTabStop(messageLayer);
       setTabStop(clients);
-      if (!focusedMessage || focusedMessage.isConnected) return;
+      if (!focusedMessage || (focusedMessage.isConnected && !model.playing)) return;
+      const hasFocus = [document.body, focusedMessage].some((each) => each === document.activeElement);
       focusedMessage = null;
-      if (document.activeElement !== document.body) return;
-      // The focused message has left the stage. During playback, moving on to another would read out every heartbeat.
+      if (!hasFocus) return;
+      // The focused message has left the stage, or is about to.
       const message = model.playing ? null : messageLayer.firstElementChild;
       const next = message ?? svgRoot.querySelector('[data-node][tabindex="0"]');
       if (next instanceof HTMLElement || next instanceof SVGElement) next.focus();

@@ -121,6 +121,13 @@ export function createMenu(root, dispatch) {
     items.at((items.findIndex((each) => each === document.activeElement) + step) % items.length)?.focus();
     event.preventDefault();
   });
+  // The selection outlasts a move of the keyboard's focus, unless the popover would cover it.
+  document.addEventListener('focusin', ({ target }) => {
+    if (!open || !(target instanceof Element) || box.contains(target) || target.contains(box)) return;
+    const [a, b] = [box, target].map((each) => each.getBoundingClientRect());
+    const overlaps = a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    if (overlaps && target.matches(':focus-visible')) dispatch({ type: 'select', selection: null });
+  });
   // Opening the causes or showing a validation message changes the popover's size.
   for (const name of ['toggle', 'submit', 'input', 'change']) box.addEventListener(name, place, name === 'toggle');
 
