@@ -442,24 +442,23 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
    * @returns {{seq: number}|null|undefined}
    */
   function findMoment(direction) {
-    const { moments, marks } = player.journal();
+    const { story, marks } = player.journal();
     const { jumpKinds } = uiState;
     const at = player.seq();
     const offered = protocolNamed(store.session()?.cluster?.protocol).moments;
     if (offered.some((kind) => !jumpKinds.includes(kind)))
       return (direction > 0 ? nextMark : previousMark)(marks, at, kindsOf(jumpKinds));
-    const isLoaded = (/** @type {number} */ seq) => seq >= player.journal().first - 1;
-    return direction > 0
-      ? moments.find(({ seq }) => seq > at)
-      : moments.findLast(({ seq }) => seq < at && isLoaded(seq));
+    return direction > 0 ? story.moments.find(({ seq }) => seq > at) : story.moments.findLast(({ seq }) => seq < at);
   }
 
-  /** Seeks to the next or previous moment. @param {1|-1} direction */
+  /** Seeks to the next or previous moment, and loads earlier events if necessary. @param {1|-1} direction */
   function toMoment(direction) {
     player.finish();
-    const moment = findMoment(direction);
-    if (moment) jump(() => player.seekSeq(moment.seq));
-    else showNotice(t(direction > 0 ? 'note.moment.none' : 'note.moment.first'));
+    const { first } = player.journal();
+    // Before the first known moment, a press goes back to the start of the loaded events, and loads more.
+    const seq = findMoment(direction)?.seq ?? (direction < 0 && first > 1 ? first - 1 : null);
+    if (seq === null) showNotice(t(direction > 0 ? 'note.moment.none' : 'note.moment.first'));
+    else jump(() => void fetchAndSeek({ store, player, uiState, room, changed }, seq));
   }
 
   /** @param {number} value */

@@ -51,7 +51,15 @@ test("each of the remote's buttons moves every screen, which then has the remote
     await wait(2000);
   }
 
-  const tools = ['transport.forward', 'tool.write', 'tool.partition', 'tool.heal', 'trouble.crash'];
+  const tools = [
+    'transport.forward',
+    'transport.back',
+    'transport.forward',
+    'tool.write',
+    'tool.partition',
+    'tool.heal',
+    'trouble.crash',
+  ];
   let before = null;
   for (const label of ['transport.pause.name', ...tools]) {
     await press(label);

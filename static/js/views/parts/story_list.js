@@ -55,7 +55,7 @@ export function createStoryList(dispatch) {
       const { observer } = model;
       // The lines after the cursor stay, so that a click on an earlier one does not remove them.
       const story = momentsAt({ ...model, seq: revealLimit(model) }).filter(
-        ({ nodes }) => !observer || nodes.includes(observer),
+        ({ seq, nodes }) => seq >= model.first && (!observer || nodes.includes(observer)),
       );
       const passed = firstAtLeast(story, model.seq + 1, ({ seq }) => seq);
       const previous = current;
