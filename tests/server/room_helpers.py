@@ -17,7 +17,7 @@ from raftviz.server.room.outbox import RoomMessage
 from raftviz.server.room.room import RequestResult, Room
 from raftviz.server.room.start import describe_session
 from raftviz.server.wire.requests import ControlRequest, Do, HistoryPoint
-from raftviz.server.wire.serialize import wire_event
+from raftviz.server.wire.serialize import wire_event, wire_moment
 from raftviz.simulation import Simulation
 
 
@@ -149,8 +149,12 @@ def screen_of(harness: RoomHarness) -> Screen:
 
 
 def wire(simulation: Simulation) -> list[dict[str, Any]]:
+    """Return a run's events as a client should get them, with their moments."""
     events = simulation.events
-    return [wire_event(event, lambda seq: events[seq - 1]) for event in events]
+    found = [wire_event(event, lambda seq: events[seq - 1]) for event in events]
+    for moment in simulation.teller().read(len(events)):
+        found[moment.seq - 1]["moment"] = wire_moment(moment)
+    return found
 
 
 def best_solution(challenge: str = "two-leaders") -> dict[str, Any]:

@@ -15,9 +15,9 @@ const frame = {
   now: 1000,
 };
 
-/** @param {string} id */
-function pack(id) {
-  const deflated = deflateRawSync(JSON.stringify(frame), { dictionary });
+/** @param {string} id @param {object} [more] */
+function pack(id, more) {
+  const deflated = deflateRawSync(JSON.stringify({ ...frame, ...more }), { dictionary });
   return new Uint8Array([...Buffer.from(id, 'hex'), ...deflated]).buffer;
 }
 
@@ -44,6 +44,16 @@ test('decompresses frames and fetches their dictionary only once', async () => {
       },
     ],
   });
+});
+
+test('attaches the moments of a frame to their events', async () => {
+  const moment = { kind: 'elected', nodes: ['node1'], say: ['led', {}], about: 7 };
+  const unpacked = await createUnpacker(async () => dictionary)(pack('00000001', { moments: { 7: moment } }));
+  assert.deepEqual(
+    unpacked.events.map((each) => each.moment),
+    [moment, undefined],
+  );
+  assert.ok(!('moments' in unpacked) && !('say' in unpacked.events[0]));
 });
 
 test('retries a failed dictionary fetch on the next frame', async () => {

@@ -15,9 +15,9 @@ from raftviz.server.content.reload import LessonFiles
 from raftviz.server.core.errors import RequestError
 from raftviz.server.wire.messages import parse
 from raftviz.server.wire.requests import Notes
-from raftviz.server.wire.serialize import wire_event
 from tests.errors import is_error
 from tests.server.process import DEADLINE, Client, Server
+from tests.server.room_helpers import wire
 
 BROKEN = """
 id: broken
@@ -92,9 +92,8 @@ def test_outcome_matches_a_fork_that_runs_the_prediction(served: LessonLibrary) 
     fork = run.simulation.fork(at=step.end_seq)
     for command in step.predict.after:
         fork.do(command)
-    events = [wire_event(each, lambda seq: fork.events[seq - 1]) for each in fork.events]
     found = served.outcome("election", step.index + 1)
-    assert found["events"].decode() == events[step.end_seq :]
+    assert found["events"].decode() == wire(fork)[step.end_seq :]
     assert found["now"] == fork.now_us
     assert len(served.start("election").branch.simulation.events) == len(run.simulation.events)
 

@@ -20,16 +20,15 @@ from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.jobs import SLICE_SECONDS
 from raftviz.server.core.limits import Limits, ServerQuota
 from raftviz.server.manager.registry import RoomRegistry
-from raftviz.server.room import branches
 from raftviz.server.room.room import Room
 from raftviz.server.sockets.handlers import Handlers
 from raftviz.server.wire.messages import parse
 from raftviz.server.wire.requests import Fork, HistoryPoint, Pause, Play, Save
-from raftviz.server.wire.serialize import encode_event, wire_event
+from raftviz.server.wire.serialize import encode_event
 from raftviz.simulation import PROTOCOLS, Simulation
 from tests.errors import is_error
 from tests.server.process import DEADLINE, Client, Server
-from tests.server.room_helpers import RoomHarness, lesson, sandbox
+from tests.server.room_helpers import RoomHarness, lesson, sandbox, wire
 
 Join = Callable[..., Client]
 
@@ -243,8 +242,7 @@ def test_viewer_can_save_a_session_and_open_it_in_a_new_room(join: Join) -> None
     assert fresh["room"] != opened["room"]
     assert fresh["session"]["replayed"] == {"differs": []}
     simulation = session.load(file).lines[0].simulation
-    events = simulation.events
-    assert fresh["events"] == [wire_event(event, lambda seq: events[seq - 1]) for event in events]
+    assert fresh["events"] == wire(simulation)
 
 
 @pytest.mark.parametrize(
@@ -389,7 +387,7 @@ def test_opening_serializes_only_the_events_that_the_client_gets(
     fork.run_to(14_000_000)
     file: Any = session.save(session.Session(lines, moment=session.Moment("b1", 1)))
     encode = MagicMock(wraps=encode_event)
-    monkeypatch.setattr(branches, "encode_event", encode)
+    monkeypatch.setattr("raftviz.server.wire.events.encode_event", encode)
     limits = Limits(events_without_snapshot=5_000, events_after_snapshot=500)
     start = replay_saved(file, served, limits)
     (active,) = start.others
@@ -397,10 +395,13 @@ def test_opening_serializes_only_the_events_that_the_client_gets(
     assert encode.call_count < 3_500 < 5_000 < active.last, "whole blocks of 1,000 are serialized"
     encode.reset_mock()
     active.sent = active.last
-    assert len(active.since(0, limits)["events"]) == 500 and not encode.called
+    assert len(active.since(0, limits)["events"]) == 500
+    assert encode.call_count <= 4_000, "the recap reads the blocks around the election and the last"
+    encode.reset_mock()
+    active.since(0, limits)
+    assert not encode.called
     for branch, run in ((start.branch, main), (active, fork)):
-        log = run.event_log
-        assert branch.encoded[2_500] == encode_event(log[2_500], lambda seq, log=log: log[seq - 1])
+        assert json.loads(branch.encoded[2_500]) == wire(run)[2_500]
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)

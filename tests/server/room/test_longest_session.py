@@ -15,10 +15,9 @@ import pytest
 from raftviz.server.core.limits import Limits
 from raftviz.server.room import branches, event_store
 from raftviz.server.wire.requests import Fork, HistoryPoint, Rename
-from raftviz.server.wire.serialize import encode_event
 from tests.conventions.files import ROOT
 from tests.server.process import Client
-from tests.server.room_helpers import RoomHarness, sandbox
+from tests.server.room_helpers import RoomHarness, sandbox, wire
 
 LIMITS = Limits()
 
@@ -109,9 +108,7 @@ def test_room_can_run_past_its_in_memory_event_limit() -> None:
         assert room.quota.events == 8_000
         first = room.active.encoded[0:3]
     assert [json.loads(each)["seq"] for each in first] == [1, 2, 3]
-    assert room.active.encoded[5_000] == encode_event(
-        room.active.simulation.events[5_000], lambda seq: room.active.simulation.events[seq - 1]
-    )
+    assert json.loads(room.active.encoded[5_000]) == wire(room.active.simulation)[5_000]
     earlier = room.active.before(room.active.last, LIMITS)
     assert len(earlier["events"]) == room.active.last - 1
     fork = harness.do({"crash": "node1"}, "main", 100)

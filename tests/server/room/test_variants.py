@@ -19,11 +19,11 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.variants import VariantCache
 from raftviz.server.wire.requests import Compare
-from raftviz.server.wire.serialize import wire_event
 from raftviz.simulation import Simulation
 from raftviz.variants import rule_set, under
 from tests.errors import is_error
 from tests.server.process import Client
+from tests.server.room_helpers import wire
 
 Join = Callable[..., Client]
 
@@ -70,10 +70,7 @@ def test_variant_matches_the_python_api() -> None:
     branch.collect()
     answer = request_variant(variants()[0], branch, "prevote")
     other = under(branch.simulation, rule_set("prevote").options, hold=True).simulation
-    events = other.events
-    assert answer["events"].decode() == json.loads(
-        json.dumps([wire_event(event, lambda seq: events[seq - 1]) for event in events])
-    )
+    assert answer["events"].decode() == wire(other)
     assert (answer["now"], answer["upto"]) == (other.now_us, branch.last)
 
 

@@ -12,16 +12,11 @@ from typing import Any
 import pytest
 
 from raftviz import lessons
-from raftviz.server.wire.serialize import wire_event
 from raftviz.simulation import Simulation
 from tests.server.process import Client, Server
+from tests.server.room_helpers import wire
 
 Join = Callable[..., Client]
-
-
-def wire(simulation: Simulation) -> list[dict[str, Any]]:
-    events = simulation.events
-    return [wire_event(event, lambda seq: events[seq - 1]) for event in events]
 
 
 @pytest.mark.parametrize("transport", ["websocket", "polling"])

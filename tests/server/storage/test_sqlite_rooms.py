@@ -5,7 +5,6 @@ from __future__ import annotations
 import itertools
 import random
 import sqlite3
-from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -14,7 +13,7 @@ import pytest
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
-from raftviz.server.room import branches, event_store
+from raftviz.server.room import event_store
 from raftviz.server.storage import Database
 from raftviz.server.storage.sqlite import SCHEMA_VERSION
 from raftviz.server.wire.requests import Assign, Do, EndDetour, Fork, HistoryPoint, Pause
@@ -100,11 +99,11 @@ def test_old_events_of_a_restored_room_are_encoded_lazily(
     stored.request(room, Do(WRITE, None))
     written: list[int] = []
 
-    def encode(event: Event, lookup: Callable[[int], Event]) -> str:
+    def encode(event: Event, *rest: Any) -> str:
         written.append(event.seq)
-        return encode_event(event, lookup)
+        return encode_event(event, *rest)
 
-    monkeypatch.setattr(branches, "encode_event", encode)
+    monkeypatch.setattr("raftviz.server.wire.events.encode_event", encode)
     again = stored.restart_after_kill(tmp_path / "next", events_without_snapshot=30).load(room.id)
     main = room.branches.get("main")
     assert main.last > 150
