@@ -171,7 +171,8 @@ def test_suggested_partition_pauses_before_a_zab_leader_steps_down(open_room: Op
     room.press("Split the network")
     room.wait_for("!model.playing && model.marks.some(mark => mark.kind === 'cut')")
     room.page.locator("#suggestion[data-move='stranded'] button").first.click()
-    expect(room.page.locator("#suggestion[data-move='quorum'] strong")).to_contain_text("y=2")
+    expect(room.page.locator("#suggestion[data-move='quorum']")).to_be_visible()
+    assert room.model("events.some((each) => each.data.request?.key === 'y')")
 
 
 def test_paxos_starts_over_once_a_value_is_chosen(open_room: Open) -> None:

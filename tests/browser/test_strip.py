@@ -5,54 +5,83 @@ from __future__ import annotations
 from collections.abc import Callable
 
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import BrowserContext, expect
 
-from tests.browser.room import Room
+from tests.browser.projector import dispatch
+from tests.browser.room import Room, leader_of
+from tests.server.process import Server
 
-MAX_HEIGHTS = {(1366, 650): 56, (1024, 700): 110, (390, 664): 126, (844, 390): 62}
+MAX_HEIGHTS = {(1366, 650): 66, (1024, 700): 120, (390, 664): 126, (844, 390): 62}
 """The height that the strip may take, px, by the size of the window."""
 
-FAULTS = """() => {
+MAX_PROJECTED_HEIGHTS = {(1280, 720): 112, (1920, 1080): 162}
+
+MEASURE = """async () => {
   const find = (selector) => document.querySelector(selector);
   const box = (selector) => find(selector).getBoundingClientRect();
   const isInside = (inner, outer) =>
     inner.top >= outer.top - 1.5 && inner.bottom <= outer.bottom + 1.5 && inner.right <= outer.right + 1;
-  const parts = ['.caption-last', '#suggestion > p', '#suggestion > button', '#legend'];
-  const faults = parts.filter((part) => !isInside(box(part), box('.stage-foot')));
-  const words = find('.caption-label + span');
-  const headline = new Range();
-  const end = [...words.childNodes].find((each) => each.textContent.includes('.'));
-  headline.setStart(words, 0);
-  headline.setEnd(end, 1);
-  if (!isInside(headline.getBoundingClientRect(), box('.caption-now'))) faults.push('headline');
-  if (box('.caption-last').height < 14) faults.push('last');
-  if (box('.stage-foot').bottom > innerHeight) faults.push('window');
-  return faults;
+  const isWhole = (part) =>
+    find(part).scrollHeight <= find(part).clientHeight + 2 && isInside(box(part), box('.stage-foot'));
+  const parts = ['.caption-last button > span', '#suggestion > p', '#suggestion > button', '#legend'];
+  const [heights, faults, losses] = [new Set(), [], []];
+  for (const { seq } of raftviz.model().moments) {
+    raftviz.seekSeq(seq);
+    await raftviz.settled();
+    heights.add(box('.stage-foot').height);
+    losses.push(find('.caption-last strong').textContent);
+    faults.push(...parts.filter((part) => box(part).width && !isWhole(part)).map((part) => find(part).textContent));
+    if (box('.stage-foot').bottom > innerHeight) faults.push('window');
+  }
+  return { heights: [...heights], faults, hasLoss: losses.some(Boolean) };
 }"""
-"""Script that lists the parts of the strip that are cut off."""
+"""Script that visits every moment, and lists the strip's heights and the texts that are cut off."""
 
 
-@pytest.mark.parametrize("nodes", [5, 9])
-def test_strip_keeps_its_height_and_shows_its_headline(
-    open_room: Callable[..., Room], nodes: int
+def play_split_brain_and_crash(room: Room) -> None:
+    """Lose a write in a partition, and then crash a leader before it can commit another."""
+    room.do("advance: 1000", "write: {key: 'x', value: 1}", "advance: 200")
+    room.do(
+        f"split: [2, {room.model('nodes.length') - 2}]",
+        f"write: {{key: 'y', value: 2, to: '{leader_of(room)}'}}",
+        "advance: 600",
+        "heal: true",
+        "advance: 200",
+        "write: {key: 'z', value: 3}",
+        "advance: 200",
+    )
+    leader = leader_of(room)
+    room.do("write: {key: 'x', value: 4}", f"crash: '{leader}'", "advance: 600")
+    room.do(f"restart: '{leader}'", "advance: 200", "write: {key: 'y', value: 5}", "advance: 200")
+
+
+@pytest.mark.parametrize(("nodes", "language"), [(5, "en"), (5, "zh"), (9, "en")])
+def test_strip_keeps_its_height_and_shows_every_moment_whole(
+    context: Callable[..., BrowserContext], server: Server, nodes: int, language: str
 ) -> None:
-    room = open_room(f"/sandbox?nodes={nodes}&seed=1")
-    strip = room.page.locator(".stage-foot")
-    heights: dict[tuple[int, int], float] = {}
-    for commands in (
-        ["advance: 1000", "write: {key: 'x', value: 1}", "advance: 100"],
-        [f"split: [2, {nodes - 2}]"],
-        ["advance: 1000", "write: {key: 'y', value: 2}", "advance: 100"],
-    ):
-        room.do(*commands)
-        room.page.evaluate("raftviz.seekSeq(raftviz.last)")
-        expect(room.page.locator(".caption-now")).to_be_visible()
-        for size, limit in MAX_HEIGHTS.items():
+    room = Room(context().new_page())
+    room.page.goto(f"{server.url}/sandbox?nodes={nodes}&seed=7&play=no&lang={language}")
+    room.wait_for("model.connection === 'open' && model.situation")
+    room.wait_until_loaded()
+    play_split_brain_and_crash(room)
+    for limits in (MAX_HEIGHTS, MAX_PROJECTED_HEIGHTS):
+        if limits is MAX_PROJECTED_HEIGHTS:
+            dispatch(room, "project", on=True)
+            room.wait_for("model.classroom.projecting && document.querySelector('.projector-foot')")
+        for size, limit in limits.items():
             room.resize(*size)
-            box = strip.bounding_box()
-            assert box
-            assert box["height"] == heights.setdefault(size, box["height"]) <= limit, size
-            assert room.page.evaluate(FAULTS) == [], size
+            found = room.evaluate(MEASURE)
+            assert found["faults"] == [], size
+            assert found["heights"] == [min(*found["heights"], limit)], size
+            assert found["hasLoss"], size
+
+
+def test_phone_has_the_legend_in_the_strips_menu(open_room: Callable[..., Room]) -> None:
+    room = open_room("/sandbox")
+    room.resize(390, 664)
+    expect(room.page.locator("#legend")).to_be_hidden()
+    room.page.locator("#caption-more").click()
+    expect(room.page.locator("#caption-more-menu .legend")).to_be_in_viewport(ratio=1)
 
 
 def test_phone_shows_the_strip_on_a_lessons_branch_and_beside_inspect(

@@ -151,7 +151,7 @@ def test_election_and_waiting_write_are_answered_in_one_sentence(open_room: Open
     expect(answer).not_to_contain_text("y = 2")
 
 
-def test_w_asks_about_the_cluster_and_the_menu_of_last_about_its_event(open_room: Open) -> None:
+def test_w_and_now_ask_about_the_cluster_and_last_about_its_moment(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1&play=no")
     caption = room.page.locator(".caption-event")
     for command in ("advance: 1000", "crash: 'leader'", "advance: 1000"):
@@ -164,22 +164,26 @@ def test_w_asks_about_the_cluster_and_the_menu_of_last_about_its_event(open_room
     room.page.keyboard.press("w")
     assert room.model("question.kind") == "all"
 
-    elected = room.model("events.findLast((each) => each.data.to === 'leader').seq")
-    room.page.evaluate("(seq) => raftviz.seekSeq(seq)", elected)
+    moment = room.model("moments[0]")
+    about = moment["about"]
+    room.page.evaluate("(seq) => raftviz.seekSeq(seq)", moment["seq"])
     expect(caption).not_to_have_text(situation)
     room.page.locator(".caption-last").click(button="right")
     room.page.get_by_role("menuitem", name="Why?").click()
-    assert room.model("question") == {"kind": "event", "seq": elected}
+    assert room.model("question") == {"kind": "event", "seq": about}
 
-    caption.press("Enter")
-    assert room.model("question.kind") == "all"
+    for line, kind in (("now", "all"), ("last", "event"), ("now", "all")):
+        room.page.locator(f".caption-{line} button").press("Enter")
+        assert room.model("question.kind") == kind
     room.page.get_by_role("button", name="Show the full text").press("Enter")
-    expect(room.page.locator("[data-line=now]")).to_be_focused()
+    expect(room.page.locator("[data-line=last]")).to_be_focused()
     room.page.keyboard.press("ArrowDown")
+    expect(room.page.locator("[data-line=now]")).to_be_focused()
+    room.page.keyboard.press("ArrowUp")
     last = room.page.locator(".caption-last").get_attribute("title")
     expect(room.page.locator(":focus")).to_contain_text(str(last))
     room.page.keyboard.press("Enter")
-    assert room.model("question") == {"kind": "event", "seq": elected}
+    assert room.model("question") == {"kind": "event", "seq": about}
 
 
 def test_projected_answer_closes_without_ending_the_presentation(open_room: Open) -> None:

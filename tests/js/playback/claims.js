@@ -103,8 +103,6 @@ const CLAIMS = {
   'waits.leader.alone': leadsMinority,
   'waits.leader.superseded': leads,
   'waits.leader.timer': (facts, { node }) => !node || facts.hasQuorum(node[0]),
-  'suggest.answer.lacks': leads,
-  'suggest.answer.in_flight': isDown,
   'suggest.crash': leads,
   'suggest.quorum': leadsQuorum,
   'suggest.restart': isDown,

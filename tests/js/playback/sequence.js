@@ -1,6 +1,7 @@
 // Presses a sandbox's buttons in a seeded order while it plays, and records what each page shows in each frame.
 
 import { t } from '../../../static/js/lib/i18n.js';
+import { latestMoment, momentText } from '../../../static/js/lib/moments.js';
 import { parseTopic } from '../../../static/js/lib/why_topic.js';
 import { useHappyDom } from '../happy_dom.js';
 import { seededRandom } from '../recorded.js';
@@ -34,24 +35,18 @@ function textOf(node) {
 
 const shownText = (element) => (element && isShown(element) ? textOf(element).trim() : '');
 
-/** The kinds of event that Last must not miss. */
-const NOTABLE = ['crashed', 'restarted', 'role_changed'];
-
-/** Reads Last, with the event that it is about and the latest notable event at the cursor. */
-function readLast(line, { seq, origin, event, explain }) {
+/** Reads Last, with the event that it is about and the latest moment at the cursor. */
+function readLast(line, model) {
+  const { origin, event, explain } = model;
   const topic = line.getAttribute('data-ask');
-  const describe = (at) => ({
-    seq: at,
-    kind: event(at)?.kind,
-    time: event(at)?.time,
-    text: event(at) && explain(event(at))?.text,
-  });
-  let notable = seq;
-  while (event(notable) && !NOTABLE.includes(event(notable).kind)) notable -= 1;
+  const moment = latestMoment(model);
+  const about = topic ? parseTopic(topic)[1] : null;
+  const textAt = (seq) => (seq === moment?.about ? momentText(model, moment.say) : explain(event(seq))?.text);
+  const describe = (seq) => ({ seq, kind: event(seq)?.kind, time: event(seq)?.time, text: event(seq) && textAt(seq) });
   return {
     text: shownText(line),
-    told: topic ? describe(parseTopic(topic)[1]) : null,
-    notable: event(notable) && notable > origin.seq ? describe(notable) : null,
+    told: about && describe(about),
+    notable: moment?.seq > origin.seq ? describe(moment.about) : null,
   };
 }
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { t } from '../../../static/js/lib/i18n.js';
+import { latestMoment, momentText } from '../../../static/js/lib/moments.js';
 import { parseTopic } from '../../../static/js/lib/why_topic.js';
 import { createPhrases } from '../../../static/js/ui/phrases.js';
 import { createCaption } from '../../../static/js/views/strip/caption.js';
@@ -12,13 +13,15 @@ import { openRoom } from '../room_page.js';
 const SECOND = { advance: 1000 };
 const LIVE = { playing: true, live: true };
 const explain = createPhrases(PHRASES.en);
+const textOf = (say) => momentText({ explain }, say);
 
 /** Opens a sandbox with a leader. `show` draws the caption, with other values for some fields of the model. */
 async function openCaption(protocol = 'raft') {
   const room = await openRoom({ sandbox: { nodes: 3, seed: 1, protocol } });
   await room.run(SECOND);
   const root = document.createElement('div');
-  const caption = createCaption(root, () => {});
+  const asked = [];
+  const caption = createCaption(root, ({ about }) => asked.push(parseTopic(about)));
   let previous = null;
 
   function show(fields = {}) {
@@ -29,7 +32,7 @@ async function openCaption(protocol = 'raft') {
     return { now, last, topic: parseTopic(root.querySelector('.caption-event').dataset.ask)[0] };
   }
   const follower = room.model().nodes.find((id) => id !== room.model().situation.leader);
-  return { room, root, show, follower };
+  return { room, root, show, follower, asked };
 }
 
 for (const protocol of ['raft', 'multi-paxos', 'zab']) {
@@ -57,14 +60,48 @@ test('on the projector, Now names an old leader beside the new one', async () =>
   assert.ok(!show().now.includes(oldLeader));
 });
 
-test('Last is the latest notable event during playback, and the step at a paused cursor', async () => {
+test('Last is the latest moment during playback, and the step at a paused cursor', async () => {
   const { room, show, follower } = await openCaption();
   await room.run({ crash: follower }, SECOND);
   assert.equal(show().last, stepText({ ...room.model(), explain }).text);
-  assert.equal(show(LIVE).last, explain(room.model().events.find(({ kind }) => kind === 'crashed')).text);
+  assert.equal(show(LIVE).last, textOf(latestMoment(room.model()).say));
 });
 
-test('a step stays while the cursor moves to the next one, until a notable event', async () => {
+test('a step that has a moment is told by it', async () => {
+  const { room, show } = await openCaption();
+  for (const { seq, say } of room.model().moments) {
+    await room.seekSeq(seq);
+    assert.equal(show().last, textOf(say));
+  }
+});
+
+test('a click on Last asks about its moment or step, and a click on Now about the situation', async () => {
+  const { room, root, show, asked } = await openCaption();
+  const click = (name) => root.querySelector(`.caption-${name} button`).click();
+  show(LIVE);
+  click('last');
+  click('now');
+  show();
+  click('last');
+  const step = stepText({ ...room.model(), explain });
+  assert.deepEqual(asked, [['event', latestMoment(room.model()).about], ['all'], ['event', step.seq]]);
+});
+
+test('a lost entry stays beside later moments and steps until the next action', async () => {
+  const { room, show, follower } = await openCaption();
+  const write = (key, to) => ({ write: { key, value: 1, client: key, ...(to && { to }) } });
+  const { leader } = room.model().situation;
+  await room.run({ isolate: leader }, write('y', leader), SECOND, { heal: true }, SECOND, write('z'), SECOND);
+  const lost = room.model().moments.find(({ loss }) => loss);
+  assert.equal(show(LIVE).last, `${textOf(lost.loss)} ${textOf(latestMoment(room.model()).say)}`);
+  assert.ok(show().last.startsWith(textOf(lost.loss)));
+  await room.seekSeq(lost.seq);
+  assert.equal(show().last, textOf(lost.say));
+  await room.run({ crash: follower });
+  assert.ok(!show(LIVE).last.includes(textOf(lost.loss)));
+});
+
+test('a step stays while the cursor moves to the next one, until a moment', async () => {
   const { room, show, follower } = await openCaption();
   const { last } = show();
   await room.run({ step: 1 });

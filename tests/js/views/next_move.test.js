@@ -44,9 +44,7 @@ for (const [protocol, tour] of Object.entries(TOURS)) {
         click();
         assert.equal(shownMove(), name, 'a click that was meant for the previous suggestion is ignored');
       }
-      // "Now" answers the questions about a partition and a crash.
-      const isAnswered = tour === TOUR && !['write', 'stranded', 'lost', 'restart'].includes(name);
-      assert.equal(texts('#suggestion > strong')[0] !== '', isAnswered, name);
+      assert.equal(document.getElementById('suggestion').dataset.announce, texts('#suggestion > p')[0]);
       mock.timers.tick(ENDING_GUARD_TIME);
       click();
       await room.run({ advance: name === 'crash' ? 600 : 1 });

@@ -9,7 +9,6 @@ import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { createModel, createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
-import { lastAnswer } from '../../../static/js/views/strip/last_answer.js';
 import { moveTexts, nextMove } from '../../../static/js/views/strip/next_move.js';
 import { leaderOf } from '../../../static/js/views/parts/roles.js';
 import { request } from '../room_page.js';
@@ -139,7 +138,6 @@ test('one more write commits an old entry that the new leader holds, and nothing
   await run(...move.commands);
   assert.equal((await next()).name, 'partition');
   assert.equal(model().view.nodes[to].stateMachine.w, 0);
-  assert.equal(lastAnswer(model()).params.earlier, 'w=0');
 });
 
 test('a write that its client retries is not reported as lost', async () => {
@@ -156,48 +154,44 @@ test('a write that its client retries is not reported as lost', async () => {
   }
 });
 
-/** Opens a sandbox with a leader. `follow` expects an answer and a move, makes the move, and returns both. */
+/** Opens a sandbox with a leader. `follow` expects a move, makes it, and returns it. */
 async function openDialogue(protocol, seed, nodes = 5) {
   const sandbox = await openSandbox({ protocol, nodes, seed });
   await sandbox.run({ run_until: { leader: true } }, { advance: 100 });
 
-  async function follow(answers, name, dismissed) {
+  async function follow(name, dismissed) {
     const move = await sandbox.next(dismissed);
-    const answer = lastAnswer(sandbox.model());
     assert.equal(move.name, name);
-    if (answers) assert.ok(answers.includes(answer?.name), `${answer?.name} before ${name}`);
     await sandbox.run(...move.commands);
-    return { move, ...answer?.params };
+    return move;
   }
 
-  await follow(null, 'write');
+  await follow('write');
   return { ...sandbox, follow };
 }
 
 for (const protocol of ['raft', 'multipaxos', 'zab']) {
-  test(`each question is answered when the next one appears in ${protocol}`, () =>
+  test(`the suggestions lead through a partition and a crash in ${protocol}`, () =>
     forEachSeed(async (seed) => {
       const nodes = seed % 2 === 0 ? 5 : 3;
       const { model, follow } = await openDialogue(protocol, seed, nodes);
-      const first = await follow(['ok'], 'partition');
-      assert.deepEqual([first.entry, first.move.pauses], ['x=1', protocol === 'zab']);
-      const { move: cutOff } = await follow(null, 'stranded');
+      const first = await follow('partition');
+      assert.deepEqual([first.pauses, outcomesOf(model(), 'x')], [protocol === 'zab', ['ok']]);
+      const cutOff = await follow('stranded');
       const { side } = model().situation;
       assert.ok(side.every((id) => model().view.links[`${cutOff.node}>${id}`].cut));
       assert.equal(side.length, (nodes + 1) / 2);
-      const stranded = await follow(['waiting', 'uncommitted'], 'quorum');
-      assert.deepEqual([stranded.entry, stranded.count, stranded.of], ['y=2', (nodes - 1) / 2, nodes]);
-      assert.equal((await follow(['ok', 'both'], 'heal')).entry, 'z=3');
+      await follow('quorum');
+      await follow('heal');
       assert.deepEqual(outcomesOf(model(), 'z'), ['ok']);
-      const { move: ending } = await follow(null, 'lost');
+      const ending = await follow('lost');
       assert.deepEqual(ending.params, { entry: 'y=2', replacement: 'z=3' });
-      const { move: crash } = await follow(['agreed'], 'crash', ending.request);
-      await follow(null, 'restart');
+      const crash = await follow('crash', ending.request);
+      await follow('restart');
       assert.notEqual(leaderOf(model()) ?? crash.node, crash.node);
       // The crashed leader may have been the only node to know that z=3 is committed.
       const isKnown = protocol !== 'raft' || model().view.nodes[leaderOf(model())].commitIndex === 2;
-      const kept = await follow(['kept'], isKnown ? 'partition' : 'resolve');
-      assert.deepEqual([kept.node, kept.count], [crash.node, 2]);
+      await follow(isKnown ? 'partition' : 'resolve');
       assert.ok(!outcomesOf(model(), 'y').includes('ok'));
     }));
 
@@ -207,13 +201,11 @@ for (const protocol of ['raft', 'multipaxos', 'zab']) {
       const crash = leaderOf(model());
       await run({ advance: 200 }, { write: { key: 'y', value: 2 } }, { crash });
       assert.equal(nextMove({ ...model(), live: true }, null).name, 'watch.election');
-      const sent = await follow(['in_flight'], 'drop');
-      assert.deepEqual([sent.node, sent.entry], [crash, 'y=2']);
+      assert.equal((await follow('drop')).node, crash);
       await run({ run_until: { leader: true } }, { advance: 50 });
-      assert.equal(lastAnswer(model()).name, 'lacks');
       await run({ write: { key: 'z', value: 3 } });
-      await follow(['ok'], 'restart');
-      assert.deepEqual((await follow(null, 'lost')).move.params, { entry: 'y=2', replacement: 'z=3' });
+      await follow('restart');
+      assert.deepEqual((await follow('lost')).params, { entry: 'y=2', replacement: 'z=3' });
     }));
 }
 
@@ -221,25 +213,13 @@ test('messages that cannot arrive are not offered for dropping', async () => {
   const { model, run } = await openDialogue('raft', 1);
   const crash = leaderOf(model());
   await run({ advance: 100 }, { isolate: crash }, { write: { key: 'y', value: 2 } }, { crash });
-  assert.equal(lastAnswer(model()), null);
+  assert.notEqual(nextMove(model(), null).name, 'drop');
 });
 
-test('a restarted node is not said to have kept an entry that never reached its disk', async () => {
-  const { model, run } = await openDialogue('raft', 1);
-  const node = leaderOf(model());
-  await run({ advance: 100 }, { pause: { disk: node } }, { write: { key: 'y', value: 2 } });
-  await run({ crash: node }, { restart: node });
-  assert.equal(lastAnswer(model()).params.count, 1);
-  const view = { ...model().view, options: { rules: { restart_log: '0' } } };
-  assert.equal(lastAnswer({ ...model(), view }), null, 'or what a changed rule may have deleted');
-});
-
-test('an even split has no quorum, and logs that still differ are not said to agree', async () => {
+test('an even split has no quorum', async () => {
   const { model, run } = await openDialogue('raft', 1, 4);
   await run({ advance: 100 }, { split: [2, 2] });
   assert.equal(model().situation.outlook, 'blocked');
-  await run({ write: { key: 'y', value: 2 } }, { heal: true });
-  assert.equal(lastAnswer(model()), null);
 });
 
 test('a duel is followed by its winner, which a later proposal does not change', () =>
@@ -254,12 +234,3 @@ test('a duel is followed by its winner, which a later proposal does not change',
     await run({ advance: 1000 });
     assert.deepEqual(new Set(logsOf(model())), new Set([params.value]));
   }));
-
-test('copies are not counted after a violation, or once a snapshot hides one', async () => {
-  const { model, run } = await openDialogue('raft', 1);
-  await run({ advance: 200 });
-  assert.equal(lastAnswer(model()).params.count, 5);
-  assert.equal(lastAnswer({ ...model(), violation: {} }), null);
-  await run({ snapshot: model().nodes.find((id) => id !== leaderOf(model())) });
-  assert.equal(lastAnswer(model()), null);
-});

@@ -1,8 +1,6 @@
-/** Queries on the user's actions and the faults that they left, for the suggestion's questions and answers. */
+/** Queries on the user's actions and the faults that they left, for the suggestion's questions. */
 
 import { entryLabel } from '../../lib/format.js';
-import { votersOf } from '../../lib/quorums.js';
-import { currentConfiguration } from './roles.js';
 
 /** @import { Mark, Model } from '../../types.js' */
 
@@ -18,9 +16,6 @@ export function writeBeforeCrash(model) {
   const mark = latestAction({ ...model, seq: (latestMark(model, ['crash'])?.seq ?? 0) - 1 });
   return mark?.kind === 'write' ? [mark] : [];
 }
-
-/** Returns the voting members, also in a protocol without configurations. @param {Model} model */
-export const votingOf = (model) => currentConfiguration(model) ?? { members: votersOf(model), old: [] };
 
 /**
  * Finds an entry that a crashed node sent, and that can still reach a running node.

@@ -17,7 +17,7 @@ import { entryAt } from '../../lib/log.js';
 const MAX_APPEND_DISTANCE = 5;
 
 /** @param {Model} model @param {WireEvent} request @returns {Entry|null} The entry that the request added to a log. */
-export function entryFor({ event }, request) {
+function entryFor({ event }, request) {
   for (let seq = request.seq + 1; seq <= request.seq + MAX_APPEND_DISTANCE; seq += 1) {
     const each = event(seq);
     if (each?.cause === request.seq && each.data.why === 'client' && each.data.entry) return each.data.entry;

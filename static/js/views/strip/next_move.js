@@ -9,7 +9,6 @@ import { t } from '../../lib/i18n.js';
 import { entryAt } from '../../lib/log.js';
 import { hasLeaders, hasLog, isLeading, protocolText, termText } from '../../lib/protocol.js';
 import { hasElectionQuorum } from '../parts/election_quorum.js';
-import { lastAnswer } from './last_answer.js';
 import { findLostWrite } from './lost_write.js';
 import {
   canStartOver,
@@ -290,16 +289,6 @@ export function nextMove(model, chosen, dismissed = 0) {
   const moves = chosen ? decidedMoves(model, chosen) : candidateMoves(model);
   const isAllowed = (/** @type {Command} */ command) => Object.keys(command).every(model.may);
   return moves.find((move) => move && move.request !== dismissed && move.commands.every(isAllowed)) || null;
-}
-
-/**
- * Returns the answer to show before a move's question; empty if the move is the answer, or is to watch for it.
- * @param {Move} move
- * @param {Model} model
- */
-export function answerText({ name }, model) {
-  const answer = name !== 'lost' && name !== 'watch.reply' && lastAnswer(model);
-  return answer ? t(`suggest.answer.${answer.name}`, answer.params) : '';
 }
 
 /**

@@ -1,4 +1,4 @@
-/** The strip's suggestion: the answer to its last question, a new one, and the move that answers it. */
+/** The strip's suggestion: a question, and the move that answers it. */
 
 import { createChosenValue } from '../../lib/chosen_value.js';
 import { attr, createButton, firstClickOnly, hide, html, text } from '../../lib/dom.js';
@@ -6,9 +6,8 @@ import { t } from '../../lib/i18n.js';
 import { showsRules } from '../../lib/rule_editing.js';
 import { readStored, tabStorage, writeStored } from '../../lib/storage.js';
 import { iconButton } from '../parts/icons.js';
-import { answerText, moveTexts, nextMove } from './next_move.js';
+import { moveTexts, nextMove } from './next_move.js';
 import { requestCount } from '../parts/quick_commands.js';
-import { requestText } from '../parts/request_text.js';
 
 /** @import { Model } from '../../types.js' */
 
@@ -28,20 +27,8 @@ const isExploring = ({ session, role, nodes, compare, guess, observer }) =>
   !(session.lesson || session.challenge || session.program || compare || guess || observer) &&
   !('recorded' in document.body.dataset);
 
-/** Names the requests that are still waiting, which no event reports. @param {Model} model */
-const waitingLines = ({ view }) =>
-  Object.values(view.clients)
-    .filter(({ outcome }) => outcome === 'waiting')
-    .map((client) => t('announce.waiting', { request: requestText(client) }));
-
-/** Sets a text that may be cut off, with a tooltip that has all of it. @param {Element} element @param {string} words */
-function showText(element, words) {
-  text(element, words);
-  attr(element, 'title', words);
-}
-
 /**
- * Creates the strip's suggestion. The announcer reads its `data-announce` after the events that led to it.
+ * Creates the strip's suggestion. The announcer reads its `data-announce` after the moments that led to it.
  * @param {HTMLElement} root
  * @param {import('../../types.js').Dispatch} dispatch
  * @returns {import('../../types.js').ViewPart}
@@ -61,14 +48,12 @@ export function createSuggestion(root, dispatch) {
   let shown;
   const chosenValue = createChosenValue();
 
-  const answer = html('strong');
   const question = html('p');
-  const ballots = html('small', { hidden: true });
   const button = createButton('', firstClickOnly(makeMove));
   const close = iconButton(t('suggest.dismiss'), 'close', dismiss, { class: 'icon plain' });
   attr(root, 'role', 'group');
   attr(root, 'aria-label', t('suggest.title'));
-  root.append(answer, question, ballots, button, close);
+  root.append(question, button, close);
 
   function makeMove() {
     if (!move || isSent) return;
@@ -107,17 +92,13 @@ export function createSuggestion(root, dispatch) {
       return;
     }
     const texts = moveTexts(move, model);
-    const outcome = answerText(move, model);
-    const lines = [...(move.name === 'heal' ? waitingLines(model) : []), outcome, texts.question];
-    attr(root, 'data-announce', lines.filter(Boolean).join('\n'));
+    attr(root, 'data-announce', texts.question);
     attr(root, 'data-move', move.name);
-    showText(answer, outcome);
-    showText(question, texts.question);
+    text(question, texts.question);
+    attr(question, 'title', oneDecision && owned ? `${texts.question}\n${t('suggest.ballots')}` : texts.question);
     text(button, texts.label);
     // Unlike `disabled`, this keeps the keyboard focus for the next move.
     attr(button, 'aria-disabled', move.watches && model.playing ? 'true' : null);
-    hide(ballots, !(oneDecision && owned) || outcome !== '');
-    showText(ballots, t('suggest.ballots'));
   }
 
   function dismiss() {

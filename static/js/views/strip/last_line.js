@@ -1,0 +1,81 @@
+/** Chooses the words of "Last": the latest moment of the story, or the step that the user has just taken. */
+
+import { lostMoments, momentsAt, momentText } from '../../lib/moments.js';
+import { withOutput } from '../../lib/program.js';
+import { findStep } from '../../lib/steps.js';
+import { stepText } from './last_step.js';
+
+/** @import { Model, StoryMoment } from '../../types.js' */
+
+/**
+ * @typedef {object} Last
+ * @property {string} text
+ * @property {number} seq The event to ask Why? about.
+ * @property {string} [output] What a lab program printed.
+ * @property {StoryMoment} [moment]
+ */
+
+/**
+ * Returns whether a moment is about a command that the page sent by itself, in a challenge or a guided experiment.
+ * @param {Model} model
+ * @param {StoryMoment} moment
+ */
+function isUnasked({ event, session, screen }, { about }) {
+  const command = event(about)?.data.command ?? {};
+  return 'settle' in command ? session.challenge || screen.responds : 'heartbeat' in command && screen.responds;
+}
+
+/** Adds what a lab program printed, which is quoted beside its input. @param {Model} model @param {Last} last */
+function addOutput(model, last) {
+  const about = model.event(last.seq);
+  if (!about) return last;
+  const { event, output } = withOutput(model, about);
+  return { ...last, output, ...(event !== about && { text: model.explain(event)?.text ?? '', seq: event.seq }) };
+}
+
+/** @param {Model} model @param {StoryMoment} moment @returns {Last} */
+const describeMoment = (model, moment) =>
+  addOutput(model, { text: momentText(model, moment.say), seq: moment.about, moment });
+
+/**
+ * Describes the step at the cursor, by its moment if it has one.
+ * @param {Model} model
+ * @param {StoryMoment|undefined} moment The latest one.
+ * @returns {Last|null}
+ */
+function describeStep(model, moment) {
+  if (moment && moment.seq >= (findStep(model, model.seq, -1)?.start ?? 0)) return describeMoment(model, moment);
+  const step = stepText(model);
+  return step && addOutput(model, step);
+}
+
+/**
+ * Creates the function that returns the words of "Last". A step stays while the cursor moves on to the next one, unless
+ * a moment follows.
+ * @returns {(model: Model) => Last|null}
+ */
+export function createLastLine() {
+  /** Where the latest step came to rest. @type {{branch: string, seq: number, words: Last|null}|null} */
+  let stop = null;
+  return (model) => {
+    const { playing, branch, seq, origin, session } = model;
+    const moment = momentsAt(model).findLast((each) => each.seq > origin.seq && !isUnasked(model, each));
+    // A challenge has no steps: it shows the outcome of each move.
+    const isStepping = !model.live && !session.challenge;
+    if (!isStepping || stop?.branch !== branch || stop.seq > seq) stop = null;
+    if (isStepping && !playing && seq > origin.seq) stop = { branch, seq, words: describeStep(model, moment) };
+    if (stop?.words && stop.seq >= (moment?.seq ?? 0)) return stop.words;
+    return moment ? describeMoment(model, moment) : null;
+  };
+}
+
+/**
+ * Returns the short sentences about the entries lost since the user's last action, unless "Last" itself tells of them.
+ * @param {Model} model
+ * @param {Last} last
+ * @returns {string}
+ */
+export function lossText(model, last) {
+  const others = lostMoments(model).filter(({ seq }) => seq > model.origin.seq && seq !== last.moment?.seq);
+  return [...new Set(others.map(({ loss }) => loss && momentText(model, loss)))].join(' ');
+}
