@@ -15,6 +15,7 @@ from raftviz import lessons
 from raftviz.cli import main
 from raftviz.server.room.diagnosis import serialize_wait
 from raftviz.session import Moment, SavedBranch, Session, dumps
+from tests.server.room_helpers import wire
 
 Capture = pytest.CaptureFixture[str]
 
@@ -62,6 +63,7 @@ def test_exported_page_is_self_contained(capsys: Capture) -> None:
     run = lessons.run(lessons.find("partition"))
     opened = recorded(page)["open"]
     assert [event["seq"] for event in opened["events"]] == [e.seq for e in run.simulation.events]
+    assert opened["events"] == wire(run.simulation), "with their moments"
     assert opened["role"] == "viewer"
     assert "token" not in opened
 

@@ -6,6 +6,7 @@ import pytest
 
 from raftviz import Simulation, lessons
 from raftviz.lessons.execution import waits
+from tests.server.room_helpers import lost_write
 
 ACTIONS = (
     ({"write": {"key": "x", "value": 1}}, 117_932),
@@ -65,7 +66,25 @@ def test_manual_run_settles_and_omits_idle_time() -> None:
     simulation.run_to(917_932)
     start, election = record(simulation).steps
     assert (start.do, election.do) == ((), ({"timeout": "node1"}, {"settle": True}))
-    assert "node1 has votes from a majority" in election.say
+    assert simulation.story()[-1].text in election.say
+
+
+@pytest.mark.parametrize("lang", ["en", "zh"])
+def test_step_tells_its_moments_in_order_including_a_lost_entry(lang: str) -> None:
+    simulation = lost_write()
+    last = lessons.loads(lessons.recorded(simulation, "a", lang=lang), "a.yaml").steps[-1]
+    action = simulation.last_action(len(simulation.events))
+    told = [moment for moment in simulation.story() if moment.seq >= action]
+    assert any(moment.loss for moment in told)
+    assert last.say.strip() == " ".join(moment.localize(lang) for moment in told)
+
+
+def test_long_step_keeps_a_lost_entry(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("raftviz.lessons.execution.record._MAX_MOMENTS", 1)
+    simulation = lost_write()
+    assert record(simulation).steps[-1].say.strip() in [
+        moment.text for moment in simulation.story() if moment.loss
+    ]
 
 
 def test_waits_stay_exact_beyond_the_budget(monkeypatch: pytest.MonkeyPatch) -> None:

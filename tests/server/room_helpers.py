@@ -157,6 +157,29 @@ def wire(simulation: Simulation) -> list[dict[str, Any]]:
     return found
 
 
+LOST_WRITE: tuple[dict[str, Any], ...] = (
+    {"advance": 500},
+    {"write": {"key": "x", "value": 1}},
+    {"advance": 200},
+    {"partition": [["node1", "node3"], ["node2", "node4", "node5"]]},
+    {"write": {"key": "y", "value": 2, "to": "node3"}},
+    {"advance": 800},
+    {"heal": True},
+    {"advance": 200},
+    {"write": {"key": "z", "value": 3}},
+    {"advance": 200},
+)
+"""Commands after which five nodes with seed 7 have lost y=2, since the last action."""
+
+
+def lost_write() -> Simulation:
+    """Return the run of `LOST_WRITE`."""
+    simulation = Simulation(nodes=5, seed=7, timers="auto")
+    for command in LOST_WRITE:
+        simulation.do(command)
+    return simulation
+
+
 def best_solution(challenge: str = "two-leaders") -> dict[str, Any]:
     return dict(challenges.best_solution(challenges.builtin()[challenge]).to_json())
 

@@ -333,7 +333,9 @@ class _Recorder:
         sentences: dict[str, int] = {}
         for moment in sorted(step.moments, key=_importance, reverse=True):
             sentence = moment.localize(self._lang)
-            if len(sentences) < _MAX_MOMENTS and _as_title(sentence) != step.title:
+            # An action's own narration only spells out its title.
+            start = _as_title(sentence)[: len(step.title) if moment.kind == "event" else None]
+            if len(sentences) < _MAX_MOMENTS and start != step.title:
                 sentences.setdefault(sentence, moment.seq)
         return " ".join(sorted(sentences, key=sentences.__getitem__))
 

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from raftviz.practice.question import Proof
-from raftviz.server.room.branches import Branch
 from raftviz.server.room.start import describe_session
-from raftviz.server.wire.serialize import Encoded
+from raftviz.server.wire.serialize import Encoded, encode_event
 from raftviz.simulation import Simulation
 
 
@@ -23,11 +22,10 @@ def record_proof(proof: Proof) -> dict[str, object]:
 def record_run(simulation: Simulation, start: int) -> dict[str, object]:
     """Release a simulation, and return it in the format of a lesson's run, which has no language.
 
-    Playback begins after the event `start`.
+    Playback begins after the event `start`. The events have no moments, because the player shows none.
     """
     session = describe_session("sandbox", "", simulation)
-    branch = Branch("main", "Main", simulation)
-    branch.collect()
-    events = Encoded(branch.encoded[:])
-    branch.release()
+    log = simulation.event_log[:]
+    events = Encoded([encode_event(event, lambda seq: log[seq - 1]) for event in log])
+    simulation.release()
     return {"session": session, "events": events, "start": start}

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import json
+import zlib
 
 import pytest
 
-from raftviz.server.wire.frames import WINDOW, FramePacker, delta_decode, delta_encode, unpack
+from raftviz.server.wire.frames import ID_BYTES, WINDOW, FramePacker, delta_decode, unpack
 from raftviz.server.wire.serialize import Encoded
 from raftviz.simulation import Simulation
-from tests.server.room_helpers import wire
+from tests.server.room_helpers import lost_write, wire
 
 PACKER = FramePacker()
 
@@ -19,7 +20,6 @@ def test_compressed_frame_round_trips_and_is_small(nodes: int, seed: int) -> Non
     simulation = Simulation(nodes=nodes, seed=seed, timers="auto")
     simulation.run_to(3_000_000)
     events = json.loads(json.dumps(wire(simulation)))
-    assert delta_decode(delta_encode(events), 1) == events
     last = events[-40:]
     frame = {
         "branch": "main",
@@ -31,6 +31,18 @@ def test_compressed_frame_round_trips_and_is_small(nodes: int, seed: int) -> Non
     packed = PACKER.pack(frame)
     assert unpack(packed, PACKER.dictionary) == {**frame, "events": last}
     assert len(packed) < len(json.dumps(last)) / 12
+
+
+def test_moments_are_packed_where_older_clients_ignore_them() -> None:
+    events = wire(lost_write())
+    packed = PACKER.pack({"branch": "main", "first": 2, "events": events[1:]})
+    assert unpack(packed, PACKER.dictionary)["events"] == events[1:]
+    text = zlib.decompressobj(-zlib.MAX_WBITS, zdict=PACKER.dictionary).decompress(
+        packed[ID_BYTES:]
+    )
+    # Version 0.7.0 reads only `events`, and takes any seventh item for a narration.
+    assert [event.pop("moment") for event in events if "moment" in event]
+    assert delta_decode(json.loads(text)["events"], 2) == events[1:]
 
 
 def test_dictionary_is_deterministic_and_fits_the_window() -> None:
