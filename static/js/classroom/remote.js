@@ -8,7 +8,7 @@ import { language, t } from '../lib/i18n.js';
 import { forwardLabel } from '../lib/next_button.js';
 import { urlOf } from '../lib/urls.js';
 import { actionFor } from '../ui/keys.js';
-import { iconButton } from '../views/parts/icons.js';
+import { icon, iconButton } from '../views/parts/icons.js';
 import { createBars } from './bars.js';
 import { answerCount, lessonQuestion, pollRows, practiceReasons, questionText } from './poll.js';
 import { createPracticeFigure } from './practice_figure.js';
@@ -207,7 +207,11 @@ export function createRemote(source) {
       return createButton('', (event) => press(index, event), { class: 'multiline' });
     },
     (button, control) => {
-      text(button, t(control.label));
+      const name = t(control.label);
+      if (button.textContent !== name) {
+        const words = html('span', { class: control.icon && 'visually-hidden', text: name });
+        button.replaceChildren(...(control.icon ? [icon(control.icon)] : []), words);
+      }
       attr(button, 'disabled', Boolean(control.disabled));
     },
   );

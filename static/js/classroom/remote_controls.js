@@ -8,7 +8,13 @@ import { answerCount } from './poll.js';
 /** @import { Action, Model } from '../types.js' */
 /** @typedef {Pick<Model, 'classroom'|'session'|'lesson'|'step'|'seq'|'aside'|'ended'|'playing'>} State */
 /** @typedef {'ended'|'question'|'challenge'|'joining'|'summary'|'step'|'sandbox'} RemoteMode */
-/** @typedef {{label: import('../lib/i18n.js').TranslationKey, actions: Action[], disabled?: boolean}} Control */
+/**
+ * @typedef {object} Control
+ * @property {import('../lib/i18n.js').TranslationKey} label
+ * @property {Action[]} actions
+ * @property {boolean} [disabled]
+ * @property {string} [icon] Shown in place of the label, so that five buttons fit in a row.
+ */
 
 /**
  * Returns what the class is doing. The room sends a question only while it is on top, so it covers a challenge.
@@ -33,8 +39,8 @@ const forward = (label) => control(label, { type: 'forward' });
 const ASK = control('remote.ask', { type: 'composeQuestion' });
 const CHALLENGE = control('remote.challenge', { type: 'chooseChallenge' });
 const STEPS = [
-  control('transport.back', { type: 'wholeStep', direction: -1 }),
-  control('transport.forward', { type: 'wholeStep', direction: 1 }),
+  { ...control('transport.back', { type: 'wholeStep', direction: -1 }), icon: 'start' },
+  { ...control('transport.forward', { type: 'wholeStep', direction: 1 }), icon: 'end' },
 ];
 const BACK = control('lesson.back', { type: 'back' });
 const NO_WAY_BACK = { ...BACK, disabled: true };

@@ -112,7 +112,7 @@ function serveCommands({ store, player, answers, onRunChanged }) {
       branch,
       first,
       last: first,
-      events: [event(first, { time, kind: 'command' })],
+      events: [event(first, { time, kind: 'command', data: { command: { heal: true } } })],
       now: time,
       playing: { on: false, rate: 1 },
     });
@@ -720,4 +720,57 @@ test('Play at the end of an exported run plays it again, and then says that it h
   assert.equal(uiState.notice, null);
   run(120_000);
   assert.deepEqual([player.seq(), uiState.notice], [last, t('recording.end')]);
+});
+
+/** Presses N or Shift N until the cursor stays, and returns where it stopped. */
+function jumps({ dispatch, player }, direction) {
+  const stops = [player.seq()];
+  for (;;) {
+    dispatch({ type: 'moment', direction });
+    if (player.seq() === stops.at(-1)) return stops.slice(1);
+    stops.push(player.seq());
+  }
+}
+
+test('N and Shift N visit every moment of a lesson, and say when there is no other', () => {
+  const lesson = page('partition');
+  const moments = lesson.model().moments.map(({ seq }) => seq);
+  assert.ok(moments.length > 3);
+  lesson.dispatch({ type: 'seekSeq', seq: 1 });
+  assert.deepEqual(jumps(lesson, 1), moments);
+  assert.equal(lesson.uiState.notice, t('note.moment.none'));
+  assert.deepEqual(jumps(lesson, -1), moments.slice(0, -1).reverse());
+  assert.equal(lesson.uiState.notice, t('note.moment.first'));
+});
+
+test('N follows the marks while the filter is changed, and the moments once it is restored', () => {
+  const lesson = page('partition');
+  const { marks, moments, protocol } = lesson.model();
+  for (const [kinds, expected] of [
+    [['commit'], marks.filter(({ kind }) => kind === 'commit')],
+    [protocol.moments, moments],
+  ]) {
+    lesson.dispatch({ type: 'moments', moments: kinds });
+    lesson.dispatch({ type: 'seekSeq', seq: 1 });
+    assert.deepEqual(
+      jumps(lesson, 1),
+      expected.map(({ seq }) => seq),
+    );
+  }
+});
+
+test('Shift N loads earlier events to reach a moment', async () => {
+  const late = page('sandbox');
+  const opened = recorded('sandbox');
+  const moment = { kind: 'event', nodes: [], say: ['x', {}], about: 2 };
+  const events = [event(1), event(2, { moment }), event(3), event(4)];
+  const snapshot = { seq: 3, view: late.model().viewAt(0), moments: [{ ...moment, seq: 2, time: 0 }] };
+  const branches = [{ ...opened.branches[0], last: 4 }];
+  late.store.opened({ ...opened, branches, snapshot, from: 4, events: events.slice(3) });
+  late.player.use(late.store.journal());
+  late.player.seekSeq(4);
+  late.answers.earlier = () => ({ snapshot: null, events: events.slice(0, 3) });
+  late.dispatch({ type: 'moment', direction: -1 });
+  await late.settle();
+  assert.equal(late.player.seq(), 2);
 });

@@ -2,17 +2,30 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import { t } from '../../../static/js/lib/i18n.js';
-import { createAnnouncer, MAX_SENTENCES, shownSituation, shownSuggestion } from '../../../static/js/ui/announce.js';
+import { momentText } from '../../../static/js/lib/moments.js';
+import { createAnnouncer, MAX_LINES, shownSuggestion } from '../../../static/js/ui/announce.js';
 import { stepText } from '../../../static/js/views/strip/last_step.js';
 import { createPhrases } from '../../../static/js/ui/phrases.js';
 import { createStatus } from '../../../static/js/views/status.js';
-import { createCaption } from '../../../static/js/views/strip/caption.js';
 import { PHRASES } from '../english.js';
 import { openRoom, texts } from '../room_page.js';
 
 const explain = createPhrases(PHRASES.en);
 
 const switchTo = (name) => t('announce.branch', { name });
+
+/** Returns the texts of a room's moments after event `from`. */
+const told = (room, from = 0) =>
+  room
+    .model()
+    .moments.filter(({ seq }) => seq > from)
+    .map(({ say }) => momentText({ explain }, say));
+
+/** Returns a moment whose text is its number. */
+const numbered = (seq, fields) => ({ seq, kind: 'commit', say: [String(seq), {}], ...fields });
+
+/** Narrates a moment as its key. */
+const byKey = ({ say }) => ({ text: say?.[0] });
 
 /** Opens a sandbox with a leader, and listens to its live region. */
 async function listen(readSuggestion, readSituation) {
@@ -26,13 +39,11 @@ async function listen(readSuggestion, readSituation) {
     readSituation,
     stepText,
   );
-  const caption = createCaption(document.body.appendChild(document.createElement('div')), () => {});
   let previous = null;
 
   /** Shows the announcer the current model, with other values for some fields. */
   function update(fields = {}) {
     const model = { ...room.model(), playing: true, explain, ...fields };
-    caption.update(model, previous);
     announcer.update(model, previous);
     previous = model;
   }
@@ -58,11 +69,46 @@ async function listen(readSuggestion, readSituation) {
   return { room, update, take, hear, election, leader: nodes.find((id) => view.nodes[id].state === 'leader') };
 }
 
-test('announces only the most important of many events, in their order', async () => {
-  const { election, leader } = await listen();
-  assert.equal(election.length, MAX_SENTENCES);
-  assert.match(election[0], /candidate/);
-  assert.match(election.at(-1), new RegExp(`^${leader} .*leader`));
+test('announces each moment once, in order, and no single event', async () => {
+  const { room, election, hear } = await listen();
+  assert.ok(election.length > 0);
+  const heard = [...election, ...(await hear({ write: { key: 'x', value: 1 } }))];
+  for (let round = 0; round < 10; round += 1) heard.push(...(await hear({ advance: 20 })));
+  assert.deepEqual(heard, told(room));
+});
+
+test('keeps a loss and a violation among more moments than can be read', async () => {
+  const { room, update, take } = await listen();
+  const { seq } = room.model();
+  const special = [{ loss: ['lost', {}] }, { kind: 'violation' }];
+  const moments = Array.from({ length: 20 }, (_, i) => numbered(seq + 1 + i, special[i]));
+  update({ moments, seq: seq + 20, explain: byKey });
+  const kept = [...moments.slice(0, 2), ...moments.slice(2 - MAX_LINES)];
+  assert.deepEqual(
+    take(),
+    kept.map(({ say }) => say[0]),
+  );
+});
+
+test('does not announce a verdict that waits', async () => {
+  const { room, update, take } = await listen();
+  const { seq, screen } = room.model();
+  const moments = [numbered(seq + 1), numbered(seq + 2, { verdict: true })];
+  update({ moments, seq: seq + 2, explain: byKey, screen: { ...screen, hidden: ['verdicts'] } });
+  assert.deepEqual(take(), [String(seq + 1)]);
+});
+
+test('announces only the moment to which the cursor goes back', async () => {
+  const { room, update, take } = await listen();
+  update({ seq: room.model().moments[0].seq, playing: false });
+  assert.deepEqual(take(), told(room).slice(0, 1));
+});
+
+test('says nothing when a live run pauses', async () => {
+  const { update, take } = await listen();
+  update({ live: true });
+  update({ playing: false });
+  assert.deepEqual(take(), []);
 });
 
 test('announces nothing while only heartbeats flow', async () => {
@@ -70,17 +116,18 @@ test('announces nothing while only heartbeats flow', async () => {
   for (let round = 0; round < 5; round += 1) assert.deepEqual(await hear({ advance: 100 }), []);
 });
 
-test('announces a partition and its healing once each, in the words of the command', async () => {
+test('announces a partition and its healing once each', async () => {
   const { room, hear } = await listen();
   const sides = [
     ['node1', 'node2'],
     ['node3', 'node4', 'node5'],
   ];
-  const [partition, ...rest] = await hear({ partition: sides });
-  assert.deepEqual(rest, []);
-  assert.match(partition, /node1 and node2 on one side; node3, node4 and node5 on the other/);
-  const seq = room.model().seq + 1;
-  assert.deepEqual(await hear({ heal: true }), [explain(room.model().event(seq)).text]);
+  for (const command of [{ partition: sides }, { heal: true }]) {
+    const { seq } = room.model();
+    const heard = await hear(command);
+    assert.equal(heard.length, 1);
+    assert.deepEqual(heard, told(room, seq));
+  }
 });
 
 test('names each of three sides to someone who steps onto a partition', async () => {
@@ -92,15 +139,15 @@ test('names each of three sides to someone who steps onto a partition', async ()
   for (const nodes of ['node4', 'node5']) assert.ok(partition.includes(`${nodes} on another`));
 });
 
-test('keeps an important event that happens during the interval', async () => {
+test('keeps a moment that happens during the interval', async () => {
   const { room, update, take, leader } = await listen();
   update({ branch: 'first' });
-  for (const command of [{ crash: leader }, { run_until: { leader: true } }]) {
+  for (const command of [{ crash: leader }, { advance: 10 }]) {
     await room.run(command);
     update({ branch: 'first' });
   }
   assert.deepEqual(take(), [switchTo('first')]);
-  assert.match(take()[0], new RegExp(`^${leader} crash`));
+  assert.match(take()[0], new RegExp(`${leader}.* crash`));
 });
 
 test('throttles messages and then announces the latest one', async () => {
@@ -135,31 +182,27 @@ test('announces a suggestion once, after the events that led to it', async () =>
   update({ branch: 'first' });
   take();
   const sentences = take();
-  assert.match(sentences.at(-2), new RegExp(`^${leader} crash`));
+  assert.equal(sentences.at(-2), told(room).at(-1));
   assert.equal(sentences.at(-1), document.querySelector('#suggestion p').textContent);
   assert.equal(document.querySelector('#suggestion [aria-live]'), null);
   update({ branch: 'first' });
   assert.deepEqual(take(), []);
 });
 
-test('names the write that hangs before it suggests healing', async () => {
-  const { room, leader } = await listen();
-  const others = room.model().nodes.filter((id) => id !== leader);
-  await room.run({ partition: [[leader], others] }, { write: { key: 'y', value: 2, to: leader } });
-  const root = document.getElementById('suggestion');
-  for (let round = 0; round < 20 && root.dataset.move !== 'heal'; round += 1) {
-    if (root.dataset.move === 'quorum') root.querySelector('button').click();
-    await room.run({ advance: 50 });
+test('announces a changed situation once, and only if the story has no sentence of its own', async () => {
+  let situation = '';
+  const { room, update, take } = await listen(undefined, () => situation);
+  const { seq } = room.model();
+  for (const [kind, expected] of [
+    ['event', ['event']],
+    ['commit', []],
+  ]) {
+    situation = kind;
+    for (const heard of [expected, []]) {
+      update({ moments: [numbered(seq, { kind })] });
+      assert.deepEqual(take(), heard);
+    }
   }
-  assert.equal(root.dataset.move, 'heal');
-  assert.match(shownSuggestion().split('\n')[0], /y=2/);
-});
-
-test('announces a changed situation once, however often an election fails', async () => {
-  const { room, hear, leader } = await listen(undefined, shownSituation);
-  const heard = await hear({ isolate: room.model().nodes.find((id) => id !== leader) });
-  for (let round = 0; round < 6; round += 1) heard.push(...(await hear({ advance: 300 })));
-  assert.equal(heard.filter((line) => line === shownSituation()).length, 1);
 });
 
 test('announces the step at which the cursor comes to rest, once', async () => {

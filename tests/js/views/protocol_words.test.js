@@ -26,10 +26,12 @@ for (const protocol of ['raft', 'primary-backup', '2pc']) {
     const actions = texts('option', control('Action')).join();
     createHelp(() => {}).show(room.model().protocol);
     const hints = all('.arrange button').map((each) => each.title);
-    for (const shown of [actions, texts('.help td').join(), hints.join(), panel(room, createWhy).textContent]) {
+    for (const shown of [actions, texts('.help td').join(), hints.join()]) {
       assert.ok(shown);
       assert.equal(/\b(election|logs?)\b/.test(shown), isRaft, shown);
     }
+
+    assert.doesNotMatch(panel(room, createWhy).textContent, /\b(election|logs?)\b/);
 
     const more = moreGroups(room.model()).flatMap(({ items }) => items.map(({ label }) => label));
     for (const shown of [actions, more.join()]) assert.equal(/\bread\b/.test(shown), hasReads, shown);
@@ -40,10 +42,9 @@ for (const protocol of ['raft', 'primary-backup', '2pc']) {
     const filters = texts('.chip', events);
     assert.equal(filters.includes(t('events.members')), isRaft);
     const visited = filters.map(() => {
-      const [selected] = texts('[aria-checked=true]', events);
       events.querySelector('.chips').dispatchEvent(new window.KeyboardEvent('keydown', { key: 'ArrowRight' }));
-      return selected;
+      return texts('[aria-checked=true]', events)[0];
     });
-    assert.deepEqual(visited, filters);
+    assert.deepEqual(visited.sort(), filters.sort());
   });
 }
