@@ -15,15 +15,19 @@ from raftviz.protocols import event_data as ev
 class CommittedEntries:
     """A lookup of the entries committed by a given event, even if all nodes have since lost them."""
 
-    __slots__ = ("_history", "_upto", "last")
+    __slots__ = ("_history", "_last", "_upto")
 
     def __init__(self, history: RunHistory, upto: int) -> None:
         self._history = history
         self._upto = upto
-        self.last = history.last_committed
-        """The highest committed index, or 0."""
-        while self.last and self(self.last) is None:
-            self.last -= 1
+        self._last = history.last_committed
+
+    @property
+    def last(self) -> int:
+        """The highest committed index, or 0. For an early event, finding it takes a long search."""
+        while self._last and self(self._last) is None:
+            self._last -= 1
+        return self._last
 
     def __call__(self, index: int) -> tuple[int, str, int] | None:
         """Return (entry term, first node to commit it, that node's term), or None if uncommitted."""

@@ -98,6 +98,7 @@ MULTIPAXOS = replace(
         "Accepted": {"slot": 1},
         "Learn": {"slot": 1, "value": "A"},
     },
+    story="paxos",
     search="raftviz.paxos.search:MULTI",
     rules=MultiPaxosRules.create,
 )

@@ -224,6 +224,10 @@ class Description:
     """The key of `checks` in `raftviz.checks.CHECK_SUITES`, by default the protocol's name."""
     narration: str = ""
     """The function that narrates the protocol's events, as `raftviz.narrate.describe_event` does."""
+    story: str = ""
+    """The suffix of the protocol's own versions of the `story.moment.*` sentences, if it has a
+    leader and a log and these sentences are true of it. Otherwise its events' narration is its story.
+    """
     search: str = ""
     """The protocol's `SearchPlan` (see `raftviz.explore.plan`)."""
     state_modules: Sequence[str] = ()
@@ -332,6 +336,11 @@ class Description:
     def has_leader(self) -> bool:
         """Whether the protocol has a leader that serves all clients."""
         return any(role.kind is RoleKind.LEADING for role in self.roles)
+
+    @property
+    def has_story(self) -> bool:
+        """Whether the story has sentences of its own. A program's reasons are unknown."""
+        return bool(self.story) and self.program is None
 
     @property
     def cited_prefix(self) -> str:

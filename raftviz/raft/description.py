@@ -101,6 +101,7 @@ RAFT = Description(
     },
     checks="raftviz.raft.checks.suite:RAFT",
     narration="raftviz.raft.narration:describe",
+    story="raft",
     search="raftviz.raft.search:PLAN",
     state_modules=tuple(
         f"raftviz.raft.{name}"

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from raftviz.checks import Monitor, Verdict
 from raftviz.checks.linearizability import checking_linearizability
+from raftviz.checks.monitor import CommittedEntries
 from raftviz.diagnosis.answers import IncrementalDiagnosis, WaitAnswer, diagnose
 from raftviz.diagnosis.situation import CommitLookup, situation
 from raftviz.diagnosis.summary import Summary, summarize
@@ -119,7 +120,10 @@ class SimulationQueries:
         """Return a reader of the moments after event `start`. It is not a public interface."""
         from raftviz.story import Teller
 
-        return Teller(self._events, self.view_at, start)
+        return Teller(self._events, self.view_at, self._committed_by, start)
+
+    def _committed_by(self, seq: int) -> CommittedEntries:
+        return self._monitor.committed(seq)  # A rollback replaces the monitor.
 
     @property
     def violations(self) -> list[Event]:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable
 from dataclasses import dataclass
+from typing import Any
 
 from raftviz.i18n.narration import Sentence, text
 from raftviz.narrate.spoken import require_language
@@ -42,7 +42,7 @@ class StoryMoment:
 class Beat:
     """One thing that happens in a step. Without sentences, it is only remembered.
 
-    Its kind, nodes, `about` and `topic` are remembered, so they must not depend on earlier beats:
+    What later steps read of it, such as its kind and `topic`, must not depend on earlier beats:
     otherwise a moment would depend on where its teller started.
     """
 
@@ -50,6 +50,6 @@ class Beat:
     about: int
     nodes: tuple[str, ...] = ()
     said: tuple[Sentence, ...] = ()
-    topic: Hashable = None
+    topic: Any = None
     """What two beats of one kind share if the second repeats the first."""
     loss: Sentence | None = None

@@ -9,7 +9,6 @@ from raftviz.engine.core.events import Event
 from raftviz.narrate import describe_event
 from raftviz.narrate.context import Lookup, causing_message
 from raftviz.protocols import event_data as ev
-from raftviz.protocols.description import leading_roles
 from raftviz.story.moment import Beat
 
 _NOTABLE = frozenset[str](
@@ -21,7 +20,7 @@ _NOTABLE = frozenset[str](
         *(ev.DISK_RESTORED, ev.CLIENT_GAVE_UP, ev.CHECKED, ev.PROGRAM_OUTPUT, ev.PROGRAM_FAILED),
     )
 )
-_MINOR = (ev.COMMAND, ev.RULE_USED, ev.PROGRAM_OUTPUT, ev.LEASE_CHANGED, ev.TERM_CHANGED)
+MINOR = (ev.COMMAND, ev.PROGRAM_OUTPUT, ev.LEASE_CHANGED, ev.TERM_CHANGED)
 """Notable kinds that give way to any other one in their step, the least important first."""
 
 
@@ -31,16 +30,8 @@ def is_action(event: Event) -> bool:
     return command is not None and not {"start", *TIME_COMMANDS} & command["command"].keys()
 
 
-def is_step_down(event: Event) -> bool:
-    """Return whether a running node stops leading in this event."""
-    change = event.data_if(ev.ROLE_CHANGED)
-    return change is not None and change["from"] in leading_roles()
-
-
 def is_notable(event: Event, lookup: Lookup) -> bool:
     """Return whether an event is worth telling, as `isHeadline` does for the page's lists."""
-    if use := event.data_if(ev.RULE_USED):
-        return use["value"] != use["raft"]
     if snapshot := event.data_if(ev.SNAPSHOT_TAKEN):
         return snapshot["why"] != "given"
     if members := event.data_if(ev.CONFIGURATION_CHANGED):
@@ -56,14 +47,15 @@ def is_notable(event: Event, lookup: Lookup) -> bool:
     return event.kind in _NOTABLE or is_action(event)
 
 
-def narrate(event: Event, lookup: Lookup, kind: str = "event") -> Beat | None:
-    """Return a beat with an event's own narration, or None if it has none."""
+def narrate(event: Event, lookup: Lookup, kind: str = "event") -> Beat:
+    """Return a beat with an event's own narration, if it has one."""
     said = describe_event(event, lookup)
-    return said and Beat(kind, event.seq, (event.node,) if event.node else (), (said,))
+    return Beat(kind, event.seq, (event.node,) if event.node else (), (said,) if said else ())
 
 
 def headline(events: Sequence[Event], lookup: Lookup) -> Beat | None:
     """Return the narration of the latest notable event, preferring any to a minor one."""
-    notable = [event for event in reversed(events) if is_notable(event, lookup)]
-    notable.sort(key=lambda event: -_MINOR.index(event.kind) if event.kind in _MINOR else -99)
-    return next(filter(None, (narrate(event, lookup) for event in notable)), None)
+    notable = [event for event in events if is_notable(event, lookup)]
+    notable.sort(key=lambda event: MINOR.index(event.kind) if event.kind in MINOR else len(MINOR))
+    beats = (narrate(event, lookup) for event in reversed(notable))
+    return next((beat for beat in beats if beat.said), None)

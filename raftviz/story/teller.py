@@ -1,31 +1,116 @@
-"""The teller, which turns a run's steps into moments."""
+"""The teller, which reads a run step by step and returns its moments."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections import deque
+from collections.abc import Callable, Sequence
+from typing import Any
 
-from raftviz.engine.changes import View
+from raftviz.checks.monitor import CommittedEntries
+from raftviz.engine.changes import View, copy_view, empty_view, put
+from raftviz.engine.core.events import Event
 from raftviz.engine.event_log import EventLog
-from raftviz.story.moment import StoryMoment
-from raftviz.story.notable import headline
+from raftviz.protocols import event_data as ev
+from raftviz.story.beats import find_beats, to_moment
+from raftviz.story.moment import Beat, StoryMoment
+from raftviz.story.notable import is_action
+from raftviz.story.scene import Scene
 from raftviz.story.steps import steps
+from raftviz.utils.yielding import yield_point
+
+WINDOW = 3000
+"""How many events back a moment can depend on earlier beats."""
+
+_ROUTINE = frozenset[str](
+    (
+        *(ev.MESSAGE_SENT, ev.MESSAGE_DELIVERED, ev.MESSAGE_DROPPED, ev.MESSAGE_DUPLICATED),
+        *(ev.MESSAGE_DELAYED, ev.TIMER_SET, ev.TIMER_FIRED, ev.TIMER_CANCELLED, ev.PERSISTED),
+    )
+)
+"""The kinds of event that change nothing that the story looks at."""
 
 
 class Teller:
-    """A reader of a run's moments."""
+    """A reader of a run's moments, which returns those after event `start`.
 
-    def __init__(self, log: EventLog, view_at: Callable[[int], View], start: int = 0) -> None:
-        self._log, self.seq = log, start
+    It is only a cache: any start and any slicing give the same moments. After a rollback of
+    events that it has read, use a new one.
+    """
+
+    def __init__(
+        self,
+        log: EventLog,
+        view_at: Callable[[int], View],
+        committed: Callable[[int], CommittedEntries],
+        start: int = 0,
+    ) -> None:
+        self._log, self._committed = log, committed
+        self._protocol = log.cluster.protocol
+        self.seq = start
+        """The event up to which the moments have been returned."""
+        # A keyframe lies between two steps, and its view needs no replay.
+        keyframe = log.journal.until(start - WINDOW)[-1].seq
+        self._read = keyframe if keyframe <= start - WINDOW else 0
+        self._view = view_at(self._read) if self._protocol.has_story else empty_view()
+        self._beats: deque[Beat] = deque()
 
     def read(self, end: int) -> list[StoryMoment]:
-        """Return the moments after the previous `end`, up to event `end`."""
-        log, found = self._log, []
-        first = log.journal.until(self.seq)[-1].seq
-        for step, is_whole in steps(log, first if first <= self.seq else 0, end):
-            last = step[-1]
-            if is_whole and last.seq > self.seq and (beat := headline(step, lambda n: log[n - 1])):
-                found.append(
-                    StoryMoment(last.seq, last.time, "event", beat.nodes, beat.said[0], beat.about)
-                )
-        self.seq = end
+        """Return the moments after the previous `end`, up to and including event `end`."""
+        found = []
+        end = min(end, len(self._log))
+        for step, is_whole in steps(self._log, self._read, end):
+            self._read = step[-1].seq
+            events = [event for event in step if not _is_routine(event)]
+            if not events:
+                continue
+            yield_point()
+            moment = self._tell(step, events)
+            if moment and is_whole and moment.seq > self.seq:
+                found.append(moment)
+        self.seq = max(self.seq, end)
         return found
+
+    def _tell(self, step: Sequence[Event], events: Sequence[Event]) -> StoryMoment | None:
+        removed = self._apply(events) if self._protocol.has_story else []
+        beats = self._beats
+        while beats and beats[0].about <= step[-1].seq - WINDOW:
+            beats.popleft()
+        if is_action(step[0]):
+            beats.append(Beat("action", step[0].seq))
+        scene = Scene(
+            self._protocol,
+            step,
+            self._view,
+            removed,
+            beats,
+            self._lookup,
+            self._committed,
+            self._log.journal.client_events,
+        )
+        found = find_beats(scene)
+        beats.extend(found)
+        return to_moment(scene, found) if step[-1].seq > self.seq else None
+
+    def _lookup(self, seq: int) -> Event:
+        return self._log[seq - 1]
+
+    def _apply(self, events: Sequence[Event]) -> list[tuple[Event, ev.Entry]]:
+        """Update the view, and return the log entries that the events remove or overwrite."""
+        removed: list[tuple[Event, ev.Entry]] = []
+        for event in events:
+            for path, old, new in event.changes:
+                field = path[2] if path[0] == "nodes" and len(path) > 2 else None
+                if path[0] in ("messages", "clients") or field in ("timers", "disk"):
+                    continue
+                if field == "log" and old:
+                    entries: Any = old if len(path) == 3 else [old]
+                    removed += [(event, entry) for entry in entries if "term" in entry]
+                put(self._view, path, copy_view(new))
+        return removed
+
+
+def _is_routine(event: Event) -> bool:
+    if event.kind in _ROUTINE:
+        return True
+    use = event.data_if(ev.RULE_USED)
+    return use is not None and use["value"] == use["raft"]

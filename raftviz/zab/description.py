@@ -74,6 +74,7 @@ ZAB = Description(
     },
     checks="raftviz.zab.checks.suite:ZAB",
     narration="raftviz.zab.narration:describe",
+    story="zab",
     search="raftviz.zab.search:PLAN",
     state_modules=tuple(
         f"raftviz.zab.{name}" for name in ("checks.history", "history", "messages", "state")

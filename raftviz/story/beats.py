@@ -1,0 +1,150 @@
+"""The beats of a step, and the one moment that tells them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from raftviz.engine.core.events import Event, Handler, on
+from raftviz.i18n.narration import Sentence, chained
+from raftviz.protocols import event_data as ev
+from raftviz.protocols.description import leading_roles
+from raftviz.story import clients, elections, faults, writes
+from raftviz.story.losses import losses
+from raftviz.story.moment import Beat, StoryMoment
+from raftviz.story.notable import MINOR, headline, narrate
+from raftviz.story.scene import PREFIX, Scene
+
+Handlers = Mapping[str, Handler[Scene, Any, Beat | None]]
+"""For each kind of event, its beat. With None, the event is narrated if it is notable."""
+
+
+def _violation(scene: Scene, event: Event, _: ev.Verdict) -> Beat:
+    return narrate(event, scene.lookup, "violation")
+
+
+def _departure(scene: Scene, event: Event, data: ev.RuleUsed) -> Beat | None:
+    """Tell once that a node's changed rule differs from Raft's, as it may on every heartbeat."""
+    if data["value"] == data["raft"]:
+        return None
+    beat = Beat("event", event.seq, (str(event.node),), topic=(event.node, data["rule"]))
+    if not any(each.topic == beat.topic for each in scene.earlier("event")):
+        beat.said = narrate(event, scene.lookup).said
+    return beat
+
+
+def _step_down(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat | None:
+    return narrate(event, scene.lookup) if data["from"] in leading_roles() else None
+
+
+_ANY_PROTOCOL: Handlers = dict(
+    [
+        on(ev.INVARIANT_VIOLATED, _violation),
+        on(ev.RULE_USED, _departure),
+        on(ev.ROLE_CHANGED, _step_down),
+        on(ev.LOG_TRUNCATED, lambda scene, event, _: narrate(event, scene.lookup)),
+    ]
+)
+_WITH_STORY: Handlers = dict(
+    [
+        *_ANY_PROTOCOL.items(),
+        on(ev.ROLE_CHANGED, elections.role_changed),
+        on(ev.TERM_CHANGED, elections.term_changed),
+        on(ev.VOTE_CHANGED, elections.vote_changed),
+        on(ev.VOTED, elections.voted),
+        on(ev.PRE_VOTED, elections.voted),
+        on(ev.PHASE_CHANGED, elections.phase_changed),
+        on(ev.LEADER_KNOWN, elections.leader_known),
+        on(ev.CLIENT_REQUEST, clients.requested),
+        on(ev.LOG_APPENDED, writes.appended),
+        on(ev.ACCEPTED, writes.appended),
+        on(ev.PROPOSED, writes.appended),
+        on(ev.INDEX_CHANGED, writes.index_changed),
+        on(ev.SNAPSHOT_TAKEN, writes.snapshot_taken),
+        on(ev.SNAPSHOT_INSTALLED, writes.snapshot_installed),
+        on(ev.CONFIGURATION_CHANGED, writes.configuration_changed),
+        on(ev.CRASHED, faults.crashed),
+        on(ev.RESTARTED, faults.restarted),
+        on(ev.LINK_CHANGED, faults.link_changed),
+    ]
+)
+_REPLIES: Handlers = dict([on(ev.CLIENT_REPLY, clients.replied)])
+
+_ALWAYS_TOLD = ("violation", "lost", "step_down", "elected", "crash", "commit")
+"""The kinds that no other beat of their step hides. The first one present names the moment."""
+_MAX_OTHER_BEATS = 2
+
+_VERDICTS = tuple(
+    PREFIX + claim
+    for claim in (
+        *("append.alone", "append.minority", "campaign.minority", "campaign.again", "inherited"),
+        *("campaign.failing", "kept", "leaders", "lost", "majority", "minority", "stale", "stuck"),
+        *("unknown", "crash.pending"),
+    )
+)
+"""The prefixes of the keys that state a conclusion which no node has drawn."""
+
+
+def find_beats(scene: Scene) -> list[Beat]:
+    """Return the beats of a step, in the order of their events."""
+    # The first step only sets up the initial state.
+    has_story = scene.protocol.has_story and scene.step[0].seq > 1
+    beats = [*losses(scene)] if has_story else []
+    # Replies come last, because other beats tell most of them.
+    for handlers in (_WITH_STORY, _REPLIES) if has_story else (_ANY_PROTOCOL,):
+        for event in scene.step:
+            handler = handlers.get(event.kind)
+            if handler and event.seq not in scene.covered:
+                if beat := handler(scene, event, event.data):
+                    scene.covered.add(event.seq)
+                    beats.append(beat)
+    rest = [event for event in scene.step if event.seq not in scene.covered]
+    if any(beat.said for beat in beats):
+        rest = [event for event in rest if event.kind not in MINOR]
+    if beat := headline(rest, scene.lookup):
+        beats.append(beat)
+    return sorted(beats, key=lambda beat: beat.about)
+
+
+def to_moment(scene: Scene, beats: Sequence[Beat]) -> StoryMoment | None:
+    """Join the beats of a step into its moment, or return None if they say nothing."""
+    told = [beat for beat in beats if beat.said]
+    others = [beat for beat in told if beat.kind not in _ALWAYS_TOLD]
+    if scene.protocol.has_story:
+        told = [b for b in told if b.kind in _ALWAYS_TOLD or b in others[-_MAX_OTHER_BEATS:]]
+    if not told:
+        return None
+    main = min(told, key=_rank)
+    every = [each for beat in told for each in beat.said]
+    said = [each for position, each in enumerate(every) if each not in every[:position]]
+    joined = chained(f"{PREFIX}and", said)
+    assert isinstance(joined, Sentence)
+    lost = [beat.loss for beat in told if beat.loss]
+    loss = chained(f"{PREFIX}and", lost) if lost else None
+    assert loss is None or isinstance(loss, Sentence)
+    last = scene.step[-1]
+    return StoryMoment(
+        last.seq,
+        last.time,
+        main.kind,
+        tuple(dict.fromkeys(node for beat in (main, *told) for node in beat.nodes)),
+        Sentence(joined.key, joined.params, main.said[0].tone),
+        main.about,
+        any(_is_verdict(scene.lookup(beat.about), beat) for beat in told),
+        loss,
+    )
+
+
+def _rank(beat: Beat) -> int:
+    if beat.kind in _ALWAYS_TOLD:
+        return _ALWAYS_TOLD.index(beat.kind)
+    return len(_ALWAYS_TOLD) + (beat.kind == "event")
+
+
+def _is_verdict(event: Event, beat: Beat) -> bool:
+    reply = event.data_if(ev.CLIENT_REPLY, ev.CLIENT_GAVE_UP)
+    return (
+        event.kind in (ev.INVARIANT_VIOLATED, ev.CHECKED)
+        or (reply is not None and reply["outcome"] == "unknown")
+        or any(each.key.startswith(_VERDICTS) for each in beat.said)
+    )

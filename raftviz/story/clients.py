@@ -1,0 +1,72 @@
+"""The beats of clients: reads, rejected requests and unknown outcomes."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from operator import attrgetter
+
+from raftviz.engine.core.events import Event
+from raftviz.i18n.narration import Sentence, Value
+from raftviz.narrate.formatting import format_stored_value, format_write
+from raftviz.protocols import event_data as ev
+from raftviz.story.moment import Beat
+from raftviz.story.notable import narrate
+from raftviz.story.scene import MAX_NAMED_ENTRIES, Scene
+
+_MAX_CLIENT_EVENTS = 1000
+"""How far back a reply's request is looked for."""
+
+
+def request_of(scene: Scene, event: Event) -> ev.Operation | None:
+    """Return the request that a reply answers. The view has only each client's latest one."""
+    events, reply = scene.client_events, event.data_as(ev.CLIENT_REPLY)
+    end = bisect_left(events, event.seq, key=attrgetter("seq"))
+    for position in reversed(range(max(0, end - _MAX_CLIENT_EVENTS), end)):
+        asked = events[position].data_if(ev.CLIENT_REQUEST)
+        if asked and (asked["client"], asked["serial"]) == (reply["client"], reply["serial"]):
+            return asked["request"]
+    return None
+
+
+def unknown_outcomes(scene: Scene, node: str) -> tuple[Sentence, ...]:
+    """Tell which writes a node leaves without an outcome in this step, if any."""
+    writes: list[Value] = []
+    for event, reply in scene.find(ev.CLIENT_REPLY, node):
+        request = request_of(scene, event) if reply["outcome"] == "unknown" else None
+        if request and request["op"] == "set" and event.seq not in scene.covered:
+            scene.covered.add(event.seq)
+            writes.append(format_write({"set": {request["key"]: request["value"]}}))
+    if len(writes) > MAX_NAMED_ENTRIES:
+        return (scene.say("unknown.count", count=len(writes)),)
+    return (scene.say("unknown", entries=writes),) if writes else ()
+
+
+def requested(scene: Scene, event: Event, data: ev.ClientRequest) -> Beat | None:
+    """Tell why a leader does not answer a read at once."""
+    node, request = str(event.node), data["request"]
+    if request["op"] != "read" or node not in scene.leaders or scene.has(ev.CLIENT_REPLY):
+        return None
+    if not scene.is_faithful or (not scene.has(ev.MESSAGE_SENT) and "waits" not in data):
+        return None
+    claim = "read.waits" if "waits" in data else "read.asked"
+    said = [scene.say(claim, node=node, key=request["key"])]
+    if scene.reaches_majority(node) is False:
+        said.append(scene.say("campaign.minority", node=node))
+    topic = data["client"], data["serial"], node
+    return scene.once(Beat("read", event.seq, (node,), tuple(said), topic))
+
+
+def replied(scene: Scene, event: Event, data: ev.ClientReply) -> Beat:
+    """Tell a reply that no other beat accounts for. The same rejection is told once."""
+    node = str(event.node)
+    request = request_of(scene, event) if data["outcome"] == "ok" else None
+    if request and request["op"] == "read":
+        beat = narrate(event, scene.lookup, "read")
+        is_confirmed = data["why"] in ("read_index", "log") and scene.needs_majority(node)
+        if is_confirmed and len(scene.voters(node)) > 1:
+            value = format_stored_value(data["value"])
+            beat.said = (scene.say("read", node=node, key=request["key"], value=value),)
+        return beat
+    beat = narrate(event, scene.lookup, "redirect" if data["why"] == "not_leader" else "event")
+    beat.topic = beat.said
+    return beat if data["outcome"] == "ok" else scene.once(beat)

@@ -1,0 +1,167 @@
+"""What a moment may depend on: one step, the cluster after it, and the beats shortly before it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import cached_property
+from typing import Any
+
+from raftviz.checks.monitor import CommittedEntries
+from raftviz.engine.changes import View
+from raftviz.engine.core.events import Event
+from raftviz.i18n.narration import Sentence, Value, catalog, sentence
+from raftviz.narrate.context import Lookup
+from raftviz.narrate.formatting import clip_nested, format_write
+from raftviz.protocols import event_data as ev
+from raftviz.protocols.description import LEADER, Description
+from raftviz.protocols.quorums import has_custom_sizes, majority
+from raftviz.story.moment import Beat
+
+PREFIX = "story.moment."
+MAX_NAMED_ENTRIES = 2
+
+
+class Scene:
+    """A step and its context. `removed` has the entries that its events took out of a log."""
+
+    def __init__(
+        self,
+        protocol: Description,
+        step: Sequence[Event],
+        view: View,
+        removed: Sequence[tuple[Event, ev.Entry]],
+        beats: Sequence[Beat],
+        lookup: Lookup,
+        committed: Callable[[int], CommittedEntries],
+        client_events: Sequence[Event],
+    ) -> None:
+        self.protocol, self.step, self.view, self.removed = protocol, step, view, removed
+        self.lookup, self.committed, self.client_events = lookup, committed, client_events
+        self.nodes: Mapping[str, Mapping[str, Any]] = view["nodes"]
+        self.covered: set[int] = set()
+        """The events that need no narration of their own, because a beat accounts for them."""
+        self._beats = beats
+
+    # Sentences.
+
+    def say(self, claim: str, /, **facts: Value) -> Sentence:
+        """Return the sentence for a claim, in the protocol's own terms if it has a version of it."""
+        own = f"{PREFIX}{claim}.{self.protocol.story}"
+        clipped = {name: clip_nested(fact) for name, fact in facts.items()}
+        return sentence(own if own in catalog() else PREFIX + claim, **clipped)
+
+    def label(self, entry: ev.Entry) -> Value:
+        """Name a log entry, as in "x=1"."""
+        if "configuration" in entry:
+            return self.say("entry.joint" if entry["configuration"]["old"] else "entry.members")
+        return self.say("entry.noop") if "noop" in entry else format_write(entry)
+
+    def labels(self, entries: Sequence[ev.Entry]) -> list[Value]:
+        """Name a few log entries, or count them."""
+        labels = [self.label(entry) for entry in entries[: MAX_NAMED_ENTRIES + 1]]
+        if len(labels) > MAX_NAMED_ENTRIES or (len(labels) > 1 and labels[0] == labels[1]):
+            return [self.say("entry.count", count=len(entries))]
+        return labels
+
+    # The step and its past.
+
+    def find(self, kind: ev.Kind[ev.D], node: str | None) -> list[tuple[Event, ev.D]]:
+        """Return a node's events of one kind in this step, with their data."""
+        found = (event for event in self.step if event.kind == kind and event.node == node)
+        return [(event, event.data_as(kind)) for event in found]
+
+    def has(self, *kinds: str) -> bool:
+        """Return whether the step has an event of one of these kinds."""
+        return any(event.kind in kinds for event in self.step)
+
+    def earlier(self, kind: str, since: Sequence[str] = ("action",)) -> Iterator[Beat]:
+        """Yield the remembered beats of one kind, the latest first, back to a kind in `since`."""
+        for beat in reversed(self._beats):
+            if beat.kind == kind:
+                yield beat
+            elif beat.kind in since:
+                return
+
+    def once(self, beat: Beat) -> Beat:
+        """Return a beat, without its sentences if it repeats one since the user's last action."""
+        if any(each.topic == beat.topic for each in self.earlier(beat.kind)):
+            beat.said = ()
+        return beat
+
+    # The cluster.
+
+    @cached_property
+    def is_faithful(self) -> bool:
+        """Whether all nodes follow the protocol's own rules, so that its reasons hold."""
+        options = (self.view["options"], *(n.get("options", {}) for n in self.nodes.values()))
+        return not self.step[-1].mistaken and not any(each.get("bugs") for each in options)
+
+    def needs_majority(self, node: str) -> bool:
+        """Return whether a node is a voter whose quorum is a plain majority of the voters."""
+        return (
+            self.is_faithful
+            and not has_custom_sizes(self.view["options"])
+            and not self.nodes[node].get("oldMembers")
+            and node in self.voters(node)
+        )
+
+    def voters(self, node: str) -> list[str]:
+        """Return the nodes that count toward a quorum, as far as `node` knows."""
+        options = self.view["options"]
+        members = self.nodes[node].get("members", options.get("acceptors") or self.nodes)
+        return [each for each in members if each not in options.get(self.protocol.non_voters, ())]
+
+    def is_cut(self, source: str, target: str) -> bool:
+        """Return whether the one-way link between two nodes is cut."""
+        return bool(self.view["links"].get(f"{source}>{target}", {}).get("cut"))
+
+    def peers(self, node: str) -> list[str]:
+        """Return the other nodes that have not crashed, and are linked to `node` both ways."""
+        return [
+            other
+            for other, state in self.nodes.items()
+            if other != node
+            and not (state["crashed"] or self.is_cut(node, other) or self.is_cut(other, node))
+        ]
+
+    def reaches_majority(self, node: str) -> bool | None:
+        """Return whether a node reaches a majority, or None if that is unclear or does not matter."""
+        if (
+            not self.needs_majority(node)
+            or any(state["paused"] or state["stalled"] for state in self.nodes.values())
+            or any(link["loss"] >= 1 for link in self.view["links"].values())
+            or any(self.is_cut(node, other) != self.is_cut(other, node) for other in self.nodes)
+        ):
+            return None
+        voters = self.voters(node)
+        return len({node, *self.peers(node)}.intersection(voters)) >= majority(len(voters))
+
+    @cached_property
+    def leaders(self) -> list[str]:
+        """The running nodes that act as the leader, the one with the highest term first."""
+        found = [n for n, s in self.nodes.items() if s["state"] == LEADER and not s["crashed"]]
+        return sorted(found, key=lambda node: -self.nodes[node]["term"])
+
+    def last_index(self, node: str) -> int:
+        """Return the index of a node's last entry."""
+        return self.snapshot_index(node) + len(self.nodes[node]["log"])
+
+    def snapshot_index(self, node: str) -> int:
+        """Return the last index that a node's snapshot covers, or 0."""
+        snapshot = self.nodes[node]["snapshot"]
+        return int(snapshot["index"]) if snapshot else 0
+
+    def entry(self, node: str, index: int) -> ev.Entry | None:
+        """Return the entry at an index of a node's log, or None if it has none there."""
+        log, position = self.nodes[node]["log"], index - self.snapshot_index(node) - 1
+        return log[position] if 0 <= position < len(log) and "term" in log[position] else None
+
+    def uncommitted(self, node: str) -> list[ev.Entry]:
+        """Return the entries at the end of a node's log whose indexes no node has committed."""
+        committed, found = self.committed(self.step[-1].seq), []
+        for entry in reversed(self.nodes[node]["log"]):
+            if committed(entry["index"]) or entry["index"] <= self.nodes[node]["commitIndex"]:
+                break
+            if "term" in entry:
+                found.append(entry)
+        return found[::-1]
