@@ -77,7 +77,7 @@ def test_messages_take_the_focus_only_while_paused(open_room: Open) -> None:
     stops = room.page.locator("[data-message][tabindex='0']")
     stops.focus()
     room.page.evaluate(
-        "raftviz.dispatch({type: 'rate', value: 0.001}), raftviz.dispatch({type: 'play'})"
+        "raftviz.dispatch({type: 'rate', value: 0.01}), raftviz.dispatch({type: 'play'})"
     )
     room.wait_for(
         "model.playing && model.flights.length > 0 && !document.querySelector('[data-message][tabindex=\"0\"]')"
