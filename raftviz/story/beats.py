@@ -37,12 +37,16 @@ def _step_down(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat | None:
     return narrate(event, scene.lookup) if data["from"] in leading_roles() else None
 
 
+def _truncation(scene: Scene, event: Event, _: ev.LogTruncated) -> Beat:
+    return narrate(event, scene.lookup)
+
+
 _ANY_PROTOCOL: Handlers = dict(
     [
         on(ev.INVARIANT_VIOLATED, _violation),
         on(ev.RULE_USED, _departure),
         on(ev.ROLE_CHANGED, _step_down),
-        on(ev.LOG_TRUNCATED, lambda scene, event, _: narrate(event, scene.lookup)),
+        on(ev.LOG_TRUNCATED, _truncation),
     ]
 )
 _WITH_STORY: Handlers = dict(
@@ -50,6 +54,8 @@ _WITH_STORY: Handlers = dict(
         *_ANY_PROTOCOL.items(),
         on(ev.ROLE_CHANGED, elections.role_changed),
         on(ev.TERM_CHANGED, elections.term_changed),
+        on(ev.PROMISED, elections.promised),
+        on(ev.BALLOT_SEEN, elections.promised),
         on(ev.VOTE_CHANGED, elections.vote_changed),
         on(ev.VOTED, elections.voted),
         on(ev.PRE_VOTED, elections.voted),
@@ -73,6 +79,8 @@ _REPLIES: Handlers = dict([on(ev.CLIENT_REPLY, clients.replied)])
 _ALWAYS_TOLD = ("violation", "lost", "step_down", "elected", "crash", "commit")
 """The kinds that no other beat of their step hides. The first one present names the moment."""
 _MAX_OTHER_BEATS = 2
+_POSITIONS: Mapping[str, int] = {ev.INVARIANT_VIOLATED: -1, ev.RULE_USED: 1}
+"""The kinds of event that are told first or last, instead of in their order."""
 
 _VERDICTS = tuple(
     PREFIX + claim
@@ -94,10 +102,11 @@ def find_beats(scene: Scene) -> list[Beat]:
     for handlers in (_WITH_STORY, _REPLIES) if has_story else (_ANY_PROTOCOL,):
         for event in scene.step:
             handler = handlers.get(event.kind)
-            if handler and event.seq not in scene.covered:
-                if beat := handler(scene, event, event.data):
-                    scene.covered.add(event.seq)
-                    beats.append(beat)
+            if not handler or event.seq in scene.covered:
+                continue
+            if beat := handler(scene, event, event.data):
+                scene.covered.add(event.seq)
+                beats.append(beat)
     rest = [event for event in scene.step if event.seq not in scene.covered]
     if any(beat.said for beat in beats):
         rest = [event for event in rest if event.kind not in MINOR]
@@ -115,6 +124,8 @@ def to_moment(scene: Scene, beats: Sequence[Beat]) -> StoryMoment | None:
     if not told:
         return None
     main = min(told, key=_rank)
+    # A small screen cuts off the end of a long moment.
+    told.sort(key=lambda beat: _POSITIONS.get(scene.lookup(beat.about).kind, 0))
     every = [each for beat in told for each in beat.said]
     said = [each for position, each in enumerate(every) if each not in every[:position]]
     joined = chained(f"{PREFIX}and", said)
@@ -142,7 +153,7 @@ def _rank(beat: Beat) -> int:
 
 
 def _is_verdict(event: Event, beat: Beat) -> bool:
-    reply = event.data_if(ev.CLIENT_REPLY, ev.CLIENT_GAVE_UP)
+    reply = event.data_if(ev.CLIENT_REPLY) or event.data_if(ev.CLIENT_GAVE_UP)
     return (
         event.kind in (ev.INVARIANT_VIOLATED, ev.CHECKED)
         or (reply is not None and reply["outcome"] == "unknown")

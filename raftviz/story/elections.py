@@ -12,7 +12,9 @@ from raftviz.story.moment import Beat
 from raftviz.story.notable import narrate
 from raftviz.story.scene import Scene
 
-_SINCE_LEADER = ("action", "elected")
+_FRESH_STARTS = ("action", "elected")
+_FAULTS = ("cut", "heal", "crash", "restart")
+"""Only these beats make it worth telling again that a node campaigns without a majority."""
 
 
 def role_changed(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat | None:
@@ -24,6 +26,13 @@ def role_changed(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat | Non
     if data["to"] == "preparing":
         return _campaign(scene, event, data["term"])
     return Beat("role", event.seq)
+
+
+def promised(scene: Scene, event: Event, data: ev.Promised) -> Beat | None:
+    """Tell that a Paxos proposer tries a higher ballot, which does not change its role."""
+    is_retry = data["by"] == event.node and not scene.find(ev.ROLE_CHANGED, event.node)
+    is_preparing = scene.nodes[str(event.node)]["state"] == "preparing"
+    return _campaign(scene, event, data["to"]) if is_retry and is_preparing else None
 
 
 def term_changed(scene: Scene, event: Event, data: ev.TermChanged) -> Beat | None:
@@ -43,6 +52,7 @@ def voted(scene: Scene, event: Event, data: ev.Voted) -> Beat | None:
     node, candidate = str(event.node), data["for"]
     if event.kind == ev.PRE_VOTED and data["why"] == "self":
         return _campaign(scene, event, scene.nodes[node]["term"], is_pre_vote=True)
+    said: tuple[Sentence, ...]
     if data["why"] == "refused_log_behind" and scene.is_faithful:
         said = (scene.say("refused", node=node, candidate=candidate),)
     elif data["why"] in ("refused_log_behind", "refused_leader_alive", "refused_leader_stickiness"):
@@ -88,9 +98,10 @@ def _campaign(scene: Scene, event: Event, term: int, is_pre_vote: bool = False) 
     has_led = any(data["from"] == LEADER for _, data in scene.find(ev.ROLE_CHANGED, node))
     if has_led or scene.has(ev.RESTARTED) or node in scene.leaders:
         return beat  # The step has more to tell than that.
-    if scene.step[0].kind != ev.COMMAND and not is_pre_vote and _has_rival(scene, node):
+    is_forced = scene.step[0].kind == ev.COMMAND
+    if not is_forced and not is_pre_vote and _has_rival(scene, node):
         return Beat("rival", event.seq)
-    earlier = scene.earlier("campaign", ("action",) if is_hopeless else _SINCE_LEADER)
+    earlier = scene.earlier("campaign", _FAULTS if is_hopeless and not is_forced else _FRESH_STARTS)
     tried = [each.nodes[0] for each in earlier if each.topic == topic]
     asks = _asks(scene, event, term, is_pre_vote)
     if not tried:

@@ -43,7 +43,9 @@ def restarted(scene: Scene, event: Event, _: ev.NoData) -> Beat | None:
     if scene.has(ev.DISK_RESTORED, ev.CLUSTER_FORCED):
         return None
     beat, state = narrate(event, scene.lookup, "restart"), scene.nodes[node]
-    if scene.is_faithful and state["term"] and node not in scene.leaders:
+    if not state["term"] and not scene.last_index(node):
+        beat.said = (scene.say("restart.empty", node=node),)
+    elif scene.is_faithful and node not in scene.leaders:
         beat.said = (scene.say("restart", node=node),)
     return beat
 

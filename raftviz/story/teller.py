@@ -29,6 +29,8 @@ _ROUTINE = frozenset[str](
 )
 """The kinds of event that change nothing that the story looks at."""
 
+_UNUSED_FIELDS = ("timers", "disk", "stateMachine", "sessions")
+
 
 class Teller:
     """A reader of a run's moments, which returns those after event `start`.
@@ -100,7 +102,7 @@ class Teller:
         for event in events:
             for path, old, new in event.changes:
                 field = path[2] if path[0] == "nodes" and len(path) > 2 else None
-                if path[0] in ("messages", "clients") or field in ("timers", "disk"):
+                if path[0] in ("messages", "clients") or field in _UNUSED_FIELDS:
                     continue
                 if field == "log" and old:
                     entries: Any = old if len(path) == 3 else [old]

@@ -34,7 +34,9 @@ def appended(scene: Scene, event: Event, data: ev.LogAppended | ev.Accepted) -> 
 
 def _is_own_write(scene: Scene, node: str, index: int) -> bool:
     entry = scene.entry(node, index)
-    return entry is not None and entry["term"] == scene.nodes[node]["term"] and "noop" not in entry
+    if entry is None or "noop" in entry or "configuration" in entry:
+        return False
+    return bool(entry["term"] == scene.nodes[node]["term"])
 
 
 def index_changed(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:

@@ -58,7 +58,10 @@ def test_noun_after_a_number_agrees_with_it() -> None:
     """A plural is a word that some entry inflects, or any word in -s after {count}."""
     plurals = {word for _, each in TEXTS for word in re.findall(r"\|([\w-]+s|people)\}", each)}
     # A range, as in "1 to {most} nodes", takes the plural.
-    counted = re.compile(r"(?<!1 to )(?<!\} to )\{(\w+)\} (?=([a-z-]+)(?![\w/])(?: ([a-z-]+))?)")
+    # After "and", as in "term {term} and steps down", the number counts nothing.
+    counted = re.compile(
+        r"(?<!1 to )(?<!\} to )\{(\w+)\} (?!and )(?=([a-z-]+)(?![\w/])(?: ([a-z-]+))?)"
+    )
     assert_no_violations(
         [
             f"{key}: write {{{name}|SINGULAR|{word}}} in place of {word}"

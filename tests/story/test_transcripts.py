@@ -1,0 +1,178 @@
+"""What the story tells about typical runs, by kind and facts."""
+
+from __future__ import annotations
+
+import pytest
+
+from raftviz import Error, Simulation
+from raftviz.narrate import describe_event
+from raftviz.story import StoryMoment
+from tests.errors import is_error
+from tests.story.runs import PROTOCOLS, claims, crash, cut_off_leader, elected, partition, write
+
+ELECTION, WRITE = ["campaign", "elected"], ["append", "commit", "learn"]
+
+
+def kinds(moments: list[StoryMoment]) -> list[str]:
+    return [moment.kind for moment in moments]
+
+
+def after(sim: Simulation, *commands: object) -> list[StoryMoment]:
+    """Run commands, of which a number advances time, and return their moments."""
+    teller = sim.teller(len(sim.event_log))
+    for command in commands:
+        sim.do({"advance": command} if isinstance(command, int) else command)
+    return teller.read(len(sim.event_log))
+
+
+def test_partition_is_told_as_its_transcript() -> None:
+    story = partition().story()
+    healing = ["heal", "step_down", "append", "lost", "commit", "learn"]
+    assert kinds(story) == [*ELECTION, *WRITE, "cut", "append", *ELECTION, *healing]
+    assert claims(story[1]) == {"elected": {"node": "node3", "count": 3, "size": 5, "term": 1}}
+    assert claims(story[3])["commit.ok"] == {
+        "peers": ["node4", "node5"],
+        "entries": ["x=1"],
+        "node": "node3",
+        "count": 3,
+        "size": 5,
+    }
+    assert claims(story[5]) == {"cut": {"nodes": ["node1", "node3"]}, "minority": {"node": "node3"}}
+    assert claims(story[6])["append.minority"]["peers"] == ["node1"]
+    assert claims(story[8])["stale"] == {"nodes": ["node3"]}
+    assert claims(story[9])["leaders.two"] == {"nodes": ["node3", "node5"]}
+    assert claims(story[10])["unknown"] == {"entries": ["y=2"]}
+    assert claims(story[12]) == {
+        "replace": {"nodes": ["node1", "node3"], "entries": ["y=2"], "entry": "z=3"},
+        "lost": {"entries": ["y=2"]},
+    }
+    assert [n for n, moment in enumerate(story) if moment.verdict] == [5, 6, 8, 9, 10, 12]
+
+
+def test_crash_is_told_as_its_transcript() -> None:
+    story = crash().story()
+    assert kinds(story) == [*ELECTION, "append", "crash", *ELECTION, "restart", "rejoin", *WRITE]
+    assert claims(story[3]) == {
+        "crash.pending": {"node": "node3", "entries": ["x=1"]},
+        "unknown.same": {},
+    }
+    assert claims(story[5])["inherited"] == {"entries": ["x=1"], "term": 2}
+    assert claims(story[7])["rejoin"] == {"node": "node3", "leader": "node5", "term": 2}
+    assert claims(story[9])["commit.also"] == {"entries": ["x=1"]}
+
+
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_lost_entry_is_told_once_with_a_short_form(protocol: str) -> None:
+    story = partition(protocol).story()
+    (lost,) = (moment for moment in story if moment.loss)
+    assert (lost.kind, lost.loss.params, len(lost.nodes)) == ("lost", {"entries": ["y=2"]}, 2)
+    assert kinds(story).count("step_down") == 1
+    assert not any(moment.loss for moment in crash(protocol).story())
+
+
+def test_wiping_the_last_copy_loses_a_committed_entry() -> None:
+    sim = elected(nodes=3)
+    write(sim, "x", 1)
+    story = after(sim, *({"wipe": node} for node in sim.node_ids))
+    assert [bool(moment.loss) for moment in story] == [False, False, True]
+    assert "lost.committed" in claims(story[2])
+
+
+def test_snapshot_that_replaces_an_entry_loses_it() -> None:
+    sim = elected()
+    write(sim, "y", 2, 1000, to=cut_off_leader(sim))
+    write(sim, "z", 3)
+    story = after(sim, {"snapshot": "leader"}, {"heal": True}, 500)
+    assert [moment.loss.params for moment in story if moment.loss] == [{"entries": ["y=2"]}]
+    assert {"snapshot", "snapshot.installed"} <= claims(*story).keys()
+
+
+def test_step_down_and_loss_in_one_step_are_both_told() -> None:
+    sim = Simulation(3)
+    for command in ({"timeout": "node1"}, {"settle": True}, {"isolate": "node1"}):
+        sim.do(command)
+    write(sim, "y", 2, 0, to="node1")
+    after(sim, {"timeout": "node2"}, {"settle": True}, {"heal": True})
+    write(sim, "z", 3, 0, to="node2")
+    (lost,) = (moment for moment in after(sim, {"settle": True}) if moment.loss)
+    assert {"step_down", "replace", "lost"} <= claims(lost).keys()
+
+
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_read_is_told_with_its_value(protocol: str) -> None:
+    sim = elected(protocol)
+    write(sim, "x", 1)
+    asked, answered = after(sim, {"read": {"key": "x"}}, 300)
+    assert asked.kind == "read"
+    assert claims(answered)["read"] == {"node": sim.leader, "key": "x", "value": "1"}
+
+
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_hopeless_campaigns_are_told_once_despite_a_write(protocol: str) -> None:
+    sim = elected(protocol)
+    story = after(sim, {"isolate": "node4"}, 8000, {"write": {"key": "x", "value": 1}}, 1000)
+    assert kinds(story) == ["cut", "campaign", "campaign", *WRITE]
+    assert claims(story[2]) == {"stuck": {"node": "node4"}}
+
+
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_commits_of_a_burst_are_counted(protocol: str) -> None:
+    sim = elected(protocol)
+    for number in range(12):
+        write(sim, "x", number, 1, client=f"c{number % 6}" if number < 6 else f"c{number}")
+    sim.do({"advance": 300})
+    commits = [moment for moment in sim.story() if moment.kind == "commit"]
+    assert len(commits) < 12
+    assert commits[-1].sentence.params["index"] == 12
+
+
+def test_pre_vote_and_membership_changes_are_told() -> None:
+    sim = elected(nodes=3, pre_vote=True, membership="joint")
+    after(sim, {"add_node": "node4"}, 800, {"remove_node": "leader"}, 300)
+    told = claims(*sim.story()).keys()
+    assert {"campaign.pre_vote", "members.joint", "members", "step_down.removed"} <= told
+
+
+@pytest.mark.parametrize(
+    "options",
+    [
+        {"bugs": ["vote-twice"]},
+        {"rules": {"wins": "votes >= 3"}},
+        {"election_quorum": 3, "commit_quorum": 4},
+    ],
+    ids=str,
+)
+def test_no_majority_is_claimed_under_other_rules(options: dict[str, object]) -> None:
+    told = claims(*partition(**options).story()).keys()
+    assert {"elected.plain", "commit.plain.ok"} <= told
+    assert not {"elected", "commit.ok", "minority", "append.minority"} & told
+
+
+def test_reach_is_not_claimed_while_a_node_is_paused() -> None:
+    _, cut = after(elected(), {"pause": "node1"}, {"isolate": "node2"})
+    assert claims(cut).keys() == {"cut"}
+
+
+def test_violation_comes_first_and_hides_no_commit() -> None:
+    story = partition(rules={"commit": "True"}).story()
+    moment = next(moment for moment in story if moment.kind == "violation")
+    first, *others = claims(moment)
+    assert first.startswith("invariant_violated") and moment.verdict
+    assert "commit.plain.ok" in others
+    assert any(key.startswith("rule_used") for key in others)
+
+
+@pytest.mark.parametrize("protocol", ["paxos", "primary-backup", "2pc"])
+def test_other_protocols_tell_their_notable_events(protocol: str) -> None:
+    sim = Simulation(3, protocol=protocol)
+    commands = {"write": {"key": "x", "value": 1, "to": "node1"}}, {"settle": True}
+    story = after(sim, *commands, {"crash": "node2"}, {"isolate": "node3"})
+    events = [sim.events[moment.about - 1] for moment in story]
+    assert [event.kind for event in events[-3:]] == ["client_reply", "crashed", "command"]
+    for moment, event in zip(story[-3:], events[-3:], strict=True):
+        assert moment.sentence == describe_event(event, lambda seq: sim.events[seq - 1])
+
+
+def test_unknown_language_is_rejected() -> None:
+    with pytest.raises(Error, check=is_error("language")):
+        elected().story()[0].localize("fr")
