@@ -37,7 +37,7 @@ def _step_down(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat | None:
     return narrate(event, scene.lookup) if data["from"] in leading_roles() else None
 
 
-def _truncation(scene: Scene, event: Event, _: ev.LogTruncated) -> Beat:
+def _narration(scene: Scene, event: Event, _: object) -> Beat:
     return narrate(event, scene.lookup)
 
 
@@ -46,7 +46,8 @@ _ANY_PROTOCOL: Handlers = dict(
         on(ev.INVARIANT_VIOLATED, _violation),
         on(ev.RULE_USED, _departure),
         on(ev.ROLE_CHANGED, _step_down),
-        on(ev.LOG_TRUNCATED, _truncation),
+        on(ev.LOG_TRUNCATED, _narration),
+        on(ev.CLUSTER_FORCED, _narration),
     ]
 )
 _WITH_STORY: Handlers = dict(
@@ -112,7 +113,7 @@ def find_beats(scene: Scene) -> list[Beat]:
         rest = [event for event in rest if event.kind not in MINOR]
     if beat := headline(rest, scene.lookup):
         beats.append(beat)
-    return sorted(beats, key=lambda beat: beat.about)
+    return sorted(beats, key=lambda beat: (beat.about, beat.kind == "lost"))
 
 
 def to_moment(scene: Scene, beats: Sequence[Beat]) -> StoryMoment | None:

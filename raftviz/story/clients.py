@@ -6,7 +6,7 @@ from bisect import bisect_left
 from operator import attrgetter
 
 from raftviz.engine.core.events import Event
-from raftviz.i18n.narration import Sentence, Value
+from raftviz.i18n.narration import Sentence
 from raftviz.narrate.formatting import format_stored_value, format_write
 from raftviz.protocols import event_data as ev
 from raftviz.story.moment import Beat
@@ -30,13 +30,13 @@ def request_of(scene: Scene, event: Event) -> ev.Operation | None:
 
 def unknown_outcomes(scene: Scene, node: str) -> tuple[Sentence, ...]:
     """Tell which writes a node leaves without an outcome in this step, if any."""
-    writes: list[Value] = []
+    writes: list[str] = []
     for event, reply in scene.find(ev.CLIENT_REPLY, node):
         request = request_of(scene, event) if reply["outcome"] == "unknown" else None
         if request and request["op"] == "set" and event.seq not in scene.covered:
             scene.covered.add(event.seq)
             writes.append(format_write({"set": {request["key"]: request["value"]}}))
-    if len(writes) > MAX_NAMED_ENTRIES:
+    if len(writes) > MAX_NAMED_ENTRIES or len({*writes}) < len(writes):
         return (scene.say("unknown.count", count=len(writes)),)
     return (scene.say("unknown", entries=writes),) if writes else ()
 

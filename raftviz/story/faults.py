@@ -11,12 +11,15 @@ from raftviz.story.moment import Beat
 from raftviz.story.notable import narrate
 from raftviz.story.scene import Scene
 
+_CAUSES = (ev.DISK_RESTORED, ev.CLUSTER_FORCED)
+"""The events that are told instead of the crash and restart that they involve."""
 
-def crashed(scene: Scene, event: Event, data: ev.Crashed) -> Beat | None:
+
+def crashed(scene: Scene, event: Event, data: ev.Crashed) -> Beat:
     """Tell a crash, and what it means for the leader."""
     node = str(event.node)
-    if scene.has(ev.DISK_RESTORED, ev.CLUSTER_FORCED, ev.PROGRAM_FAILED):
-        return None
+    if scene.has(*_CAUSES, ev.PROGRAM_FAILED):
+        return Beat("crash", event.seq, (node,))
     old = {path[2]: value for path, value, _ in event.changes if path[0] == "nodes"}
     state = scene.nodes[node]
     term = old.get("term", state["term"])
@@ -37,11 +40,11 @@ def crashed(scene: Scene, event: Event, data: ev.Crashed) -> Beat | None:
     return Beat("crash", event.seq, (node,), (*said, *unknown))
 
 
-def restarted(scene: Scene, event: Event, _: ev.NoData) -> Beat | None:
+def restarted(scene: Scene, event: Event, _: ev.NoData) -> Beat:
     """Tell a restart, and what the node has kept."""
     node = str(event.node)
-    if scene.has(ev.DISK_RESTORED, ev.CLUSTER_FORCED):
-        return None
+    if scene.has(*_CAUSES):
+        return Beat("restart", event.seq, (node,))
     beat, state = narrate(event, scene.lookup, "restart"), scene.nodes[node]
     if not state["term"] and not scene.last_index(node):
         beat.said = (scene.say("restart.empty", node=node),)
@@ -65,6 +68,8 @@ def link_changed(scene: Scene, event: Event, _: ev.LinkChanged) -> Beat | None:
             leaders = [node for node in nodes if node in scene.leaders]
             said.append(scene.say("leaders.two" if len(leaders) == 2 else "leaders", nodes=leaders))
         return Beat("heal", about, tuple(scene.leaders), tuple(said))
+    if "heal" in scene.step[0].data.get("command", ()):
+        return narrate(scene.step[0], scene.lookup, "heal")
     if sum(map(len, groups)) != len(nodes):
         return Beat(
             "cut", about, (), (*narrate(scene.step[0], scene.lookup).said, *_leader_reach(scene))

@@ -82,8 +82,14 @@ def _loss(
         return beat
     committed = scene.committed(scene.step[-1].seq)
     copies = [committed.is_copy(entry["index"], entry["term"]) for entry in entries]
-    claim = "lost.committed" if all(copies) else "lost.plain" if any(copies) else "lost"
+    # With a bug, a node may have taken an entry for committed although it was not.
+    is_unclear = any(copies) or not scene.is_faithful
+    claim = "lost.committed" if all(copies) else "lost.plain" if is_unclear else "lost"
     number = "" if len(entries) == 1 else ".several"
+    if any("noop" in entry or "configuration" in entry for entry in entries):
+        # Their names cannot start a sentence.
+        subject = "entry.count" if number else "entry.at"
+        names = [scene.say(subject, count=len(entries), index=first["index"])]
     beat.nodes = tuple(nodes)
     beat.said = (act, scene.say(claim + number, entries=names))
     beat.loss = scene.say("loss" + number, entries=names)

@@ -62,7 +62,7 @@ class Teller:
         end = min(end, len(self._log))
         for step, is_whole in steps(self._log, self._read, end):
             self._read = step[-1].seq
-            events = [event for event in step if not _is_routine(event)]
+            events = [event for event in step if event.kind not in _ROUTINE and _matters(event)]
             if not events:
                 continue
             yield_point()
@@ -111,8 +111,7 @@ class Teller:
         return removed
 
 
-def _is_routine(event: Event) -> bool:
-    if event.kind in _ROUTINE:
-        return True
+def _matters(event: Event) -> bool:
+    """Return False for a changed rule that agrees with Raft's, as it may on every heartbeat."""
     use = event.data_if(ev.RULE_USED)
-    return use is not None and use["value"] == use["raft"]
+    return use is None or use["value"] != use["raft"]

@@ -27,7 +27,8 @@ def appended(scene: Scene, event: Event, data: ev.LogAppended | ev.Accepted) -> 
     elif waiting > 1 and _is_own_write(scene, node, data["index"] - 1):
         said = scene.say("append.burst", node=node, entry=entry, count=waiting)
     else:
-        claim = "append" if scene.has(ev.MESSAGE_SENT) else "append.plain"
+        sent = (message.get("entries", ()) for _, message in scene.find(ev.MESSAGE_SENT, node))
+        claim = "append" if any(data["entry"] in each for each in sent) else "append.plain"
         said = scene.say(claim, node=node, entry=entry)
     return Beat("append", event.seq, (node,), (said,))
 
@@ -68,16 +69,14 @@ def _commit(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:
     earlier = scene.earlier("commit", ("action", "elected"))
     burst = [*takewhile(lambda each: each.nodes == (node,) and each.topic[0], earlier)]
     if burst:
-        if not is_burst:
-            count = last - burst[-1].topic[1]
-            beat.said = (scene.say("commit.burst", node=node, count=count, index=last),)
+        # Each one is counted, because a crash could make it the last.
+        count = last - burst[-1].topic[1]
+        beat.said = (scene.say("commit.burst", node=node, count=count, index=last),)
         return beat
     own = [entry for entry in entries if entry["term"] == entries[-1]["term"]]
     said = [_confirmed(scene, node, own, is_ok)]
     if older := [entry for entry in fresh if entry["term"] != entries[-1]["term"]]:
         said.append(scene.say("commit.also", node=node, entries=scene.labels(older)))
-    if is_burst:
-        said.append(scene.say("commit.more", node=node, count=scene.last_index(node) - last))
     beat.said = tuple(said)
     return beat
 
@@ -164,7 +163,9 @@ def snapshot_installed(scene: Scene, event: Event, data: ev.SnapshotInstalled) -
 def configuration_changed(scene: Scene, event: Event, data: ev.ConfigurationChanged) -> Beat | None:
     """Tell that a leader begins or continues a membership change."""
     node = str(event.node)
-    if data["why"] != "appended" or node not in scene.leaders or scene.has(ev.CLUSTER_FORCED):
+    if scene.has(ev.CLUSTER_FORCED):
+        return Beat("members", event.seq)
+    if data["why"] != "appended" or node not in scene.leaders:
         return None
     claim = "members.joint" if data["old"] else "members"
     if data["old"] and not scene.is_faithful:

@@ -119,11 +119,10 @@ def test_hopeless_campaigns_are_told_once_despite_a_write(protocol: str) -> None
 def test_commits_of_a_burst_are_counted(protocol: str) -> None:
     sim = elected(protocol)
     for number in range(12):
-        write(sim, "x", number, 1, client=f"c{number % 6}" if number < 6 else f"c{number}")
+        write(sim, "x", number, 0, client=f"c{number}")
     sim.do({"advance": 300})
     commits = [moment for moment in sim.story() if moment.kind == "commit"]
-    assert len(commits) < 12
-    assert commits[-1].sentence.params["index"] == 12
+    assert [*claims(*commits[1:]).values()] == [{"node": sim.leader, "count": 12, "index": 12}]
 
 
 def test_pre_vote_and_membership_changes_are_told() -> None:
