@@ -41,7 +41,10 @@ def _has(scene: Scene, node: str, entry: ev.Entry) -> bool:
     if index <= scene.snapshot_index(node):
         committed = scene.committed(scene.step[-1].seq)
         return not committed(index) or committed.is_copy(index, entry["term"])
-    own = scene.entry(node, index)
+    return _is_same(scene, scene.entry(node, index), entry)
+
+
+def _is_same(scene: Scene, own: ev.Entry | None, entry: ev.Entry) -> bool:
     if own and scene.protocol.has_acceptors:  # A value stays the same in a higher ballot.
         return {**own, "term": 0} == {**entry, "term": 0}
     return own == entry
@@ -77,7 +80,7 @@ def _loss(
             "delete" if event.kind == ev.LOG_TRUNCATED else "drop", nodes=nodes, entries=names
         )
     if not is_lost:
-        kept = scene.say("kept", nodes=holders, entry=_names(scene, entries[:1]))
+        kept = scene.say("kept", nodes=holders, entry=scene.label(first))
         beat.said = (act, kept)
         return beat
     committed = scene.committed(scene.step[-1].seq)
@@ -102,8 +105,10 @@ def _names(scene: Scene, entries: list[ev.Entry]) -> list[Value]:
     for node in scene.nodes:
         for index in range(first, scene.last_index(node) + 1):
             other = scene.entry(node, index)
-            if other and other not in entries and scene.label(other) in names:
-                if len(entries) > 1:
-                    return [scene.say("entry.count", count=len(entries))]
-                return [scene.say("entry.old", entry=names[0], term=entries[0]["term"])]
+            if not other or scene.label(other) not in names:
+                continue
+            if not any(_is_same(scene, other, entry) for entry in entries):
+                claim = "entry.count" if len(entries) > 1 else "entry.old"
+                term = entries[0]["term"]
+                return [scene.say(claim, count=len(entries), entry=names[0], term=term)]
     return names

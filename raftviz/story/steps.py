@@ -41,7 +41,7 @@ def steps(log: EventLog, after: int, end: int) -> Iterator[tuple[list[Event], bo
             event.time != step[0].time
             or event.kind == ev.COMMAND
             or event.seq == command_end + 1
-            or (event.kind in _INPUTS and event.seq > command_end)
+            or (event.seq > command_end and _is_input(event, step[0]))
         ):
             yield step, is_whole or step[-1].seq != command_end
             step = []
@@ -50,6 +50,13 @@ def steps(log: EventLog, after: int, end: int) -> Iterator[tuple[list[Event], bo
         step.append(event)
     if step and step[-1].seq <= end:
         yield step, is_whole or step[-1].seq != command_end
+
+
+def _is_input(event: Event, first: Event) -> bool:
+    """Return whether an event begins a node's next step, after the one that began with `first`."""
+    # A request that waited at a paused node has no event of its own, only an older cause.
+    cause = event.cause or 0
+    return event.kind in _INPUTS or (cause < first.seq and cause != first.cause)
 
 
 def _events(log: EventLog, after: int, last: int) -> Iterator[Event]:

@@ -76,6 +76,16 @@ def test_input_at_the_instant_of_a_command_does_not_move_its_moment() -> None:
     assert sim.story() == story
 
 
+def test_requests_that_waited_at_a_paused_node_have_their_own_steps() -> None:
+    sim = elected()
+    sim.do({"pause": "leader"})
+    write(sim, "x", 1, 0, client="a")
+    write(sim, "y", 2, 0, client="b")
+    sim.do({"resume": "leader"})
+    sim.run_to(sim.now_us)
+    assert [moment.kind for moment in sim.story()[-2:]] == ["append", "append"]
+
+
 def test_heartbeats_are_not_serialized(monkeypatch: pytest.MonkeyPatch) -> None:
     sim = elected()
     write(sim, "x", 1)
