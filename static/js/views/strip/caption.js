@@ -11,9 +11,13 @@ import { attachDropdown, dropdownItem } from '../parts/dropdown.js';
 import { icon } from '../parts/icons.js';
 import { currentConfiguration } from '../parts/roles.js';
 import { createLastLine, lossText } from './last_line.js';
+import { widthOf } from './last_step.js';
 import { createLegend } from './legend.js';
 
 /** @import { Model, WireEvent } from '../../types.js' */
+
+/** The width, in Latin letters, beyond which a phone needs smaller text. One step can tell several things. */
+const MAX_NORMAL_WIDTH = 140;
 
 /** The fields of a model on which the words depend. */
 const INPUTS = /** @type {const} */ ([
@@ -90,6 +94,7 @@ function createLine(name, ask) {
       if (whole === root.title) return;
       hide(root, !sentence);
       attr(root, 'title', whole);
+      attr(root, 'data-long', widthOf(whole) > MAX_NORMAL_WIDTH);
       words.replaceChildren(...withBoldNames(sentence, nodes));
       item.children[0].replaceChildren(html('b', { text: t(`caption.${name}`) }), ' ', whole);
     },

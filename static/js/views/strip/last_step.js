@@ -77,7 +77,7 @@ function rankEvents(run, events) {
 }
 
 /** @param {string} text @returns {number} Its width in Latin letters. A Chinese character is twice as wide. */
-const widthOf = (text) => text.replace(/\p{Script=Han}/gu, '  ').length;
+export const widthOf = (text) => text.replace(/\p{Script=Han}/gu, '  ').length;
 
 /** @param {Source} run @param {WireEvent[]} events @returns {string} Their sentences, in the order of the run. */
 const sentences = (run, events) =>
