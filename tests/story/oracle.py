@@ -1,0 +1,143 @@
+"""An oracle for `sim.story()`: every claim must be true, and nothing important may be left out.
+
+It shares no code with `raftviz.story`, and knows only the catalog's sentences.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+
+from raftviz.i18n.narration import Sentence, text
+from raftviz.narrate import describe_event
+from raftviz.story import StoryMoment
+from tests.story import oracle_nodes  # noqa: F401 (It registers its checks.)
+from tests.story.oracle_clauses import CHECKS, Clause, named, split
+from tests.story.oracle_entries import COMMITS, open_entries, told_commits
+from tests.story.oracle_facts import Entry, Step, leaders, record
+
+
+@dataclass(frozen=True)
+class Finding:
+    """A false claim or an omission at the step that ends with event `seq`."""
+
+    kind: str
+    seq: int
+    said: str
+    truth: str
+
+
+def findings(protocol: str, seeds: Iterable[int], tally: Counter[str] | None = None) -> list[str]:
+    """Return a description of each false claim and omission in the stories of these sequences."""
+    found = []
+    for seed in seeds:
+        sim, steps = record(protocol, seed)
+        faults = check_story(sim.story(), steps, tally)
+        found += [f"play({protocol!r}, {seed}): {each}" for each in faults]
+    return found
+
+
+def check_story(
+    moments: Sequence[StoryMoment], steps: Sequence[Step], tally: Counter[str] | None = None
+) -> Iterator[Finding]:
+    """Check a run's moments against its steps. Count the checked sentences by key in `tally`."""
+    by_seq = {moment.seq: moment for moment in moments}
+    if len(by_seq) < len(moments):
+        yield Finding("two moments in a step", 0, "", "")
+    untold: dict[str, tuple[Step, str, Entry]] = {}
+    for step in steps:
+        moment = by_seq.pop(step.seq, None)
+        clauses = split(moment.sentence, step) if moment else []
+        loss = [Clause(moment.loss, step, [])] if moment and moment.loss else []
+        if moment:
+            yield from _check_fields(moment, step)
+            if tally is not None:
+                tally.update(["moments", *(each.sentence.key for each in clauses + loss)])
+        for clause in clauses + loss:
+            yield from _check_claim(clause)
+        if step.after is not step.before or moment or step.find("invariant_violated"):
+            for kind, truth in _omissions(step, clauses, loss):
+                yield Finding(kind, step.seq, moment.text if moment else "", truth)
+            _count_commits(step, clauses, untold)
+    for moment in by_seq.values():
+        yield Finding("moment inside a step", moment.seq, moment.text, "")
+    for step, node, entry in untold.values():
+        # A burst that is still going on has yet to be counted.
+        if not (node in leaders(steps[-1].after) and open_entries(steps[-1], node)):
+            yield Finding("untold commit", step.seq, "", f"{node} commits {entry}")
+
+
+def _check_fields(moment: StoryMoment, step: Step) -> Iterator[Finding]:
+    conditions = {
+        "time": moment.time == step.all_events[-1].time,
+        "about": 0 < moment.about <= moment.seq,
+        "nodes": set(moment.nodes) <= set(step.after["nodes"]),
+        "verdict": moment.verdict or not step.find("invariant_violated"),
+    }
+    for name in (name for name, holds in conditions.items() if not holds):
+        yield Finding(f"wrong {name}", step.seq, moment.text, repr(getattr(moment, name)))
+
+
+def _check_claim(clause: Clause) -> Iterator[Finding]:
+    step, sentence = clause.step, clause.sentence
+    if not clause.name:
+        conditions = [(sentence in _narration(step, step.all_events), "no event says so")]
+    elif clause.name not in CHECKS:
+        conditions = [(False, "the oracle has no check for this key")]
+    else:
+        conditions = (each for check in CHECKS[clause.name] for each in check(clause))
+    # Only the first failure counts, because later conditions rely on the earlier ones.
+    for truth in (truth for holds, truth in conditions if not holds):
+        yield Finding(f"false {sentence.key}", step.seq, text(sentence), truth)
+        return
+
+
+def _narration(step: Step, events: Iterable) -> list[Sentence | None]:
+    log = step.run.sim.event_log
+    return [describe_event(event, lambda seq: log[seq - 1]) for event in events]
+
+
+def _omissions(step: Step, clauses: list[Clause], loss: list[Clause]) -> Iterator[tuple[str, str]]:
+    """Yield each new leader, step-down, violation and lost entry that the moment leaves out."""
+
+    def is_told(event, stem: str) -> bool:
+        return any(
+            each.node == event.node
+            if each.name.startswith(stem)
+            else each.sentence in _narration(step, [event])
+            for each in clauses
+        )
+
+    for event in step.find("role_changed", to="leader"):
+        if not is_told(event, "elected"):
+            yield "untold leader", event.node
+    for event in step.find("role_changed", from_="leader"):
+        if not is_told(event, "step_down"):
+            yield "untold step-down", event.node
+    violations = step.find("invariant_violated")
+    if violations and not any(is_told(event, "violation") for event in violations):
+        yield "untold violation", violations[0].data["message"]
+    told = named(loss[0].entries, step.lost) if loss else []
+    if missing := [entry for entry in step.lost if entry not in told]:
+        yield "untold loss" if any("set" in each for each in missing) else "untold loss of no write", str(missing)
+
+
+def _count_commits(step: Step, clauses: list[Clause], untold: dict) -> None:
+    """Add the step's new commits to `untold`, and remove those that its moment tells or counts."""
+    run = step.run
+    for node, entry in step.commits:
+        if run.committed[run.identity(entry)] == step.number:
+            untold[run.identity(entry)] = step, node, entry
+    for clause in clauses:
+        if clause.name in COMMITS:
+            told = told_commits(clause)
+        elif clause.name == "commit.burst":
+            indexes = range(clause.index - clause.count + 1, clause.index + 1)
+            told = [e for _, by, e in untold.values() if by == clause.node and e["index"] in indexes]
+        elif clause.name == "read":  # The no-op only serves the read.
+            told = [entry for _, entry in step.commits if "noop" in entry]
+        else:
+            continue
+        for entry in told:
+            untold.pop(run.identity(entry), None)

@@ -1,0 +1,109 @@
+"""A moment's text, split into the sentences that a reader sees, and the table of their checks."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from raftviz.i18n.narration import Sentence
+from tests.story.oracle_facts import Entry, Step, write_label
+
+PREFIX = "story.moment."
+SUFFIXES = {"multipaxos": ".paxos", "zab": ".zab"}
+PHRASES = {"and", "entry.noop", "entry.members", "entry.joint", "entry.count", "entry.old"}
+"""The keys that only join sentences or name entries."""
+
+Check = Callable[["Clause"], Iterator[tuple[object, str]]]
+"""A check yields each condition that a sentence asserts, with what is true if that fails."""
+CHECKS: dict[str, list[Check]] = {}
+
+
+def checks(*names: str) -> Callable[[Check], Check]:
+    """Register a check for the sentences with these short names, in every protocol's wording."""
+
+    def register(check: Check) -> Check:
+        for name in names:
+            CHECKS.setdefault(name, []).append(check)
+        return check
+
+    return register
+
+
+def short_name(key: str) -> str:
+    """Return a moment's catalog key without the prefix and the protocol, or "" for another key."""
+    return re.sub(r"\.(paxos|zab)$", "", key[len(PREFIX) :]) if key.startswith(PREFIX) else ""
+
+
+@dataclass
+class Clause:
+    """One sentence of a moment. Its parameters are attributes, and `previous` precedes it."""
+
+    sentence: Sentence
+    step: Step
+    previous: list[Clause]
+
+    @property
+    def name(self) -> str:
+        return short_name(self.sentence.key)
+
+    def __getattr__(self, name: str) -> Any:
+        try:
+            return self.sentence.params[name]
+        except KeyError:
+            raise AttributeError(name) from None
+
+    def recall(self, *names: str) -> Any:
+        """Return what a pronoun refers to: the latest parameter with one of these names."""
+        for clause in (self, *reversed(self.previous)):
+            for name in names:
+                if name in clause.sentence.params:
+                    return clause.sentence.params[name]
+        return None
+
+
+def split(sentence: Sentence, step: Step) -> list[Clause]:
+    """Return the sentences of a moment's text, in order."""
+    found: list[Clause] = []
+    for each in _leaves(sentence):
+        found.append(Clause(each, step, found.copy()))
+    return found
+
+
+def _leaves(sentence: Sentence) -> list[Sentence]:
+    if short_name(sentence.key) != "and":
+        return [sentence]
+    return [*_leaves(sentence.params["a"]), *_leaves(sentence.params["b"])]
+
+
+def listed(value: Any) -> list[Any]:
+    return list(value) if isinstance(value, list | tuple) else [value]
+
+
+def named(value: Any, pool: Sequence[Entry]) -> list[Entry]:
+    """Return the entries of `pool` that a parameter names, or none if it names anything else.
+
+    "3 entries" must count the whole pool.
+    """
+    rest, found = list(pool), []
+    for phrase in listed(value):
+        if isinstance(phrase, Sentence) and short_name(phrase.key) == "entry.count":
+            return rest if phrase.params["count"] == len(rest) else []
+        entry = next((each for each in reversed(rest) if _is_named(phrase, each)), None)
+        if entry is None:
+            return []
+        rest.remove(entry)
+        found.append(entry)
+    return found
+
+
+def _is_named(phrase: Any, entry: Entry) -> bool:
+    if not isinstance(phrase, Sentence):
+        return "set" in entry and phrase == write_label(entry)
+    name, configuration = short_name(phrase.key), entry.get("configuration")
+    if name == "entry.old":
+        return phrase.params["term"] == entry["term"] and _is_named(phrase.params["entry"], entry)
+    if configuration:
+        return name == ("entry.joint" if configuration["old"] else "entry.members")
+    return name == "entry.noop" and "noop" in entry

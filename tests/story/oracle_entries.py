@@ -1,0 +1,219 @@
+"""Checks of the sentences about writes, reads and lost entries."""
+
+from __future__ import annotations
+
+from itertools import takewhile
+
+from raftviz.i18n.narration import Sentence
+from tests.story.oracle_clauses import Clause, checks, listed, named
+from tests.story.oracle_facts import Entry, Step, leaders, log, snapshot_index, write_label
+
+COMMITS = ("commit", "commit.ok", "commit.plain", "commit.plain.ok", "commit.also")
+LOSSES = tuple(
+    f"lost{fate}{number}" for fate in ("", ".committed", ".plain") for number in ("", ".several")
+)
+REMOVALS = ("replace", "delete", "drop")
+
+
+def _request(step: Step, reply) -> dict:
+    """Return the operation that a reply answers."""
+    fields = {name: reply.data[name] for name in ("client", "serial")}
+    return next(step.so_far("client_request", **fields)).data["request"]
+
+
+def _answered(step: Step, node: str | None, outcome: str) -> list[Entry]:
+    """Return the writes that get an outcome in this step, as entries without a position."""
+    requests = [_request(step, each) for each in step.find("client_reply", node, outcome=outcome)]
+    return [{"set": {each["key"]: each["value"]}} for each in requests if each["op"] == "set"]
+
+
+def _added(step: Step, node: str) -> list[Entry]:
+    kinds = ("log_appended", "accepted", "proposed", "learned")
+    return [each.data["entry"] for kind in kinds for each in step.find(kind, node)]
+
+
+def open_entries(step: Step, node: str) -> list[Entry]:
+    """Return the entries that a node does not yet know to be committed or chosen."""
+    state = step.node(node)
+    return [each for each in log(step.after, node) if each["index"] > state["commitIndex"]]
+
+
+def decided(step: Step, node: str) -> list[Entry]:
+    """Return the entries that a node commits, or marks as chosen, in this step."""
+    if step.run.is_paxos:
+        marked = {each.data["index"] for each in step.find("chosen", node)}
+        if marked and step.run.is_standard:
+            return [e for each, e in step.commits if each == node and e["index"] >= min(marked)]
+    return [entry for each, entry in step.commits if each == node]
+
+
+def told_commits(c: Clause) -> list[Entry]:
+    """Return the entries that a sentence says are committed, or none if that is false."""
+    pool = decided(c.step, c.recall("node"))
+    told = [e for each in c.previous if each.name in COMMITS for e in told_commits(each)]
+    rest = [each for each in pool if each not in told]
+    term = c.step.node(c.recall("node"))["term"]
+    own = [each for each in rest if each["term"] == term]
+    return named(c.entries, rest) or named(c.entries, own)
+
+
+def told_removals(c: Clause) -> list[Entry]:
+    """Return the entries that the sentence's or the moment's `entries` name, among the removed."""
+    step = c.step
+    removed = [entry for node in step.after["nodes"] for entry in step.removed(node)]
+    return named(c.recall("entries"), step.lost) or named(c.recall("entries"), removed)
+
+
+@checks("unknown", "unknown.count")
+def unknown(c):
+    writes = _answered(c.step, c.recall("node"), "unknown")
+    is_named = c.count == len(writes) if c.name == "unknown.count" else named(c.entries, writes)
+    yield is_named, f"the unknown outcomes are {writes}"
+
+
+@checks("read.asked", "read.waits")
+def read_begins(c):
+    requests = [each.data for each in c.step.find("client_request", c.node)]
+    reads = [each for each in requests if each["request"].items() >= {"op": "read", "key": c.key}.items()]
+    yield reads, "it gets no such read"
+    yield c.node in leaders(c.step.after), "it is not a leader"
+    yield not c.step.find("client_reply", c.node, client=reads[0]["client"], serial=reads[0]["serial"]), "it answers at once"
+    if c.name == "read.waits":
+        state = c.step.node(c.node)
+        done = [each for each in log(c.step.after, c.node) if each["index"] <= state["commitIndex"]]
+        terms = {each["term"] for each in (*done, state["snapshot"]) if each}
+        yield state["term"] not in terms, "it has committed an entry of its term"
+    elif c.step.run.sim.protocol != "raft":
+        yield any("noop" in each for each in _added(c.step, c.node)), "it proposes no no-op"
+    else:
+        yield c.step.find("message_sent", c.node) or c.step.node(c.node)["stalled"], "it asks no node"
+
+
+@checks("read")
+def read(c):
+    value = None if isinstance(c.value, Sentence) else int(c.value)
+    replies = c.step.find("client_reply", c.node, outcome="ok")
+    fits = [
+        each.data["why"]
+        for each in replies
+        if each.data["value"] == value and _request(c.step, each)["key"] == c.key
+    ]
+    yield {"read_index", "log"}.intersection(fits), f"it replies {[e.data for e in replies]}"
+
+
+@checks("append", "append.plain", "append.burst", "append.minority", "append.alone")
+def append(c):
+    step = c.step
+    entries = named(c.entry, _added(step, c.node))
+    yield entries, "it appends no such entry"
+    yield c.node in leaders(step.before) | leaders(step.after), "it is not a leader"
+    if c.name == "append":
+        sent = [e for each in step.find("message_sent", c.node) for e in each.data.get("entries", ())]
+        yield entries[0]["index"] in {each["index"] for each in sent}, "it sends it to no node"
+    elif c.name == "append.burst":
+        count = len(open_entries(step, c.node))
+        yield c.count == count, f"it has {count} open entries"
+    elif c.name != "append.plain":
+        peers = set(listed(c.peers)) if c.name == "append.minority" else set()
+        known = {*step.node(c.node).get("members", step.after["nodes"])}
+        receivers = step.receivers(c.node) - {c.node}
+        yield receivers & known <= peers <= receivers, f"its messages reach {receivers}"
+        yield not step.is_majority(c.node, peers | {c.node}), "they are a majority"
+
+
+@checks(*COMMITS)
+def commit(c):
+    node = c.recall("node")
+    entries = told_commits(c)
+    yield entries, f"it commits {decided(c.step, node)}"
+    if c.name.endswith(".ok"):
+        answered = {write_label(each) for each in _answered(c.step, node, "ok")}
+        yield any(c.step.run.identity(each) in answered for each in entries), "it replies no OK"
+
+
+@checks("commit", "commit.ok")
+def confirmed(c):
+    step, peers = c.step, set(listed(c.peers))
+    voters, *old = step.voter_sets(c.node, step.before)
+    yield c.size == len(voters) and not old, f"the voters are {voters, *old}"
+    yield peers | {c.node} <= voters, f"the voters are {voters}"
+    yield c.count == len(peers | {c.node}) == len(peers) + 1, "the count is wrong"
+    yield 2 * c.count > c.size, "that is not a majority"
+    for entry in told_commits(c):
+        if step.run.is_paxos:
+            tallies = step.so_far("acceptance_counted", c.node, index=entry["index"])
+            heard = {each.data["from"] for each in tallies}
+        else:
+            matches = dict(step.before["nodes"][c.node]["matchIndex"])
+            for each in step.find("index_changed", c.node, what="matchIndex"):
+                matches[each.data["peer"]] = each.data["to"]
+            heard = {peer for peer, index in matches.items() if index >= entry["index"]}
+        yield peers <= heard, f"only {heard} confirmed {entry}"
+        have = {each for each in peers if step.has_stored(each, entry)} | step.holders(entry)
+        yield peers <= have, f"only {have} stored {entry}"
+
+
+@checks("commit.more")
+def more_to_go(c):
+    count = len(open_entries(c.step, c.recall("node")))
+    yield c.count == count, f"it has {count} open entries"
+
+
+@checks("commit.burst")
+def burst(c):
+    step = c.step
+    yield decided(step, c.node), "it commits nothing"
+    yield c.index == step.node(c.node)["commitIndex"] or not step.run.is_standard, "wrong index"
+    steps = takewhile(lambda each: c.node in leaders(each.after), step.earlier())
+    steps = [step, *steps]
+    done = {entry["index"] for each in steps for node, entry in each.commits if node == c.node}
+    yield done >= set(range(c.index - c.count + 1, c.index + 1)), f"as a leader it commits {done}"
+
+
+@checks("learn", "learn.some")
+def learn(c):
+    step = c.step
+    entries = named(c.entry, [entry for _, entry in step.commits])
+    yield entries, "no node learns of that entry"
+    index, nodes = entries[0]["index"], step.after["nodes"]
+    knowing = {node for node in step.holders(entries[0]) if nodes[node]["commitIndex"] >= index}
+    if c.name == "learn.some":
+        yield set(listed(c.nodes)) <= knowing, f"only {knowing} know"
+    else:
+        leader = max(leaders(step.after) or knowing, key=lambda node: nodes[node]["term"])
+        members = set(nodes[leader].get("members", nodes))
+        unaware = {node for node in members - knowing if not nodes[node]["crashed"]}
+        yield not unaware, f"{unaware} do not know"
+
+
+@checks(*REMOVALS)
+def removal(c):
+    step, entries = c.step, told_removals(c)
+    yield entries, "the step removes no such entries"
+    for node in listed(c.nodes):
+        had = [each for each in entries if step.has_stored(node, each)]
+        yield had, f"{node} never had them"
+        yield not any(node in step.holders(each) for each in entries), f"{node} still has one"
+        if c.name == "replace":
+            indexes = {each["index"] for each in entries}
+            stored = [e for e in log(step.after, node) if e["index"] in indexes]
+            compacted = snapshot_index(step.node(node)) >= min(indexes)
+            yield named(c.entry, stored) or compacted, f"{node} has {stored} there"
+
+
+@checks("kept")
+def kept(c):
+    for node in listed(c.nodes):
+        yield named(c.entry, log(c.step.after, node)), f"{node} does not have it"
+
+
+@checks(*LOSSES, "loss", "loss.several")
+def lost(c):
+    entries = told_removals(c)
+    yield entries, "the step removes no such entries"
+    yield (len(entries) > 1) == c.name.endswith(".several"), f"they are {len(entries)}"
+    for entry in entries:
+        yield not c.step.holders(entry), f"{c.step.holders(entry)} still have {entry}"
+        if c.name.startswith("lost") and ".plain" not in c.name:
+            is_committed = c.step.was_committed(entry)
+            yield is_committed == (".committed" in c.name), f"{entry} committed: {is_committed}"

@@ -1,0 +1,239 @@
+"""What happened in each step of a run, read from the engine and not from the story's code."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass
+from functools import cached_property
+from itertools import pairwise
+from typing import Any
+from unittest import mock
+
+from raftviz import Simulation
+from raftviz.engine.changes import empty_view, put
+from raftviz.engine.core.cluster import Cluster
+from raftviz.engine.core.events import Event
+from raftviz.protocols.bugs import INVARIANT_SAFE
+from raftviz.simulation import CORRECTED
+from tests.story.oracle_runs import play
+
+Entry = dict[str, Any]
+View = dict[str, Any]
+TRAFFIC = {"message_sent", "timer_set", "timer_cancelled"}
+
+
+def record(protocol: str, seed: int) -> tuple[Simulation, list[Step]]:
+    """Play a sequence, and return it with its steps, which end where the engine ended them."""
+    ends, boundary = {0}, Cluster.boundary
+
+    def note(cluster: Cluster) -> None:
+        ends.add(cluster.last_seq)
+        boundary(cluster)
+
+    with mock.patch.object(Cluster, "boundary", note):
+        sim = play(protocol, seed)
+    return sim, list(_steps(sim, ends))
+
+
+def _steps(sim: Simulation, ends: set[int]) -> Iterator[Step]:
+    events, view, run = list(sim.event_log), empty_view(), Run(sim)
+    ends |= {event.seq - 1 for event in events if event.kind == "command"}
+    for first, last in pairwise(sorted({min(end, len(events)) for end in (*ends, len(events))})):
+        before, own = view, [event for event in events[first:last] if event.kind not in TRAFFIC]
+        for event in own:
+            view = _changed(view, event)
+        step = Step(run, len(run.steps), last, own, events[first:last], before, view)
+        run.add(step)
+        yield step
+
+
+def _changed(view: View, event: Event) -> View:
+    """Return the view after an event, without messages and timers. The old view stays valid."""
+    if event.kind.startswith(("message_", "timer_")):
+        return view
+    for path, _, new in event.changes:
+        if path[0] != "messages" and path[2:3] != ("timers",):
+            container = view = dict(view)
+            for key in path[:-1]:
+                container[key] = container[key].copy()
+                container = container[key]
+            put(view, path, new)
+    return view
+
+
+class Run:
+    """A run's steps, and the number of the first step at which each fact about an entry held."""
+
+    def __init__(self, sim: Simulation) -> None:
+        self.sim, self.steps = sim, []
+        self.is_paxos = sim.protocol == "multipaxos"
+        self.committed: dict[str, int] = {}
+        """When a node first regarded an entry as committed or chosen."""
+        self.chosen: dict[str, int] = {}
+        """When a quorum had accepted a Paxos value in one ballot, even if no node knew."""
+        self.stored: dict[tuple[str, str], int] = {}
+        self._acceptors: dict[tuple[str, int], set[str]] = defaultdict(set)
+        harmless = {*INVARIANT_SAFE, *CORRECTED[sim.protocol]}
+        self.bugs = set(sim.options.get("bugs", ()))
+        self.is_standard = (
+            self.bugs <= harmless and not sim.options.get("rules") and sim.quorums.are_majorities
+        )
+        """Whether the run follows its paper's rules, with majorities as quorums."""
+
+    def add(self, step: Step) -> None:
+        self.steps.append(step)
+        for _, entry in step.commits:
+            self.committed.setdefault(self.identity(entry), step.number)
+        for event in step.events:
+            if event.kind in ("log_appended", "accepted", "proposed", "learned"):
+                name = self.identity(event.data["entry"])
+                self.stored.setdefault((event.node, name), step.number)
+                if event.kind == "accepted":
+                    acceptors = self._acceptors[name, event.data["term"]]
+                    acceptors.add(event.node)
+                    if len(acceptors) >= self.sim.quorums.commit:
+                        self.chosen.setdefault(name, step.number)
+
+    def identity(self, entry: Entry) -> str:
+        """Return what tells an entry from others. A Paxos no-op stays the same across ballots."""
+        if "set" in entry:
+            return write_label(entry)
+        return f"{'no-op' if 'noop' in entry else 'members'} {entry['index']}" + (
+            "" if self.is_paxos else f"@{entry['term']}"
+        )
+
+
+@dataclass
+class Step:
+    """One step, with the views `before` and `after` it. `events` leaves out sends and timers."""
+
+    run: Run
+    number: int
+    seq: int
+    events: list[Event]
+    all_events: list[Event]
+    before: View
+    after: View
+
+    def find(self, kind: str, node: str | None = None, **fields: object) -> list[Event]:
+        """Return the step's events of a kind, at `node` if given, whose data has these fields."""
+        return [
+            event
+            for event in (self.all_events if kind in TRAFFIC else self.events)
+            if event.kind == kind
+            and node in (None, event.node)
+            and all(event.data.get(name.rstrip("_")) == value for name, value in fields.items())
+        ]
+
+    def earlier(self) -> Iterator[Step]:
+        """Yield the steps before this one, latest first."""
+        return (self.run.steps[number] for number in range(self.number - 1, -1, -1))
+
+    def so_far(self, kind: str, node: str | None = None, **fields: object) -> Iterator[Event]:
+        """Yield what `find` finds in this step and the earlier ones, latest first."""
+        for step in self.run.steps[self.number :: -1]:
+            yield from reversed(step.find(kind, node, **fields))
+
+    @cached_property
+    def commits(self) -> list[tuple[str, Entry]]:
+        """Each entry that a node came to regard as committed or chosen, with that node."""
+        found = {}
+        for event in self.events:
+            if event.kind in ("applied", "learned"):
+                found[event.node, event.data["index"]] = event.data["entry"]
+            elif event.kind == "chosen" and (entry := self.entry(event.node, event.data["index"])):
+                found[event.node, entry["index"]] = entry
+        return [(node, entry) for (node, _), entry in sorted(found.items())]
+
+    def entry(self, node: str, index: int) -> Entry | None:
+        """Return a node's entry at `index` after the step, or else before it."""
+        entries = (*log(self.after, node), *log(self.before, node))
+        return next((entry for entry in entries if entry["index"] == index), None)
+
+    def was_committed(self, entry: Entry) -> bool:
+        """Return whether an entry has been committed or chosen by the end of the step."""
+        name, never = self.run.identity(entry), self.number + 1
+        return min(self.run.committed.get(name, never), self.run.chosen.get(name, never)) < never
+
+    def has_stored(self, node: str, entry: Entry) -> bool:
+        """Return whether a node has had an entry in its log at any time so far."""
+        return self.run.stored.get((node, self.run.identity(entry)), self.number + 1) <= self.number
+
+    def holders(self, entry: Entry) -> set[str]:
+        """Return the nodes that have an entry after the step, in their log or their snapshot."""
+        name = self.run.identity(entry)
+        is_applied = self.run.committed.get(name, self.number + 1) <= self.number
+        return {
+            node
+            for node, state in self.after["nodes"].items()
+            if name in map(self.run.identity, log(self.after, node))
+            or (is_applied and snapshot_index(state) >= entry["index"])
+        }
+
+    def removed(self, node: str) -> list[Entry]:
+        """Return the entries that a node had before the step, and no longer has."""
+        old, new = self.before["nodes"].get(node), self.after["nodes"][node]
+        if old is None or old["log"] is new["log"]:
+            return []
+        kept = set(map(self.run.identity, log(self.after, node)))
+        gone = [each for each in log(self.before, node) if self.run.identity(each) not in kept]
+        return [entry for entry in gone if node not in self.holders(entry)]
+
+    @cached_property
+    def lost(self) -> list[Entry]:
+        """The entries whose last copy disappeared in this step."""
+        nodes = self.after["nodes"] if self.after is not self.before else ()
+        return [entry for node in nodes for entry in self.removed(node) if not self.holders(entry)]
+
+    def node(self, name: str) -> dict[str, Any]:
+        return self.after["nodes"][name]
+
+    def voter_sets(self, node: str, view: View | None = None) -> list[set[str]]:
+        """Return the sets of voters of which a node needs a quorum: two in joint consensus."""
+        state = (view or self.after)["nodes"][node]
+        if "members" not in state:
+            return [set(self.run.sim.quorums.voters)]
+        learners = set(self.after["options"].get("learners", ()))
+        return [set(each) - learners for each in (state["members"], state["oldMembers"]) if each]
+
+    def is_majority(self, node: str, nodes: Collection[str], view: View | None = None) -> bool:
+        """Return whether `nodes` are a majority in the configuration of `node`."""
+        sets = self.voter_sets(node, view)
+        return all(2 * len(voters.intersection(nodes)) > len(voters) for voters in sets)
+
+    def is_cut(self, source: str, target: str) -> bool:
+        return self.after["links"].get(f"{source}>{target}", {}).get("cut", False)
+
+    def receivers(self, node: str) -> set[str]:
+        """Return the running nodes that a node's messages get to, including itself."""
+        return {
+            other
+            for other, state in self.after["nodes"].items()
+            if not (state["crashed"] or state["paused"] or self.is_cut(node, other))
+        }
+
+    def reaches_majority(self, node: str) -> bool:
+        """Return whether a node can exchange messages with a majority."""
+        linked = {other for other in self.receivers(node) if not self.is_cut(other, node)}
+        return self.is_majority(node, linked | {node})
+
+
+def write_label(entry: Entry) -> str:
+    ((key, value),) = entry["set"].items()
+    return f"{key}={value}"
+
+
+def log(view: View, node: str) -> list[Entry]:
+    """Return a node's entries, without empty Paxos slots."""
+    return [entry for entry in view["nodes"][node]["log"] if "term" in entry]
+
+
+def snapshot_index(state: dict[str, Any]) -> int:
+    return state["snapshot"]["index"] if state["snapshot"] else 0
+
+
+def leaders(view: View) -> set[str]:
+    """Return the nodes that act as a leader."""
+    nodes = view["nodes"].items()
+    return {node for node, state in nodes if state["state"] == "leader" and not state["crashed"]}
