@@ -8,14 +8,16 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from functools import partial
 
 from raftviz.i18n.narration import Sentence, text
-from raftviz.narrate import describe_event
+from raftviz.narrate import describe_command, describe_event
 from raftviz.story import StoryMoment
 from tests.story import oracle_nodes  # noqa: F401 (It registers its checks.)
 from tests.story.oracle_clauses import CHECKS, Clause, named, split
 from tests.story.oracle_entries import COMMITS, open_entries, told_commits
 from tests.story.oracle_facts import Entry, Step, leaders, record
+from tests.story.oracle_runs import play
 
 
 @dataclass(frozen=True)
@@ -32,7 +34,7 @@ def findings(protocol: str, seeds: Iterable[int], tally: Counter[str] | None = N
     """Return a description of each false claim and omission in the stories of these sequences."""
     found = []
     for seed in seeds:
-        sim, steps = record(protocol, seed)
+        sim, steps = record(partial(play, protocol, seed))
         faults = check_story(sim.story(), steps, tally)
         found += [f"play({protocol!r}, {seed}): {each}" for each in faults]
     return found
@@ -82,15 +84,17 @@ def _check_fields(moment: StoryMoment, step: Step) -> Iterator[Finding]:
 def _check_claim(clause: Clause) -> Iterator[Finding]:
     step, sentence = clause.step, clause.sentence
     if not clause.name:
-        conditions = [(sentence in _narration(step, step.all_events), "no event says so")]
+        commands = [describe_command(each.data["command"]) for each in step.find("command")]
+        conditions = [(sentence in commands + _narration(step, step.events), "no event says so")]
     elif clause.name not in CHECKS:
         conditions = [(False, "the oracle has no check for this key")]
+    elif not set(clause.nodes_named) <= set(step.after["nodes"]):
+        conditions = [(False, "there is no such node")]
     else:
         conditions = (each for check in CHECKS[clause.name] for each in check(clause))
     # Only the first failure counts, because later conditions rely on the earlier ones.
-    for truth in (truth for holds, truth in conditions if not holds):
+    if truth := next((truth for holds, truth in conditions if not holds), None):
         yield Finding(f"false {sentence.key}", step.seq, text(sentence), truth)
-        return
 
 
 def _narration(step: Step, events: Iterable) -> list[Sentence | None]:
@@ -120,7 +124,7 @@ def _omissions(step: Step, clauses: list[Clause], loss: list[Clause]) -> Iterato
         yield "untold violation", violations[0].data["message"]
     told = named(loss[0].entries, step.lost) if loss else []
     if missing := [entry for entry in step.lost if entry not in told]:
-        yield "untold loss" if any("set" in each for each in missing) else "untold loss of no write", str(missing)
+        yield "untold loss", str(missing)
 
 
 def _count_commits(step: Step, clauses: list[Clause], untold: dict) -> None:

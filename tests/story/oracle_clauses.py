@@ -48,6 +48,11 @@ class Clause:
     def name(self) -> str:
         return short_name(self.sentence.key)
 
+    @property
+    def nodes_named(self) -> list[str]:
+        values = [each for value in self.sentence.params.values() for each in listed(value)]
+        return [each for each in values if isinstance(each, str) and each.startswith("node")]
+
     def __getattr__(self, name: str) -> Any:
         try:
             return self.sentence.params[name]

@@ -71,6 +71,12 @@ def unknown(c):
     yield is_named, f"the unknown outcomes are {writes}"
 
 
+@checks("unknown.same")
+def unknown_same(c):
+    writes = _answered(c.step, c.recall("node"), "unknown")
+    yield len(writes) == 1 and named(c.recall("entries"), writes), f"unknown are {writes}"
+
+
 @checks("read.asked", "read.waits")
 def read_begins(c):
     requests = [each.data for each in c.step.find("client_request", c.node)]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Callable, Collection, Iterator
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import pairwise
@@ -16,15 +16,14 @@ from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import Event
 from raftviz.protocols.bugs import INVARIANT_SAFE
 from raftviz.simulation import CORRECTED
-from tests.story.oracle_runs import play
 
 Entry = dict[str, Any]
 View = dict[str, Any]
 TRAFFIC = {"message_sent", "timer_set", "timer_cancelled"}
 
 
-def record(protocol: str, seed: int) -> tuple[Simulation, list[Step]]:
-    """Play a sequence, and return it with its steps, which end where the engine ended them."""
+def record(play: Callable[[], Simulation]) -> tuple[Simulation, list[Step]]:
+    """Call `play`, and return its run with its steps, which end where the engine ended them."""
     ends, boundary = {0}, Cluster.boundary
 
     def note(cluster: Cluster) -> None:
@@ -32,7 +31,7 @@ def record(protocol: str, seed: int) -> tuple[Simulation, list[Step]]:
         boundary(cluster)
 
     with mock.patch.object(Cluster, "boundary", note):
-        sim = play(protocol, seed)
+        sim = play()
     return sim, list(_steps(sim, ends))
 
 

@@ -261,6 +261,12 @@ def restart(c):
             yield log(step.after, c.node) == log(old, c.node), "its log changed"
 
 
+@checks("restart.empty")
+def restart_empty(c):
+    yield c.step.find("restarted", c.node), "it does not restart"
+    yield not (log(c.step.after, c.node) or c.step.node(c.node)["snapshot"]), "it has entries"
+
+
 def _groups(step: Step) -> set[frozenset[str]]:
     """Return the groups of a clean partition, or none if the cuts do not form one."""
     nodes = step.after["nodes"]

@@ -1,0 +1,28 @@
+"""The stories of 2,000 button sequences make no false claim, and leave out nothing important.
+
+Run this after you change a moment, or a protocol's events.
+"""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.seeds import batches
+from tests.story.oracle import findings
+
+SHORT_CASE = "test_story_is_true_and_complete[raft-0..0]"
+
+SEQUENCES = {"raft": 900, "multipaxos": 550, "zab": 550}
+
+
+@pytest.mark.parametrize(
+    ("protocol", "seeds"),
+    [
+        pytest.param(protocol, *batch.values, id=f"{protocol}-{batch.id}")
+        for protocol, count in SEQUENCES.items()
+        for batch in batches(count, 50)
+    ],
+)
+def test_story_is_true_and_complete(protocol, seeds):
+    found = findings(protocol, seeds)
+    assert not found, "\n".join(found)

@@ -1,0 +1,103 @@
+"""A sample of `prove_story.py`, and tests that its oracle notices a falsified story."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from raftviz import Simulation
+from raftviz.i18n.narration import Sentence, catalog
+from tests.story.oracle import check_story, findings
+from tests.story.oracle_clauses import CHECKS, PHRASES, short_name
+from tests.story.oracle_facts import record
+from tests.story.oracle_runs import PROTOCOLS
+
+
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_story_is_true_and_complete(protocol):
+    found = findings(protocol, range(10))
+    assert not found, "\n".join(found)
+
+
+def test_every_sentence_of_a_moment_has_a_check():
+    assert {short_name(key) for key in catalog()} - {""} == {*CHECKS, *PHRASES}
+
+
+def demo(protocol: str) -> Simulation:
+    """Return a run in which a partitioned leader steps down and loses a write."""
+    sim = Simulation(5, 7, protocol, timers="auto")
+    sim.do({"advance": 500})
+    old = sim.leader
+    sim.do({"write": {"key": "x", "value": 1}})
+    sim.do({"advance": 120})
+    sim.do({"isolate": old})
+    sim.do({"write": {"key": "y", "value": 2, "to": old}})
+    sim.do({"advance": 700})
+    sim.do({"heal": True})
+    sim.do({"advance": 300})
+    sim.do({"write": {"key": "z", "value": 3}})
+    sim.do({"advance": 120})
+    return sim
+
+
+@pytest.fixture(scope="module", params=PROTOCOLS)
+def story(request):
+    sim, steps = record(lambda: demo(request.param))
+    return sim.story(), steps
+
+
+def falsified(value):
+    """Yield each copy of a sentence or parameter in which one number, node or write is wrong."""
+    if isinstance(value, Sentence):
+        for name, param in value.params.items():
+            for wrong in falsified(param) if short_name(value.key) else ():
+                yield replace(value, params={**value.params, name: wrong})
+    elif isinstance(value, int):
+        yield value + 1
+    elif isinstance(value, str):
+        yield "x=9" if "=" in value else "node9"
+    else:
+        for wrong in falsified(value[0]):
+            yield [wrong, *value[1:]]
+
+
+def test_oracle_rejects_every_wrong_parameter(story):
+    moments, steps = story
+    assert not list(check_story(moments, steps))
+    for moment in moments:
+        others = [each for each in moments if each is not moment]
+        for sentence in falsified(moment.sentence):
+            wrong = replace(moment, sentence=sentence)
+            assert any(check_story([*others, wrong], steps)), wrong.text
+
+
+@pytest.mark.parametrize(
+    ("kind", "omission"),
+    [("elected", "leader"), ("commit", "commit"), ("step_down", "step-down"), ("lost", "loss")],
+)
+def test_oracle_notices_a_missing_moment(story, kind, omission):
+    moments, steps = story
+    found = check_story([each for each in moments if each.kind != kind], steps)
+    assert f"untold {omission}" in {each.kind for each in found}
+
+
+def test_oracle_rejects_a_true_sentence_at_another_step(story):
+    moments, steps = story
+    lost = next(each for each in moments if each.loss)
+    early = replace(lost, seq=moments[1].seq, time=moments[1].time, about=moments[1].about)
+    assert any(each.kind.startswith("false") for each in check_story([early], steps))
+
+
+def test_oracle_notices_a_hidden_violation():
+    def split_brain() -> Simulation:
+        sim = Simulation(4, 7, options={"bugs": ["majority-minus-one"]})
+        sim.do({"partition": [["node1", "node2"], ["node3", "node4"]]})
+        for command in ({"timeout": "node1"}, {"timeout": "node3"}, {"settle": True}):
+            sim.do(command)
+        return sim
+
+    sim, steps = record(split_brain)
+    assert not list(check_story(sim.story(), steps))
+    quiet = [each for each in sim.story() if each.kind != "violation"]
+    assert "untold violation" in {each.kind for each in check_story(quiet, steps)}
