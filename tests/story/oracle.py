@@ -131,14 +131,17 @@ def _count_commits(step: Step, clauses: list[Clause], untold: dict) -> None:
     """Add the step's new commits to `untold`, and remove those that its moment tells or counts."""
     run = step.run
     for node, entry in step.commits:
-        if run.committed[run.identity(entry)] == step.number:
+        is_first = run.committed[run.identity(entry)] == step.number
+        if is_first and step.is_deciding(node):
             untold[run.identity(entry)] = step, node, entry
     for clause in clauses:
         if clause.name in COMMITS:
             told = told_commits(clause)
         elif clause.name == "commit.burst":
             indexes = range(clause.index - clause.count + 1, clause.index + 1)
-            told = [e for _, by, e in untold.values() if by == clause.node and e["index"] in indexes]
+            told = [
+                e for _, by, e in untold.values() if by == clause.node and e["index"] in indexes
+            ]
         elif clause.name == "read":  # The no-op only serves the read.
             told = [entry for _, entry in step.commits if "noop" in entry]
         else:

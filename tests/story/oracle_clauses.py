@@ -12,7 +12,7 @@ from tests.story.oracle_facts import Entry, Step, write_label
 
 PREFIX = "story.moment."
 SUFFIXES = {"multipaxos": ".paxos", "zab": ".zab"}
-PHRASES = {"and", "entry.noop", "entry.members", "entry.joint", "entry.count", "entry.old"}
+PHRASES = {"and", *(f"entry.{each}" for each in ("noop", "members", "joint", "count", "old", "at"))}
 """The keys that only join sentences or name entries."""
 
 Check = Callable[["Clause"], Iterator[tuple[object, str]]]
@@ -109,6 +109,8 @@ def _is_named(phrase: Any, entry: Entry) -> bool:
     name, configuration = short_name(phrase.key), entry.get("configuration")
     if name == "entry.old":
         return phrase.params["term"] == entry["term"] and _is_named(phrase.params["entry"], entry)
+    if name == "entry.at":
+        return phrase.params["index"] == entry["index"]
     if configuration:
         return name == ("entry.joint" if configuration["old"] else "entry.members")
     return name == "entry.noop" and "noop" in entry

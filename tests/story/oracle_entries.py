@@ -80,10 +80,17 @@ def unknown_same(c):
 @checks("read.asked", "read.waits")
 def read_begins(c):
     requests = [each.data for each in c.step.find("client_request", c.node)]
-    reads = [each for each in requests if each["request"].items() >= {"op": "read", "key": c.key}.items()]
+    reads = [
+        each for each in requests if each["request"].items() >= {"op": "read", "key": c.key}.items()
+    ]
     yield reads, "it gets no such read"
     yield c.node in leaders(c.step.after), "it is not a leader"
-    yield not c.step.find("client_reply", c.node, client=reads[0]["client"], serial=reads[0]["serial"]), "it answers at once"
+    yield (
+        not c.step.find(
+            "client_reply", c.node, client=reads[0]["client"], serial=reads[0]["serial"]
+        ),
+        "it answers at once",
+    )
     if c.name == "read.waits":
         state = c.step.node(c.node)
         done = [each for each in log(c.step.after, c.node) if each["index"] <= state["commitIndex"]]
@@ -92,7 +99,10 @@ def read_begins(c):
     elif c.step.run.sim.protocol != "raft":
         yield any("noop" in each for each in _added(c.step, c.node)), "it proposes no no-op"
     else:
-        yield c.step.find("message_sent", c.node) or c.step.node(c.node)["stalled"], "it asks no node"
+        yield (
+            c.step.find("message_sent", c.node) or c.step.node(c.node)["stalled"],
+            "it asks no node",
+        )
 
 
 @checks("read")
@@ -114,7 +124,9 @@ def append(c):
     yield entries, "it appends no such entry"
     yield c.node in leaders(step.before) | leaders(step.after), "it is not a leader"
     if c.name == "append":
-        sent = [e for each in step.find("message_sent", c.node) for e in each.data.get("entries", ())]
+        sent = [
+            e for each in step.find("message_sent", c.node) for e in each.data.get("entries", ())
+        ]
         yield entries[0]["index"] in {each["index"] for each in sent}, "it sends it to no node"
     elif c.name == "append.burst":
         count = len(open_entries(step, c.node))
@@ -157,12 +169,6 @@ def confirmed(c):
         yield peers <= heard, f"only {heard} confirmed {entry}"
         have = {each for each in peers if step.has_stored(each, entry)} | step.holders(entry)
         yield peers <= have, f"only {have} stored {entry}"
-
-
-@checks("commit.more")
-def more_to_go(c):
-    count = len(open_entries(c.step, c.recall("node")))
-    yield c.count == count, f"it has {count} open entries"
 
 
 @checks("commit.burst")
@@ -209,8 +215,14 @@ def removal(c):
 
 @checks("kept")
 def kept(c):
+    entries = told_removals(c)
     for node in listed(c.nodes):
-        yield named(c.entry, log(c.step.after, node)), f"{node} does not have it"
+        compacted = [
+            each
+            for each in entries
+            if each["index"] <= snapshot_index(c.step.node(node)) and node in c.step.holders(each)
+        ]
+        yield named(c.entry, compacted + log(c.step.after, node)), f"{node} does not have it"
 
 
 @checks(*LOSSES, "loss", "loss.several")

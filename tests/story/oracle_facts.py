@@ -38,6 +38,8 @@ def record(play: Callable[[], Simulation]) -> tuple[Simulation, list[Step]]:
 def _steps(sim: Simulation, ends: set[int]) -> Iterator[Step]:
     events, view, run = list(sim.event_log), empty_view(), Run(sim)
     ends |= {event.seq - 1 for event in events if event.kind == "command"}
+    # The engine can stop between the links of a partition, but they are one action.
+    ends -= {event.seq - 1 for event in events if event.kind == "link_changed"}
     for first, last in pairwise(sorted({min(end, len(events)) for end in (*ends, len(events))})):
         before, own = view, [event for event in events[first:last] if event.kind not in TRAFFIC]
         for event in own:
@@ -74,10 +76,10 @@ class Run:
         self.stored: dict[tuple[str, str], int] = {}
         self._acceptors: dict[tuple[str, int], set[str]] = defaultdict(set)
         harmless = {*INVARIANT_SAFE, *CORRECTED[sim.protocol]}
-        self.bugs = set(sim.options.get("bugs", ()))
-        self.is_standard = (
-            self.bugs <= harmless and not sim.options.get("rules") and sim.quorums.are_majorities
+        self.keeps_rules = harmless >= {*sim.options.get("bugs", ())} and not sim.options.get(
+            "rules"
         )
+        self.is_standard = self.keeps_rules and sim.quorums.are_majorities
         """Whether the run follows its paper's rules, with majorities as quorums."""
 
     def add(self, step: Step) -> None:
@@ -139,15 +141,26 @@ class Step:
         """Each entry that a node came to regard as committed or chosen, with that node."""
         found = {}
         for event in self.events:
-            if event.kind in ("applied", "learned"):
-                found[event.node, event.data["index"]] = event.data["entry"]
-            elif event.kind == "chosen" and (entry := self.entry(event.node, event.data["index"])):
-                found[event.node, entry["index"]] = entry
+            if event.kind in ("chosen", "learned"):
+                indexes = [event.data["index"]]
+            elif event.kind == "index_changed" and event.data["what"] == "commitIndex":
+                indexes = range(event.data["from"] + 1, event.data["to"] + 1)
+            else:
+                continue
+            entries = (self.entry(event.node, index) for index in indexes)
+            found |= {(event.node, entry["index"]): entry for entry in entries if entry}
         return [(node, entry) for (node, _), entry in sorted(found.items())]
 
+    def is_deciding(self, node: str) -> bool:
+        """Return whether a node commits as a leader, instead of learning of a commit."""
+        indexes = self.find("index_changed", node, what="commitIndex")
+        reasons = {event.data["why"] for event in indexes}
+        return bool(self.find("chosen", node) or reasons & {"majority", "new_leader", "chosen"})
+
     def entry(self, node: str, index: int) -> Entry | None:
-        """Return a node's entry at `index` after the step, or else before it."""
-        entries = (*log(self.after, node), *log(self.before, node))
+        """Return a node's entry at `index` after the step, or the one that it has compacted."""
+        applied = [event.data["entry"] for event in self.find("applied", node)]
+        entries = (*log(self.after, node), *applied)
         return next((entry for entry in entries if entry["index"] == index), None)
 
     def was_committed(self, entry: Entry) -> bool:

@@ -79,10 +79,9 @@ def keeps_trying(c):
     yield not c.step.find("role_changed", c.node, to="leader"), "it wins"
 
 
-@checks("stuck", "append.minority", "append.alone", "read", "inherited")
+@checks("stuck", "append.minority", "append.alone", "read")
 def standard(c):
-    is_fact = c.name == "inherited" and c.step.run.is_paxos
-    yield c.step.run.is_standard or is_fact, NOT_STANDARD
+    yield c.step.run.is_standard, NOT_STANDARD
 
 
 @checks("refused")
@@ -112,7 +111,10 @@ def agreed(c):
 
 @checks("elected", "elected.plain", "elected.changing")
 def elected(c):
-    yield c.step.find("role_changed", c.node, to="leader", term=c.term), "it does not take that term"
+    yield (
+        c.step.find("role_changed", c.node, to="leader", term=c.term),
+        "it does not take that term",
+    )
 
 
 @checks("elected")
@@ -132,6 +134,9 @@ def has_votes(c):
             if all(step.has_stored(node, each) or node in step.holders(each) for each in history)
         }
         yield c.count <= len(backers & voters), f"only {backers} have its history"
+        acks = step.so_far("message_delivered", c.node, type="NewLeader", term=c.term, reply=True)
+        known = {each.data["from"] for each in acks} | {c.node}
+        yield c.count == len(known & voters), f"it has heard from {known}"
         return
     else:
         replies = step.so_far(
@@ -150,8 +155,9 @@ def keeps_changing(c):
 
 @checks("stale")
 def stale(c):
-    others = leaders(c.step.after) - {c.recall("node")}
-    yield set(listed(c.nodes)) == others, f"the other leaders are {others}"
+    term = c.step.node(c.recall("node"))["term"]
+    older = {node for node in leaders(c.step.after) if c.step.node(node)["term"] < term}
+    yield set(listed(c.nodes)) == older, f"the leaders of earlier terms are {older}"
 
 
 @checks("leaders", "leaders.two")
@@ -168,6 +174,7 @@ def inherited(c):
         events = (*c.step.find("accepted", node), *c.step.find("proposed", node))
         pool = [each.data["entry"] for each in events if each.data["why"] == "reported"]
     else:
+        yield c.step.run.keeps_rules, NOT_STANDARD
         yield c.term == state["term"] and c.step.run.sim.protocol == "raft", "wrong term"
         pool = [e for e in entries if e["index"] > state["commitIndex"] and e["term"] < c.term]
     doubtful = [each for each in pool if not c.step.was_committed(each)]
@@ -244,7 +251,11 @@ def crash(c):
     if c.name == "crash.pending":
         commit = c.step.before["nodes"][c.node]["commitIndex"]
         pool = [each for each in log(c.step.before, c.node) if each["index"] > commit]
-        doubtful = [each for each in pool if c.step.run.committed.get(c.step.run.identity(each), c.step.number) >= c.step.number]
+        doubtful = [
+            each
+            for each in pool
+            if c.step.run.committed.get(c.step.run.identity(each), c.step.number) >= c.step.number
+        ]
         yield named(c.entries, pool) or named(c.entries, doubtful), f"it waits on {pool}"
 
 

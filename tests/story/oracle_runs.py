@@ -24,7 +24,7 @@ def play(protocol: str, seed: int) -> Simulation:
     """Return the run of one sequence. Every write has its own value, which identifies it."""
     rng = random.Random(f"story {protocol} {seed}")
     sim = Simulation(**_settings(protocol, seed, rng))
-    buttons = _Buttons(sim, rng)
+    buttons = _Buttons(sim, rng, is_expert=seed % 10 == 2)
     sim.do({"advance": rng.choice((200, 450, 450, 450))})
     for _ in range(PRESSES):
         for command in buttons.press():
@@ -50,7 +50,13 @@ def _settings(protocol: str, seed: int, rng: random.Random) -> dict[str, Any]:
     elif kind >= 7:
         bugs = list(registered()[protocol].bugs)
         options = {"bugs": [rng.choice(bugs + [bug for bug in bugs if "majority" in bug] * 3)]}
-    return {"protocol": protocol, "seed": seed, "nodes": nodes, "timers": "auto", "options": options}
+    return {
+        "protocol": protocol,
+        "seed": seed,
+        "nodes": nodes,
+        "timers": "auto",
+        "options": options,
+    }
 
 
 def _variants(protocol: str, rng: random.Random) -> dict[str, Any]:
@@ -71,8 +77,8 @@ def _roles(protocol: str, nodes: int, rng: random.Random) -> dict[str, Any]:
 class _Buttons:
     """A user who picks each button by looking at the running simulation."""
 
-    def __init__(self, sim: Simulation, rng: random.Random) -> None:
-        self.sim, self.rng, self.writes = sim, rng, 0
+    def __init__(self, sim: Simulation, rng: random.Random, is_expert: bool) -> None:
+        self.sim, self.rng, self.is_expert, self.writes = sim, rng, is_expert, 0
 
     def press(self) -> Iterator[Command]:
         """Yield the commands of one button or plot, and then a wait."""
@@ -85,6 +91,7 @@ class _Buttons:
             self.stop: 2.5,
             self.repair: 5,
             self.administer: 2.5 if self.sim.protocol == "raft" else 1,
+            self.tamper: 8 if self.is_expert else 0,
         }
         (button,) = self.rng.choices(list(weights), list(weights.values()))
         yield from button()
@@ -157,7 +164,9 @@ class _Buttons:
     def repair(self) -> Iterator[Command]:
         view = self.sim.view()
         repairs: list[Command] = [{"heal": True}] if view["links"] else []
-        repairs += [{"heal": link.split(">")} for link in list(view["links"])[:1]][: self.writes % 2]
+        repairs += [{"heal": link.split(">")} for link in list(view["links"])[:1]][
+            : self.writes % 2
+        ]
         for node, state in view["nodes"].items():
             flags = {
                 "crashed": {"restart": node},
@@ -166,6 +175,18 @@ class _Buttons:
             }
             repairs += [command for flag, command in flags.items() if state[flag]]
         yield from self.rng.sample(repairs, min(len(repairs), self.rng.choice((1, 2, 9))))
+
+    def tamper(self) -> Iterator[Command]:
+        """Step, handle single messages, degrade the network or erase a disk."""
+        node, target = self.node(), self.target()
+        yield from self.rng.choice((
+            [*self.write(), {"deliver": {"from": target}}, {"deliver": {"to": target}}],
+            [*self.write(), {"deliver": {"to": node}}, {"drop": {"from": target}}],
+            [{"timeout": node}, {"timeout": self.node()}, {"step": 3}, {"settle": True}],
+            [{"network": {"loss": self.rng.choice((0, 0.3))}}],
+            [{"network": {"latency": self.rng.choice(([10, 20], [80, 160]))}}, {"advance": 1500}],
+            [{"wipe": node}, {"restart": node}],
+        ))  # fmt: skip
 
     def administer(self) -> Iterator[Command]:
         nodes = self.sim.node_ids
