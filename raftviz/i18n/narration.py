@@ -39,6 +39,8 @@ class Phrase(TypedDict):
     """Whether a sentence of *Why?* stays true if Raft's rules are changed."""
     momentary: NotRequired[bool]
     """Whether a routine event, such as a message's arrival, can outdate a sentence of *Why?*."""
+    verdict: NotRequired[bool]
+    """Whether a sentence of the story states a conclusion that no node has drawn."""
     relies_on: NotRequired[list[str]]
     otherwise: NotRequired[str]
     """The key to use instead, if one of Raft's rules in `relies_on` is changed."""

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from raftviz.engine.core.events import Event, Handler, on
-from raftviz.i18n.narration import Sentence, chained
+from raftviz.i18n.narration import Sentence, catalog, chained
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.description import leading_roles
 from raftviz.story import clients, elections, faults, writes
@@ -83,16 +83,6 @@ _MAX_OTHER_BEATS = 2
 _POSITIONS: Mapping[str, int] = {ev.INVARIANT_VIOLATED: -1, ev.RULE_USED: 1}
 """The kinds of event that are told first or last, instead of in their order."""
 
-_VERDICTS = tuple(
-    PREFIX + claim
-    for claim in (
-        *("append.alone", "append.minority", "campaign.minority", "campaign.again", "inherited"),
-        *("campaign.failing", "kept", "leaders", "lost", "majority", "minority", "stale", "stuck"),
-        *("unknown", "crash.pending"),
-    )
-)
-"""The prefixes of the keys that state a conclusion which no node has drawn."""
-
 
 def find_beats(scene: Scene) -> list[Beat]:
     """Return the beats of a step, in the order of their events."""
@@ -158,5 +148,5 @@ def _is_verdict(event: Event, beat: Beat) -> bool:
     return (
         event.kind in (ev.INVARIANT_VIOLATED, ev.CHECKED)
         or (reply is not None and reply["outcome"] == "unknown")
-        or any(each.key.startswith(_VERDICTS) for each in beat.said)
+        or any(catalog()[each.key].get("verdict") for each in beat.said)
     )

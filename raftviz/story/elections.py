@@ -161,8 +161,12 @@ def _elected(scene: Scene, event: Event, term: int) -> Beat:
         said.append(scene.say("stale", nodes=stale))
     elif scene.is_faithful and node in scene.leaders:
         left = scene.uncommitted(node)
-        # A Raft leader that begins with an entry of its own has nothing to wait for.
-        if left and (scene.protocol.has_acceptors or left[-1]["term"] < term):
+        if scene.protocol.has_acceptors:
+            proposals = (*scene.find(ev.ACCEPTED, node), *scene.find(ev.PROPOSED, node))
+            left = [data["entry"] for _, data in proposals if data["why"] == "reported"]
+        elif left and left[-1]["term"] == term:
+            left = []  # It begins with an entry of its own, so it has nothing to wait for.
+        if left:
             said.append(scene.say("inherited", node=node, entries=scene.labels(left), term=term))
     return Beat("elected", event.seq, (node, *stale), tuple(said))
 

@@ -30,10 +30,14 @@ def crashed(scene: Scene, event: Event, data: ev.Crashed) -> Beat:
     if data.get("wiped"):
         said = narrate(event, scene.lookup).said
     elif not has_led:
-        said = (scene.say("crash", node=node), *_leader_reach(scene))
+        said, unknown = (scene.say("crash", node=node), *unknown, *_leader_reach(scene)), ()
     elif left := scene.uncommitted(node):
         said = (scene.say("crash.pending", node=node, entries=scene.labels(left)),)
-        if unknown and unknown[0].params.get("entries") == said[0].params["entries"]:
+        if (
+            len(left) == 1
+            and unknown
+            and unknown[0].params.get("entries") == said[0].params["entries"]
+        ):
             unknown = (scene.say("unknown.same"),)
     else:
         said = (scene.say("crash.leader", node=node),)

@@ -85,8 +85,8 @@ def _loss(
         return beat
     committed = scene.committed(scene.step[-1].seq)
     copies = [committed.is_copy(entry["index"], entry["term"]) for entry in entries]
-    # With a bug, a node may have taken an entry for committed although it was not.
-    is_unclear = any(copies) or not scene.is_faithful
+    # With a bug or a wiped disk, a node may have taken an entry for committed although it was not.
+    is_unclear = any(copies) or not scene.is_faithful or scene.has_violation()
     claim = "lost.committed" if all(copies) else "lost.plain" if is_unclear else "lost"
     number = "" if len(entries) == 1 else ".several"
     if any("noop" in entry or "configuration" in entry for entry in entries):

@@ -9,6 +9,7 @@ from typing import Any
 from raftviz.checks.monitor import CommittedEntries
 from raftviz.engine.changes import View
 from raftviz.engine.core.events import Event
+from raftviz.engine.journal import Journal
 from raftviz.i18n.narration import Sentence, Value, catalog, sentence
 from raftviz.narrate.context import Lookup
 from raftviz.narrate.formatting import clip_nested, format_write
@@ -33,10 +34,10 @@ class Scene:
         beats: Sequence[Beat],
         lookup: Lookup,
         committed: Callable[[int], CommittedEntries],
-        client_events: Sequence[Event],
+        journal: Journal,
     ) -> None:
         self.protocol, self.step, self.view, self.removed = protocol, step, view, removed
-        self.lookup, self.committed, self.client_events = lookup, committed, client_events
+        self.lookup, self.committed, self.journal = lookup, committed, journal
         self.nodes: Mapping[str, Mapping[str, Any]] = view["nodes"]
         self.covered: set[int] = set()
         """The events that need no narration of their own, because a beat accounts for them."""
@@ -95,6 +96,11 @@ class Scene:
         """Whether all nodes follow the protocol's own rules, so that its reasons hold."""
         options = (self.view["options"], *(n.get("options", {}) for n in self.nodes.values()))
         return not self.step[-1].mistaken and not any(each.get("bugs") for each in options)
+
+    def has_violation(self) -> bool:
+        """Return whether a safety property has been violated by the end of the step."""
+        last, verdicts = self.step[-1].seq, self.journal.verdicts.values()
+        return any(each.kind == ev.INVARIANT_VIOLATED and each.seq <= last for each in verdicts)
 
     def needs_majority(self, node: str) -> bool:
         """Return whether a node is a voter whose quorum is a plain majority of the voters."""

@@ -87,7 +87,7 @@ class Teller:
             beats,
             self._lookup,
             self._committed,
-            self._log.journal.client_events,
+            self._log.journal,
         )
         found = find_beats(scene)
         beats.extend(found)

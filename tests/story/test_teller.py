@@ -36,8 +36,14 @@ def test_any_start_and_slicing_give_the_same_moments(
     sim = partition(protocol)
     for command in ({"isolate": "node4"}, {"advance": 4000}, {"heal": True}, {"advance": 500}):
         sim.do(command)
+    # Whether its return is told depends on a restart long before.
+    for name in ("crash", "restart", "pause"):
+        sim.do({name: "node2" if sim.leader != "node2" else "node5"})
+    paused = sim.event_log[-1].node
+    for command in ({"advance": 2000}, {"resume": paused}, {"advance": 200}):
+        sim.do(command)
     story, last, dice = sim.story(), len(sim.event_log), random.Random(1)
-    for start in (*dice.sample(range(last), 6), story[-1].seq - 1, story[-1].seq):
+    for start in (*dice.sample(range(last), 6), *(moment.seq - 1 for moment in story[-3:])):
         reader = sim.teller(start)
         ends = [*sorted(dice.choices(range(start, last), k=40)), last]
         read = [moment for end in ends for moment in reader.read(end)]
