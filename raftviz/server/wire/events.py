@@ -4,15 +4,11 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING
 
 from raftviz.engine.core.events import Event
 from raftviz.server.wire.serialize import encode_event
 from raftviz.simulation import Simulation
-
-if TYPE_CHECKING:
-    from raftviz.story import StoryMoment
-    from raftviz.story.teller import Teller
+from raftviz.story import StoryMoment, Teller
 
 _log = logging.getLogger("raftviz.room")
 

@@ -10,15 +10,13 @@ import json
 import secrets
 import zlib
 from collections.abc import Callable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, Literal, NoReturn, NotRequired, TypedDict
+from typing import Any, Literal, NoReturn, NotRequired, TypedDict
 
 from raftviz.engine.core.events import Event
 from raftviz.narrate import describe_event, languages, wire
 from raftviz.protocols import event_data as ev
+from raftviz.story import StoryMoment
 from raftviz.utils.yielding import yield_between, yield_point, yielding_slices
-
-if TYPE_CHECKING:
-    from raftviz.story import StoryMoment
 
 _PLACEHOLDER = secrets.token_hex(16)
 """Unguessable placeholder for pre-encoded arrays while the surrounding message is encoded."""
