@@ -54,7 +54,9 @@ def told_commits(c: Clause) -> list[Entry]:
     rest = [each for each in pool if each not in told]
     term = c.step.node(c.recall("node"))["term"]
     own = [each for each in rest if each["term"] == term]
-    return named(c.entries, rest) or named(c.entries, own)
+    run = c.step.run
+    new = [each for each in rest if run.committed[run.identity(each)] == c.step.number]
+    return named(c.entries, rest) or named(c.entries, own) or named(c.entries, new)
 
 
 def told_removals(c: Clause) -> list[Entry]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import pairwise
 from typing import Any
@@ -19,6 +19,7 @@ from raftviz.simulation import CORRECTED
 
 Entry = dict[str, Any]
 View = dict[str, Any]
+TIME_COMMANDS = {"advance", "step", "settle", "run_until"}
 TRAFFIC = {"message_sent", "timer_set", "timer_cancelled"}
 
 
@@ -38,8 +39,11 @@ def record(play: Callable[[], Simulation]) -> tuple[Simulation, list[Step]]:
 def _steps(sim: Simulation, ends: set[int]) -> Iterator[Step]:
     events, view, run = list(sim.event_log), empty_view(), Run(sim)
     ends |= {event.seq - 1 for event in events if event.kind == "command"}
-    # The engine can stop between the links of a partition, but they are one action.
-    ends -= {event.seq - 1 for event in events if event.kind == "link_changed"}
+    # The engine can stop between the links of a partition, but a command is one action.
+    commands = [event for event in events if event.kind == "command"]
+    for command, end in zip(commands, [*(each.seq - 1 for each in commands[1:]), len(events)]):
+        if not TIME_COMMANDS.intersection(command.data["command"]):
+            ends -= set(range(command.seq, end))
     for first, last in pairwise(sorted({min(end, len(events)) for end in (*ends, len(events))})):
         before, own = view, [event for event in events[first:last] if event.kind not in TRAFFIC]
         for event in own:
@@ -83,6 +87,8 @@ class Run:
         """Whether the run follows its paper's rules, with majorities as quorums."""
 
     def add(self, step: Step) -> None:
+        """Record the next step."""
+        step.compacted = self._compacted(step)
         self.steps.append(step)
         for _, entry in step.commits:
             self.committed.setdefault(self.identity(entry), step.number)
@@ -95,6 +101,21 @@ class Run:
                     acceptors.add(event.node)
                     if len(acceptors) >= self.sim.quorums.commit:
                         self.chosen.setdefault(name, step.number)
+
+    def _compacted(self, step: Step) -> dict[str, dict[int, str]]:
+        found = self.steps[-1].compacted if self.steps else {}
+        for event in step.events:
+            if event.kind in ("snapshot_taken", "snapshot_installed"):
+                source = event.data.get("from", event.node)
+                applied = [each.data["entry"] for each in step.find("applied", source)]
+                entries = {e["index"]: self.identity(e) for e in log(step.before, source) + applied}
+                found = {**found, event.node: entries | found.get(source, {})}
+                found[event.node] = {
+                    index: name
+                    for index, name in found[event.node].items()
+                    if index <= event.data["index"]
+                }
+        return found
 
     def identity(self, entry: Entry) -> str:
         """Return what tells an entry from others. A Paxos no-op stays the same across ballots."""
@@ -116,6 +137,8 @@ class Step:
     all_events: list[Event]
     before: View
     after: View
+    compacted: dict[str, dict[int, str]] = field(default_factory=dict)
+    """The identities of the entries in each node's latest snapshot, by index."""
 
     def find(self, kind: str, node: str | None = None, **fields: object) -> list[Event]:
         """Return the step's events of a kind, at `node` if given, whose data has these fields."""
@@ -175,12 +198,11 @@ class Step:
     def holders(self, entry: Entry) -> set[str]:
         """Return the nodes that have an entry after the step, in their log or their snapshot."""
         name = self.run.identity(entry)
-        is_applied = self.run.committed.get(name, self.number + 1) <= self.number
         return {
             node
             for node, state in self.after["nodes"].items()
             if name in map(self.run.identity, log(self.after, node))
-            or (is_applied and snapshot_index(state) >= entry["index"])
+            or (state["snapshot"] and name in self.compacted[node].values())
         }
 
     def removed(self, node: str) -> list[Entry]:

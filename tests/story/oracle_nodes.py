@@ -93,7 +93,7 @@ def refused(c):
     )
     state, entries = c.step.node(c.node), log(c.step.after, c.node)
     own = entries[-1] if entries else state["snapshot"] or {"term": 0, "index": 0}
-    request = c.step.find("message_delivered", c.node)[0].data
+    request = c.step.find("message_delivered", c.node, candidateId=c.candidate)[-1].data
     is_behind = (request["lastLogTerm"], request["lastLogIndex"]) < (own["term"], own["index"])
     yield is_behind, "the candidate's log is as up to date"
 
