@@ -115,14 +115,14 @@ def test_next_action_ends_a_loss_in_a_snapshot(is_reopened: bool) -> None:
 
 
 def test_reopened_run_finds_a_moment_long_after_the_last_action() -> None:
-    timing = {"election_timeout": [8_000, 9_000]}
+    timing = {"election_timeout": [8_000, 9_000], "heartbeat": 20}
     simulation = Simulation(nodes=5, seed=7, timers="auto", timing=timing)
     simulation.do({"run_until": {"leader": True, "within": 10_000}})
     simulation.do({"isolate": "leader"})
-    for _ in range(3):
-        simulation.do({"advance": 8_000})
+    for _ in range(2):
+        simulation.do({"advance": 7_000})
     latest, last = simulation.story()[-1].seq, len(simulation.event_log)
-    assert simulation.last_action(last) + BLOCK < latest
+    assert simulation.last_action(last) + 3 * BLOCK < latest < last - 2 * BLOCK
     assert shown(join(simulation, is_reopened=True)) == shown({"events": wire(simulation)})
 
 
