@@ -22,7 +22,7 @@ const TIME_COMMANDS = ['advance', 'step', 'run_until', 'settle'];
 
 /** @param {WireEvent} event @returns {boolean} Whether it is a command that only advances time. */
 export const advancesTime = ({ kind, data }) =>
-  kind === 'command' && TIME_COMMANDS.some((name) => name in data.command);
+  kind === 'command' && TIME_COMMANDS.some((name) => name in (data.command ?? {}));
 
 /** Returns whether an event is a command that does more than let time pass. @param {WireEvent} event */
 export const isAction = (event) => event.kind === 'command' && !advancesTime(event);
