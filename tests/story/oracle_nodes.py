@@ -8,6 +8,12 @@ from tests.story.oracle_clauses import checks, listed, named
 from tests.story.oracle_facts import Step, leaders, log, snapshot_index
 
 NOT_STANDARD = "a bug, a changed rule or custom quorums may void this reason"
+SUPPORT = {
+    "raft": {"type": "RequestVote", "voteGranted": True},
+    "multipaxos": {"type": "Prepare", "promised": True},
+    "zab": {"type": "NewLeader"},
+}
+"""The fields of a reply that counts toward a new leader's quorum."""
 
 
 def campaigns(step: Step, node: str | None = None) -> list:
@@ -122,28 +128,18 @@ def has_votes(c):
     step, (voters, *old) = c.step, c.step.voter_sets(c.node, c.step.before)
     yield c.size == len(voters) and not old, f"the voters are {voters, *old}"
     yield 2 * c.count > c.size, "that is not a majority"
-    if step.run.is_paxos:
-        replies = step.so_far("message_delivered", c.node, type="Prepare", term=c.term, reply=True)
-        backers = {each.data["from"] for each in replies if each.data["promised"]} | {c.node}
-    elif step.run.sim.protocol == "zab":
-        backers = {each.node for each in step.so_far("term_changed", to=c.term)}
-        history = log(step.after, c.node)
-        backers = {
-            node
-            for node in backers
-            if all(step.has_stored(node, each) or node in step.holders(each) for each in history)
-        }
-        yield c.count <= len(backers & voters), f"only {backers} have its history"
-        acks = step.so_far("message_delivered", c.node, type="NewLeader", term=c.term, reply=True)
-        known = {each.data["from"] for each in acks} | {c.node}
-        yield c.count == len(known & voters), f"it has heard from {known}"
-        return
-    else:
-        replies = step.so_far(
-            "message_delivered", c.node, type="RequestVote", term=c.term, voteGranted=True
-        )
-        backers = {each.data["from"] for each in replies} | {c.node}
-    yield c.count == len(backers & voters), f"its supporters are {backers}"
+    won = step.find("role_changed", c.node, to="leader")[0].seq
+    replies = step.so_far(
+        "message_delivered", c.node, term=c.term, reply=True, **SUPPORT[step.run.sim.protocol]
+    )
+    backers = voters & {c.node, *(each.data["from"] for each in replies if each.seq < won)}
+    yield c.count == len(backers), f"its supporters are {backers}"
+    if step.run.sim.protocol == "zab":
+        for entry in log(step.before, c.node):
+            lacking = {
+                each for each in backers - step.holders(entry) if not step.has_stored(each, entry)
+            }
+            yield not lacking, f"{lacking} never had {entry}"
 
 
 @checks("elected.changing")
