@@ -72,7 +72,7 @@ def test_recorded_commands_become_steps() -> None:
     titles = [step.title for step in lesson.steps]
     assert "A client asks to set x = 1" in titles
     assert len(titles) == 4, "the start, the first election and the two actions"
-    assert "becomes the leader for term 1" in titles[1]
+    assert "leads term 1" in titles[1]
     assert "becomes the leader for term 2" in lesson.steps[3].say
     assert lesson.cluster["options"] == {"pre_vote": True}
     assert all(step.expect for step in lesson.steps[-1:])
