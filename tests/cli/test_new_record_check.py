@@ -73,7 +73,7 @@ def test_recorded_commands_become_steps() -> None:
     assert "A client asks to set x = 1" in titles
     assert len(titles) == 4, "the start, the first election and the two actions"
     assert "leads term 1" in titles[1]
-    assert "becomes the leader for term 2" in lesson.steps[3].say
+    assert "leads term 2" in lesson.steps[3].say
     assert lesson.cluster["options"] == {"pre_vote": True}
     assert all(step.expect for step in lesson.steps[-1:])
 
