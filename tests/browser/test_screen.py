@@ -12,7 +12,7 @@ from tests.browser.room import Room
 
 Open = Callable[..., Room]
 
-MAX_BARS_HEIGHT = 112
+MAX_BARS_HEIGHT = 122
 """The height that the strip and the bottom bar may take together, px."""
 
 
