@@ -51,7 +51,7 @@ def requested(scene: Scene, event: Event, data: ev.ClientRequest) -> Beat | None
     claim = "read.waits" if "waits" in data else "read.asked"
     said = [scene.say(claim, node=node, key=request["key"])]
     if scene.reaches_majority(node) is False:
-        said.append(scene.say("campaign.minority", node=node))
+        said.append(scene.say("campaign.minority"))
     topic = data["client"], data["serial"], node
     return scene.once(Beat("read", event.seq, (node,), tuple(said), topic))
 

@@ -10,11 +10,9 @@ from raftviz.protocols.description import LEADER
 from raftviz.story.clients import unknown_outcomes
 from raftviz.story.moment import Beat
 from raftviz.story.notable import narrate
-from raftviz.story.scene import Scene
+from raftviz.story.scene import FAULTS, Scene
 
 _FRESH_STARTS = ("action", "elected")
-_FAULTS = ("cut", "heal", "crash", "restart")
-"""Only these beats make it worth telling again that a node campaigns without a majority."""
 
 
 def role_changed(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat | None:
@@ -101,17 +99,15 @@ def _campaign(scene: Scene, event: Event, term: int, is_pre_vote: bool = False) 
     is_forced = scene.step[0].kind == ev.COMMAND
     if not is_forced and not is_pre_vote and _has_rival(scene, node):
         return Beat("rival", event.seq)
-    earlier = scene.earlier("campaign", _FAULTS if is_hopeless and not is_forced else _FRESH_STARTS)
+    earlier = scene.earlier("campaign", FAULTS if is_hopeless and not is_forced else _FRESH_STARTS)
     tried = [each.nodes[0] for each in earlier if each.topic == topic]
     asks = _asks(scene, event, term, is_pre_vote)
     if not tried:
-        beat.said = (asks, scene.say("campaign.minority", node=node)) if is_hopeless else (asks,)
+        beat.said = (asks, scene.say("campaign.minority")) if is_hopeless else (asks,)
     elif topic == "open":
-        if len(tried) <= 2:
-            beat.said = (
-                scene.say("campaign.again" if len(tried) == 1 else "campaign.failing"),
-                asks,
-            )
+        # If nodes share their rounds, a second one usually just completes the first election.
+        if len(tried) == 2 or (len(tried) == 1 and not scene.protocol.shared_rounds):
+            beat.said = (scene.say("campaign.failing" if tried[1:] else "campaign.again"), asks)
     elif node in tried and len(set(tried)) == len(tried):
         claim = "stuck.pre_vote" if is_pre_vote and scene.is_faithful else "stuck.plain"
         beat.said = (scene.say("stuck" if is_hopeless and not is_pre_vote else claim, node=node),)

@@ -38,10 +38,12 @@ def losses(scene: Scene) -> Iterator[Beat]:
 def _has(scene: Scene, node: str, entry: ev.Entry) -> bool:
     """Return whether a node has an entry in its log or its snapshot."""
     index = entry["index"]
-    if index <= scene.snapshot_index(node):
-        committed = scene.committed(scene.step[-1].seq)
-        return not committed(index) or committed.is_copy(index, entry["term"])
-    return _is_same(scene, scene.entry(node, index), entry)
+    if index > scene.snapshot_index(node):
+        return _is_same(scene, scene.entry(node, index), entry)
+    if not scene.is_safe:  # Snapshots may differ. If it is unknown what one has, claim no loss.
+        return _is_same(scene, scene.applied[node].get(index, entry), entry)
+    committed = scene.committed(scene.step[-1].seq)
+    return not committed(index) or committed.is_copy(index, entry["term"])
 
 
 def _is_same(scene: Scene, own: ev.Entry | None, entry: ev.Entry) -> bool:
@@ -85,9 +87,9 @@ def _loss(
         return beat
     committed = scene.committed(scene.step[-1].seq)
     copies = [committed.is_copy(entry["index"], entry["term"]) for entry in entries]
-    # With a bug or a wiped disk, a node may have taken an entry for committed although it was not.
-    is_unclear = any(copies) or not scene.is_faithful or scene.has_violation()
-    claim = "lost.committed" if all(copies) else "lost.plain" if is_unclear else "lost"
+    claim = "lost" if scene.is_safe and not any(copies) else "lost.plain"
+    if all(copies) and scene.is_faithful:  # With a bug, two values can share an index and a term.
+        claim = "lost.committed"
     number = "" if len(entries) == 1 else ".several"
     if any("noop" in entry or "configuration" in entry for entry in entries):
         # Their names cannot start a sentence.

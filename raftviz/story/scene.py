@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Any
@@ -17,9 +18,13 @@ from raftviz.protocols import event_data as ev
 from raftviz.protocols.description import LEADER, Description
 from raftviz.protocols.quorums import has_custom_sizes, majority
 from raftviz.story.moment import Beat
+from raftviz.utils.yielding import yield_point
 
 PREFIX = "story.moment."
 MAX_NAMED_ENTRIES = 2
+FAULTS = ("cut", "heal", "crash", "restart")
+"""The kinds of beat after which even a long repetition is told anew."""
+_MAX_APPLIED_EVENTS = 5000
 
 
 class Scene:
@@ -97,10 +102,13 @@ class Scene:
         options = (self.view["options"], *(n.get("options", {}) for n in self.nodes.values()))
         return not self.step[-1].mistaken and not any(each.get("bugs") for each in options)
 
-    def has_violation(self) -> bool:
-        """Return whether a safety property has been violated by the end of the step."""
+    @cached_property
+    def is_safe(self) -> bool:
+        """Whether the run is faithful and without a violation, so that all nodes commit alike."""
         last, verdicts = self.step[-1].seq, self.journal.verdicts.values()
-        return any(each.kind == ev.INVARIANT_VIOLATED and each.seq <= last for each in verdicts)
+        return self.is_faithful and not any(
+            each.kind == ev.INVARIANT_VIOLATED and each.seq <= last for each in verdicts
+        )
 
     def needs_majority(self, node: str) -> bool:
         """Return whether a node is a voter whose quorum is a plain majority of the voters."""
@@ -156,6 +164,19 @@ class Scene:
         """Return the last index that a node's snapshot covers, or 0."""
         snapshot = self.nodes[node]["snapshot"]
         return int(snapshot["index"]) if snapshot else 0
+
+    @cached_property
+    def applied(self) -> dict[str | None, dict[int, ev.Entry]]:
+        """The entries that recent events have put into each node's state machine, by index."""
+        found: dict[str | None, dict[int, ev.Entry]] = defaultdict(dict)
+        last = self.step[-1].seq
+        for event in map(self.lookup, range(max(0, last - _MAX_APPLIED_EVENTS) + 1, last + 1)):
+            yield_point()
+            if applied := event.data_if(ev.APPLIED):
+                found[event.node][applied["index"]] = applied["entry"]
+            elif snapshot := event.data_if(ev.SNAPSHOT_INSTALLED):
+                found[event.node] = dict(found[snapshot["from"]])
+        return found
 
     def entry(self, node: str, index: int) -> ev.Entry | None:
         """Return the entry at an index of a node's log, or None if it has none there."""

@@ -9,28 +9,34 @@ from raftviz.i18n.narration import Sentence
 from raftviz.protocols import event_data as ev
 from raftviz.story.clients import request_of
 from raftviz.story.moment import Beat
-from raftviz.story.scene import Scene
+from raftviz.story.scene import FAULTS, Scene
 
 
 def appended(scene: Scene, event: Event, data: ev.LogAppended | ev.Accepted) -> Beat | None:
-    """Tell that a leader has taken a client's write."""
+    """Tell that a leader has taken a client's write, or once that its writes overlap."""
     if data["why"] != "client":
         return None
     node, entry = str(event.node), scene.label(data["entry"])
+    beat = Beat("append", event.seq, (node,))
     waiting = data["index"] - scene.nodes[node]["commitIndex"]
     if waiting <= 0:
-        return Beat("append", event.seq, (node,))  # The same step commits it.
+        return beat  # The same step commits it.
     if scene.reaches_majority(node) is False:
         peers = scene.peers(node)
         claim = "append.minority" if peers else "append.alone"
-        said = scene.say(claim, node=node, entry=entry, peers=peers)
+        beat.said = (scene.say(claim, node=node, entry=entry, peers=peers),)
     elif waiting > 1 and _is_own_write(scene, node, data["index"] - 1):
-        said = scene.say("append.burst", node=node, entry=entry, count=waiting)
+        beat.topic = "burst"
+        own = (each for each in scene.earlier("append", FAULTS) if each.nodes == beat.nodes)
+        if (previous := next(own, None)) and previous.topic == beat.topic:
+            scene.covered.add(scene.step[0].seq)  # Or the command would be told instead.
+        else:
+            beat.said = (scene.say("append.burst", node=node),)
     else:
         sent = (message.get("entries", ()) for _, message in scene.find(ev.MESSAGE_SENT, node))
         claim = "append" if any(data["entry"] in each for each in sent) else "append.plain"
-        said = scene.say(claim, node=node, entry=entry)
-    return Beat("append", event.seq, (node,), (said,))
+        beat.said = (scene.say(claim, node=node, entry=entry),)
+    return beat
 
 
 def _is_own_write(scene: Scene, node: str, index: int) -> bool:
@@ -65,7 +71,8 @@ def _commit(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:
         if fresh:
             beat.said = (scene.say("commit.also", node=node, entries=scene.labels(fresh)),)
         return beat
-    is_ok = _covers_replies(scene, node)
+    own = [entry for entry in entries if entry["term"] == entries[-1]["term"]]
+    is_ok = _covers_replies(scene, node, own)
     earlier = scene.earlier("commit", ("action", "elected"))
     burst = [*takewhile(lambda each: each.nodes == (node,) and each.topic[0], earlier)]
     if burst:
@@ -73,7 +80,6 @@ def _commit(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:
         count = last - burst[-1].topic[1]
         beat.said = (scene.say("commit.burst", node=node, count=count, index=last),)
         return beat
-    own = [entry for entry in entries if entry["term"] == entries[-1]["term"]]
     said = [_confirmed(scene, node, own, is_ok)]
     if older := [entry for entry in fresh if entry["term"] != entries[-1]["term"]]:
         said.append(scene.say("commit.also", node=node, entries=scene.labels(older)))
@@ -81,13 +87,15 @@ def _commit(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:
     return beat
 
 
-def _covers_replies(scene: Scene, node: str) -> bool:
-    """Return whether a node replies OK to a write in this step, and leave that to the commit."""
+def _covers_replies(scene: Scene, node: str, entries: list[ev.Entry]) -> bool:
+    """Return whether a node replies OK to one of these writes, and leave that to the commit."""
+    writes = [entry.get("set") for entry in entries]
     replies = [
         event.seq
         for event, reply in scene.find(ev.CLIENT_REPLY, node)
         if reply["outcome"] == "ok" and reply["why"] is None
         if (request := request_of(scene, event)) and request["op"] not in ("read", "sync")
+        if request["op"] != "set" or {request["key"]: request["value"]} in writes
     ]
     scene.covered.update(replies)
     return bool(replies)
@@ -98,8 +106,9 @@ def _confirmed(scene: Scene, node: str, entries: list[ev.Entry], is_ok: bool) ->
     last, voters = entries[-1]["index"], scene.voters(node)
     counted = {node, *(n for n, i in scene.nodes[node].get("matchIndex", {}).items() if i >= last)}
     if scene.protocol.has_acceptors:
-        chosen = (data for _, data in scene.find(ev.CHOSEN, node) if data["index"] == last)
-        counted = {each for data in chosen for each in data["acceptors"]}
+        chosen = {data["index"]: {*data["acceptors"]} for _, data in scene.find(ev.CHOSEN, node)}
+        is_shared = all(chosen.get(entry["index"]) == chosen.get(last) for entry in entries)
+        counted = chosen.get(last, set()) if is_shared else set()
     peers = [each for each in voters if each in counted and each != node]
     is_counted = (
         peers

@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import Error, Simulation
+from raftviz import Error, Simulation, lab
 from raftviz.narrate import describe_event
 from raftviz.story import StoryMoment
 from tests.errors import is_error
+from tests.lab_tests.nodes import make
 from tests.story.runs import PROTOCOLS, claims, crash, cut_off_leader, elected, partition, write
 
 ELECTION, WRITE = ["campaign", "elected"], ["append", "commit", "learn"]
+BURST = [{"write": {"key": "x", "value": number, "client": f"c{number}"}} for number in range(6)]
 
 
 def kinds(moments: list[StoryMoment]) -> list[str]:
@@ -112,6 +114,7 @@ def test_hopeless_campaigns_are_told_once_despite_a_write(protocol: str) -> None
     sim = elected(protocol)
     story = after(sim, {"isolate": "node4"}, 8000, {"write": {"key": "x", "value": 1}}, 1000)
     assert kinds(story) == ["cut", "campaign", "campaign", *WRITE]
+    assert claims(story[1])["campaign.minority"] == {}
     assert claims(story[2]) == {"stuck": {"node": "node4"}}
 
 
@@ -123,6 +126,40 @@ def test_commits_of_a_burst_are_counted(protocol: str) -> None:
     sim.do({"advance": 300})
     commits = [moment for moment in sim.story() if moment.kind == "commit"]
     assert [*claims(*commits[1:]).values()] == [{"node": sim.leader, "count": 12, "index": 12}]
+
+
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_overlapping_writes_are_told_once_for_each_burst(protocol: str) -> None:
+    sim = elected(protocol)
+    for _ in range(2):
+        first, second = after(sim, *BURST)
+        assert claims(first)["append"]["entry"] == "x=0"
+        assert claims(second) == {"append.burst": {"node": sim.leader}}
+        sim.do({"advance": 300})
+
+
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_write_without_a_majority_is_told_even_in_a_burst(protocol: str) -> None:
+    sim = elected(protocol)
+    after(sim, *BURST[:3])
+    cut_off_leader(sim)
+    assert [[*claims(each)] for each in after(sim, *BURST[3:])] == [["append.minority"]] * 3
+
+
+def test_fault_ends_a_burst_even_if_the_leaders_reach_is_unclear() -> None:
+    sim = elected(bugs=["vote-twice"])
+    after(sim, *BURST[:3])
+    cut_off_leader(sim)
+    assert kinds(after(sim, *BURST[3:])) == ["append"]
+
+
+def test_second_round_of_a_zab_election_is_not_told_as_a_failure() -> None:
+    sim = elected("zab")
+    write(sim, "x", 1, 600)
+    write(sim, "y", 2, 0, to=cut_off_leader(sim))
+    story = after(sim, 1500)
+    assert sim.view()["nodes"][sim.leader]["round"] == 3
+    assert not {"campaign.again", "campaign.failing"} & claims(*story).keys()
 
 
 def test_pre_vote_and_membership_changes_are_told() -> None:
@@ -170,6 +207,15 @@ def test_other_protocols_tell_their_notable_events(protocol: str) -> None:
     assert [event.kind for event in events[-3:]] == ["client_reply", "crashed", "command"]
     for moment, event in zip(story[-3:], events[-3:], strict=True):
         assert moment.sentence == describe_event(event, lambda seq: sim.events[seq - 1])
+
+
+def test_lab_program_tells_its_notable_events() -> None:
+    sim = lab.simulate(lab.InProcessProgram(lambda: make().handle))
+    commands = {"timeout": "node1"}, {"settle": True}, BURST[0], {"settle": True}
+    story = after(sim, *commands, {"crash": "node2"})
+    told = [sim.events[moment.about - 1].kind for moment in story]
+    assert {"role_changed", "client_reply", "crashed"} <= {*told}
+    assert {*kinds(story)} == {"event"}
 
 
 def test_unknown_language_is_rejected() -> None:

@@ -53,6 +53,14 @@ def records(sim: Simulation) -> list[dict[str, object]]:
     return [event.row() for event in sim.events]
 
 
+def test_its_story_tells_the_notable_events():
+    sim = run(WRITE, *FAULTS)
+    story = sim.story()
+    told = {sim.events[moment.about - 1].kind for moment in story}
+    assert {"client_reply", "crashed", "restarted"} <= told
+    assert all(moment.localize(lang) for moment in story for lang in ("en", "zh"))
+
+
 def test_it_is_in_the_tables():
     assert PROTOCOLS["toy"] is TOY
     assert [each.name for each in CHECK_SUITES["toy"].promises] == ["One Value"]

@@ -1,0 +1,23 @@
+"""Button sequences in which a plausible sentence would be false."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.story.oracle import findings
+
+RUNS = {
+    "no-op for a gap is not proposed again": ("multipaxos", 106),
+    "unknown outcome belongs to the crashed node": ("zab", 264),
+    "two clients have two unknown outcomes": ("raft", 233),
+    "OK goes to another write": ("multipaxos", 118),
+    "two values share a slot and a ballot": ("multipaxos", 88),
+    "slots have different acceptors": ("multipaxos", 311),
+    "snapshot has the value from another ballot": ("multipaxos", 288),
+    "snapshot differs from what was first committed": ("zab", 349),
+}
+
+
+@pytest.mark.parametrize(("protocol", "seed"), RUNS.values(), ids=RUNS)
+def test_story_is_true(protocol: str, seed: int) -> None:
+    assert not findings(protocol, [seed])
