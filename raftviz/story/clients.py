@@ -21,8 +21,8 @@ def request_of(scene: Scene, event: Event) -> ev.Operation | None:
     """Return the request that a reply answers. The view has only each client's latest one."""
     events, reply = scene.journal.client_events, event.data_as(ev.CLIENT_REPLY)
     end = bisect_left(events, event.seq, key=attrgetter("seq"))
-    for position in reversed(range(max(0, end - _MAX_CLIENT_EVENTS), end)):
-        asked = events[position].data_if(ev.CLIENT_REQUEST)
+    for each in reversed(events[max(0, end - _MAX_CLIENT_EVENTS) : end]):
+        asked = each.data_if(ev.CLIENT_REQUEST)
         if asked and (asked["client"], asked["serial"]) == (reply["client"], reply["serial"]):
             return asked["request"]
     return None

@@ -33,11 +33,7 @@ def crashed(scene: Scene, event: Event, data: ev.Crashed) -> Beat:
         said, unknown = (scene.say("crash", node=node), *unknown, *_leader_reach(scene)), ()
     elif left := scene.uncommitted(node):
         said = (scene.say("crash.pending", node=node, entries=scene.labels(left)),)
-        if (
-            len(left) == 1
-            and unknown
-            and unknown[0].params.get("entries") == said[0].params["entries"]
-        ):
+        if len(left) == 1 and unknown == (scene.say("unknown", entries=scene.labels(left)),):
             unknown = (scene.say("unknown.same"),)
     else:
         said = (scene.say("crash.leader", node=node),)

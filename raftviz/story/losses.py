@@ -41,7 +41,7 @@ def _has(scene: Scene, node: str, entry: ev.Entry) -> bool:
     if index > scene.snapshot_index(node):
         return _is_same(scene, scene.entry(node, index), entry)
     if not scene.is_safe:  # Snapshots may differ. If it is unknown what one has, claim no loss.
-        return _is_same(scene, scene.applied[node].get(index, entry), entry)
+        return _is_same(scene, scene.snapshot_entries[node].get(index, entry), entry)
     committed = scene.committed(scene.step[-1].seq)
     return not committed(index) or committed.is_copy(index, entry["term"])
 

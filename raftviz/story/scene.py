@@ -24,7 +24,7 @@ PREFIX = "story.moment."
 MAX_NAMED_ENTRIES = 2
 FAULTS = ("cut", "heal", "crash", "restart")
 """The kinds of beat after which even a long repetition is told anew."""
-_MAX_APPLIED_EVENTS = 5000
+_RECENT_EVENTS = 5000
 
 
 class Scene:
@@ -166,14 +166,14 @@ class Scene:
         return int(snapshot["index"]) if snapshot else 0
 
     @cached_property
-    def applied(self) -> dict[str | None, dict[int, ev.Entry]]:
-        """The entries that recent events have put into each node's state machine, by index."""
+    def snapshot_entries(self) -> dict[str | None, dict[int, ev.Entry]]:
+        """The entry that each node's snapshot would have at an index, if recent events show it."""
         found: dict[str | None, dict[int, ev.Entry]] = defaultdict(dict)
         last = self.step[-1].seq
-        for event in map(self.lookup, range(max(0, last - _MAX_APPLIED_EVENTS) + 1, last + 1)):
+        for event in map(self.lookup, range(max(0, last - _RECENT_EVENTS) + 1, last + 1)):
             yield_point()
-            if applied := event.data_if(ev.APPLIED):
-                found[event.node][applied["index"]] = applied["entry"]
+            if added := event.data_if(ev.APPLIED) or event.data_if(ev.LOG_APPENDED):
+                found[event.node][added["index"]] = added["entry"]
             elif snapshot := event.data_if(ev.SNAPSHOT_INSTALLED):
                 found[event.node] = dict(found[snapshot["from"]])
         return found

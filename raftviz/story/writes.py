@@ -174,11 +174,9 @@ def configuration_changed(scene: Scene, event: Event, data: ev.ConfigurationChan
     node = str(event.node)
     if scene.has(ev.CLUSTER_FORCED):
         return Beat("members", event.seq)
-    if data["why"] != "appended" or node not in scene.leaders:
+    is_unclear = data["old"] and not scene.is_faithful
+    if data["why"] != "appended" or node not in scene.leaders or is_unclear:
         return None
     claim = "members.joint" if data["old"] else "members"
-    if data["old"] and not scene.is_faithful:
-        return None
-    return Beat(
-        "members", event.seq, (node,), (scene.say(claim, node=node, nodes=data["members"]),)
-    )
+    said = scene.say(claim, node=node, nodes=data["members"])
+    return Beat("members", event.seq, (node,), (said,))

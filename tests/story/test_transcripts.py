@@ -133,7 +133,7 @@ def test_overlapping_writes_are_told_once_for_each_burst(protocol: str) -> None:
     sim = elected(protocol)
     for _ in range(2):
         first, second = after(sim, *BURST)
-        assert claims(first)["append"]["entry"] == "x=0"
+        assert [*claims(first).values()] == [{"node": sim.leader, "entry": "x=0"}]
         assert claims(second) == {"append.burst": {"node": sim.leader}}
         sim.do({"advance": 300})
 
@@ -143,7 +143,8 @@ def test_write_without_a_majority_is_told_even_in_a_burst(protocol: str) -> None
     sim = elected(protocol)
     after(sim, *BURST[:3])
     cut_off_leader(sim)
-    assert [[*claims(each)] for each in after(sim, *BURST[3:])] == [["append.minority"]] * 3
+    told = [key for moment in after(sim, *BURST[3:]) for key in claims(moment)]
+    assert [key.removesuffix(".paxos") for key in told] == ["append.minority"] * 3
 
 
 def test_fault_ends_a_burst_even_if_the_leaders_reach_is_unclear() -> None:
