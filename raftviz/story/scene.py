@@ -172,8 +172,8 @@ class Scene:
         last = self.step[-1].seq
         for event in map(self.lookup, range(max(0, last - _RECENT_EVENTS) + 1, last + 1)):
             yield_point()
-            if added := event.data_if(ev.APPLIED) or event.data_if(ev.LOG_APPENDED):
-                found[event.node][added["index"]] = added["entry"]
+            if event.kind in (ev.LOG_APPENDED, ev.ACCEPTED, ev.PROPOSED, ev.LEARNED, ev.APPLIED):
+                found[event.node][event.data["index"]] = event.data["entry"]
             elif snapshot := event.data_if(ev.SNAPSHOT_INSTALLED):
                 found[event.node] = dict(found[snapshot["from"]])
         return found

@@ -15,6 +15,9 @@ RUNS = {
     "slots have different acceptors": ("multipaxos", 311),
     "snapshot has the value from another ballot": ("multipaxos", 288),
     "snapshot differs from what was first committed": ("zab", 349),
+    "snapshot covers the index with another entry": ("raft", 677),
+    "snapshot replaces the last copy": ("zab", 17),
+    "applied slot is overwritten before the snapshot": ("multipaxos", 309),
 }
 
 
