@@ -498,6 +498,7 @@
  * @property {TimeWindow} scrub The time range of the scrubber.
  * @property {number} step The 0-based step at the cursor; -1 if there is none.
  * @property {import('./lib/step_move.js').Move|null} move The next step's move, if the Next button may name it.
+ * @property {number|null} steppedFrom The event at which the user last pressed a step button; null after any other move.
  * @property {boolean} marksMove Whether the Next button is pointed at or focused, so that the stage marks `move`.
  * @property {boolean} ended Whether the lesson summary is shown.
  * @property {import('./store/prediction_round.js').ShownRound|null} guess The state of free prediction while it is on.

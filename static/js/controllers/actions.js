@@ -121,6 +121,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
 
   /** Stops local playback, and also the server's if this page is the presenter. */
   function stopPlayback() {
+    uiState.steppedFrom = null;
     uiState.notice = null;
     stepper.cancel();
     lessonPlayer.stop();
@@ -198,6 +199,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
   /** @param {Array<Record<string, any>>} commands */
   async function sendGesture(commands) {
     const number = (gestures += 1);
+    uiState.steppedFrom = null;
     const wasResting = isResting();
     const done = (await Promise.all(commands.map((command) => sendCommand(command)))).filter((each) => each !== null);
     const summary = done.length === commands.length ? gestureText(commands) : null;
@@ -304,6 +306,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
   }
 
   function play() {
+    uiState.steppedFrom = null;
     uiState.notice = null;
     stepper.cancel();
     if (store.lesson()) lessonPlayer.play(now());
@@ -391,6 +394,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
   /** Moves by one event. @param {1|-1} direction */
   function stepOnce(direction) {
     stopPlayback();
+    uiState.steppedFrom = player.seq();
     if (store.lesson()) {
       lessonPlayer.stepEvent(direction, now());
       return;
@@ -474,6 +478,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
    */
   function toBranch(id, arrived) {
     gestures += 1; // A later consequence would bring the room back to its branch.
+    uiState.steppedFrom = null;
     stepper.cancel();
     const shown = store.role() === 'presenter' ? room.switchTo(id) : room.visit(id);
     shown.then(arrived).then(changed, showError);
@@ -536,7 +541,11 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
       stepOnce(1);
     },
     stepBack: () => stepOnce(-1),
-    wholeStep: ({ direction, held }) => stepper.press(direction, held),
+    wholeStep({ direction, held }) {
+      const from = player.seq();
+      stepper.press(direction, held);
+      uiState.steppedFrom = from;
+    },
     toStart: () => (store.lesson() ? lessonPlayer.go(0) : jump(() => player.seek(0))),
     toEnd() {
       if (store.lesson()) lessonPlayer.go(/** @type {any} */ (store.lesson()).steps.length - 1);

@@ -68,6 +68,7 @@
  * @property {boolean} [ended] Whether the lesson summary is shown.
  * @property {boolean} [goes] Whether the step is playing.
  * @property {boolean} [replays] Whether the replay of a failure is playing up to `seq`.
+ * @property {number} [steppedFrom] The event at which the teacher pressed a step button, if that was their last move.
  * @property {number} rate
  * @property {number|null} outcome The step whose outcome is shown.
  * @property {Selection|null} selection

@@ -31,7 +31,7 @@ import { createTimeWindows } from './time_window.js';
  *   (
  *     | 'selection' | 'question' | 'waits' | 'observer' | 'tool' | 'connection' | 'reason' | 'savedRunKind' | 'room'
  *     | 'error' | 'notice' | 'warning' | 'compare' | 'toOtherModel' | 'answers' | 'theme' | 'pointed' | 'jumpKinds'
- *     | 'classroom' | 'tab' | 'parallelRun' | 'inspect' | 'trying' | 'editing' | 'marksMove'
+ *     | 'classroom' | 'tab' | 'parallelRun' | 'inspect' | 'trying' | 'editing' | 'marksMove' | 'steppedFrom'
  *   )
  * > & import('./lesson_screen.js').Reader & {
  *   timeWindows: import('./time_window.js').TimeWindows,
@@ -88,6 +88,7 @@ export function createUiState() {
     theme: 'light',
     pointed: null,
     marksMove: false,
+    steppedFrom: null,
     jumpKinds: ALL_MOMENTS,
     classroom: emptyClassroom(),
     tab: null,

@@ -12,6 +12,7 @@ import { openRoom } from '../room_page.js';
 
 const SECOND = { advance: 1000 };
 const LIVE = { playing: true, live: true };
+const STEPPED = { steppedFrom: 0 };
 const explain = createPhrases(PHRASES.en);
 const textOf = (say) => momentText({ explain }, say);
 
@@ -60,18 +61,18 @@ test('on the projector, Now names an old leader beside the new one', async () =>
   assert.ok(!show().now.includes(oldLeader));
 });
 
-test('Last is the latest moment during playback, and the step at a paused cursor', async () => {
+test('Last is the latest moment, unless the user has taken a step', async () => {
   const { room, show, follower } = await openCaption();
   await room.run({ crash: follower }, SECOND);
-  assert.equal(show().last, stepText({ ...room.model(), explain }).text);
-  assert.equal(show(LIVE).last, textOf(latestMoment(room.model()).say));
+  assert.equal(show(STEPPED).last, stepText({ ...room.model(), explain }).text);
+  for (const fields of [LIVE, {}]) assert.equal(show(fields).last, textOf(latestMoment(room.model()).say));
 });
 
 test('a step that has a moment is told by it', async () => {
   const { room, show } = await openCaption();
   for (const { seq, say } of room.model().moments) {
     await room.seekSeq(seq);
-    assert.equal(show().last, textOf(say));
+    assert.equal(show(STEPPED).last, textOf(say));
   }
 });
 
@@ -81,7 +82,7 @@ test('a click on Last asks about its moment or step, and a click on Now about th
   show(LIVE);
   click('last');
   click('now');
-  show();
+  show(STEPPED);
   click('last');
   const step = stepText({ ...room.model(), explain });
   assert.deepEqual(asked, [['event', latestMoment(room.model()).about], ['all'], ['event', step.seq]]);
@@ -94,7 +95,7 @@ test('a lost entry stays beside later moments and steps until the next action', 
   await room.run({ isolate: leader }, write('y', leader), SECOND, { heal: true }, SECOND, write('z'), SECOND);
   const lost = room.model().moments.find(({ loss }) => loss);
   assert.equal(show(LIVE).last, `${textOf(lost.loss)} ${textOf(latestMoment(room.model()).say)}`);
-  assert.ok(show().last.startsWith(textOf(lost.loss)));
+  assert.ok(show(STEPPED).last.startsWith(textOf(lost.loss)));
   await room.seekSeq(lost.seq);
   assert.equal(show().last, textOf(lost.say));
   await room.run({ crash: follower });
@@ -103,11 +104,11 @@ test('a lost entry stays beside later moments and steps until the next action', 
 
 test('a step stays while the cursor moves to the next one, until a moment', async () => {
   const { room, show, follower } = await openCaption();
-  const { last } = show();
+  const { last } = show(STEPPED);
   await room.run({ step: 1 });
-  assert.equal(show({ playing: true }).last, last);
+  assert.equal(show({ ...STEPPED, playing: true }).last, last);
   await room.run({ crash: follower });
-  assert.notEqual(show({ playing: true }).last, last);
+  assert.notEqual(show({ ...STEPPED, playing: true }).last, last);
 });
 
 test('heartbeats do not touch the caption', async () => {

@@ -64,6 +64,7 @@ export function createFollower(context) {
     else if (store.playing().on) player.live(now());
     else if (player.seq() < player.journal().last())
       player.moveTo(player.journal().last(), now(), { maxDuration: MAX_CATCH_UP_TIME });
+    uiState.steppedFrom = position.steppedFrom ?? null;
     if (!classroom().selecting) uiState.selection = position.selection;
     if (JSON.stringify(position.why) !== JSON.stringify(uiState.question)) {
       uiState.inspect ||= Boolean(position.why); // Set here, so that it is not stored as the student's preference.

@@ -29,6 +29,7 @@ const INPUTS = /** @type {const} */ ([
   'explain',
   'playing',
   'live',
+  'steppedFrom',
   'situation',
   'screen',
   'classroom',

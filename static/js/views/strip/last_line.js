@@ -58,12 +58,13 @@ export function createLastLine() {
   /** Where the latest step came to rest. @type {{branch: string, seq: number, words: Last|null}|null} */
   let stop = null;
   return (model) => {
-    const { playing, branch, seq, origin, session } = model;
+    const { playing, branch, seq, origin, session, steppedFrom } = model;
     const moment = momentsAt(model).findLast((each) => each.seq > origin.seq && !isUnasked(model, each));
     // A challenge has no steps: it shows the outcome of each move.
-    const isStepping = !model.live && !session.challenge;
+    const isStepping = steppedFrom !== null && !model.live && !session.challenge;
     if (!isStepping || stop?.branch !== branch || stop.seq > seq) stop = null;
-    if (isStepping && !playing && seq > origin.seq) stop = { branch, seq, words: describeStep(model, moment) };
+    const hasArrived = !playing && seq !== steppedFrom && seq > origin.seq;
+    if (isStepping && hasArrived) stop = { branch, seq, words: describeStep(model, moment) };
     if (stop?.words && stop.seq >= (moment?.seq ?? 0)) return stop.words;
     return moment ? describeMoment(model, moment) : null;
   };
