@@ -119,7 +119,14 @@ def read(c):
     yield {"read_index", "log"}.intersection(fits), f"it replies {[e.data for e in replies]}"
 
 
-@checks("append", "append.plain", "append.burst", "append.minority", "append.alone")
+@checks("append.burst")
+def append_burst(c):
+    yield c.node in leaders(c.step.after), "it is not a leader"
+    writes = [each for each in open_entries(c.step, c.node) if "set" in each]
+    yield len(writes) > 1, f"its open writes are {writes}"
+
+
+@checks("append", "append.plain", "append.minority", "append.alone")
 def append(c):
     step = c.step
     entries = named(c.entry, _added(step, c.node))
@@ -130,9 +137,6 @@ def append(c):
             e for each in step.find("message_sent", c.node) for e in each.data.get("entries", ())
         ]
         yield entries[0]["index"] in {each["index"] for each in sent}, "it sends it to no node"
-    elif c.name == "append.burst":
-        count = len(open_entries(step, c.node))
-        yield c.count == count, f"it has {count} open entries"
     elif c.name != "append.plain":
         peers = set(listed(c.peers)) if c.name == "append.minority" else set()
         known = {*step.node(c.node).get("members", step.after["nodes"])}

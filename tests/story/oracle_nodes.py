@@ -68,7 +68,7 @@ def wins_pre_vote(c):
 
 @checks("campaign.minority", "stuck", "minority")
 def lacks_majority(c):
-    yield not c.step.reaches_majority(c.node), "it reaches a majority"
+    yield not c.step.reaches_majority(c.recall("node")), "it reaches a majority"
 
 
 @checks("campaign.again", "campaign.failing")
