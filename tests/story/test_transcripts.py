@@ -100,6 +100,14 @@ def test_step_down_and_loss_in_one_step_are_both_told() -> None:
     assert {"step_down", "replace", "lost"} <= claims(lost).keys()
 
 
+def test_catching_up_gives_way_to_a_loss() -> None:
+    sim = elected()
+    write(sim, "y", 2, 1000, to=cut_off_leader(sim))
+    write(sim, "z", 3)
+    (lost,) = (moment for moment in after(sim, {"heal": True}, 500) if moment.loss)
+    assert "caught_up" not in claims(lost)
+
+
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_read_is_told_with_its_value(protocol: str) -> None:
     sim = elected(protocol)
