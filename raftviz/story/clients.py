@@ -68,5 +68,6 @@ def replied(scene: Scene, event: Event, data: ev.ClientReply) -> Beat:
             beat.said = (scene.say("read", node=node, key=request["key"], value=value),)
         return beat
     beat = narrate(event, scene.lookup, "redirect" if data["why"] == "not_leader" else "event")
-    beat.topic = beat.said
+    # A client that retries may be turned away by one node after another.
+    beat.topic = (data["client"], data["serial"]) if beat.kind == "redirect" else beat.said
     return beat if data["outcome"] == "ok" else scene.once(beat)

@@ -152,7 +152,8 @@ def _learn(scene: Scene, event: Event, index: int) -> Beat | None:
             beat.said = (scene.say(claim, nodes=informed, entry=scene.label(entry)),)
     elif not any(scene.earlier("elected")) and not scene.has(ev.SNAPSHOT_INSTALLED):
         beat.kind = "caught_up"  # Later steps read both kinds alike.
-        beat.said = (scene.say("caught_up", node=node, leader=leader, index=index),)
+        if scene.last_index(node) == index:  # Otherwise the index would seem to be its log's end.
+            beat.said = (scene.say("caught_up", node=node, leader=leader, index=index),)
     return beat
 
 

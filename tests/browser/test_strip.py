@@ -126,3 +126,13 @@ def test_strip_leaves_a_phones_table_of_logs_room_for_an_entry(
     room.page.get_by_role("tab", name="State").click()
     for part in (".log-name", ".log-index"):
         expect(room.page.locator(f"#panel-logs {part}").first).to_be_in_viewport(ratio=0.9)
+
+
+def test_phone_makes_room_for_the_story(open_room: Callable[..., Room]) -> None:
+    room = open_room("/sandbox")
+    room.resize(390, 664)
+    room.do("timeout: 'node1'", "advance: 100")
+    room.page.keyboard.press("i")
+    room.page.get_by_role("tab", name="Events").click()
+    room.page.get_by_role("radio", name="Story").click()
+    expect(room.page.locator("#panel-events li").last).to_be_in_viewport(ratio=0.9)

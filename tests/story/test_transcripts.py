@@ -230,3 +230,24 @@ def test_lab_program_tells_its_notable_events() -> None:
 def test_unknown_language_is_rejected() -> None:
     with pytest.raises(Error, check=is_error("language")):
         elected().story()[0].localize("fr")
+
+
+def test_retrying_client_is_turned_away_in_one_moment() -> None:
+    sim = Simulation(5, 7, timers="auto")
+    story = after(
+        sim, {"client": {"client": "c0"}}, {"write": {**BURST[0]["write"], "to": "node1"}}
+    )
+    story += after(sim, {"advance": 1000})
+    assert sum(reply["outcome"] != "ok" for reply in sim.records("client_reply")) > 1
+    assert kinds(story).count("redirect") == 1
+
+
+def test_node_with_uncommitted_entries_is_not_said_to_catch_up() -> None:
+    sim = elected()
+    leader = sim.leader
+    write(sim, "x", 1)
+    write(sim, "y", 2, 0)
+    sim.do({"run_until": {"committed": 2}})
+    after(sim, {"crash": leader}, {"advance": 1000})
+    assert kinds(after(sim, {"restart": leader}, {"advance": 300})) == ["restart", "rejoin"]
+    assert (sim.state(leader)["commitIndex"], len(sim.state(leader)["log"])) == (1, 2)

@@ -11,6 +11,7 @@ import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
 import { protocolText } from '../lib/protocol.js';
 import { revealLimit } from './parts/reveal_limit.js';
+import { raiseSheet } from './parts/bottom_sheet.js';
 import { createStoryList } from './parts/story_list.js';
 import { fontScale, whenVisible } from './parts/when_visible.js';
 
@@ -150,6 +151,8 @@ export function createEvents(root, dispatch) {
       attr(chips[i], 'aria-checked', each === id ? 'true' : 'false');
       attr(chips[i], 'tabindex', each === id ? 0 : -1);
     });
+    // On a phone, the controls alone can fill a half-open sheet.
+    if (root.clientHeight > 0 && root.clientHeight < bar.clientHeight + 2 * rowHeight) raiseSheet(root);
     if (lastModel) draw(lastModel, true);
   }
 

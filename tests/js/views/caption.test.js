@@ -89,13 +89,15 @@ test('a click on Last asks about its moment or step, and a click on Now about th
 });
 
 test('a lost entry stays beside later moments and steps until the next action', async () => {
-  const { room, show, follower } = await openCaption();
+  const { room, root, show, follower, asked } = await openCaption();
   const write = (key, to) => ({ write: { key, value: 1, client: key, ...(to && { to }) } });
   const { leader } = room.model().situation;
   await room.run({ isolate: leader }, write('y', leader), SECOND, { heal: true }, SECOND, write('z'), SECOND);
   const lost = room.model().moments.find(({ loss }) => loss);
   assert.equal(show(LIVE).last, `${textOf(lost.loss)} ${textOf(latestMoment(room.model()).say)}`);
   assert.ok(show(STEPPED).last.startsWith(textOf(lost.loss)));
+  root.querySelector('.caption-last strong').click();
+  assert.deepEqual(asked, [['event', lost.about]]);
   await room.seekSeq(lost.seq);
   assert.equal(show().last, textOf(lost.say));
   await room.run({ crash: follower });

@@ -10,7 +10,7 @@ import { whyTopic } from '../../lib/why_topic.js';
 import { attachDropdown, dropdownItem } from '../parts/dropdown.js';
 import { icon } from '../parts/icons.js';
 import { currentConfiguration } from '../parts/roles.js';
-import { createLastLine, lossText } from './last_line.js';
+import { createLastLine, describeLosses } from './last_line.js';
 import { widthOf } from './last_step.js';
 import { createLegend } from './legend.js';
 
@@ -85,12 +85,13 @@ function createLine(name, ask) {
      * @param {string} sentence
      * @param {string[]} nodes
      * @param {boolean} isLabeled
-     * @param {string} [lost] What was lost earlier. It comes first, so that a long sentence cannot displace it.
+     * @param {import('./last_line.js').Last|null} [lost] It comes first, so that a long sentence cannot displace it.
      */
-    draw(sentence, nodes, isLabeled, lost = '') {
+    draw(sentence, nodes, isLabeled, lost = null) {
       text(label, sentence && isLabeled ? `${t(`caption.${name}`)} ` : '');
       hide(item, !label.textContent);
-      text(loss, lost && `${lost} `);
+      text(loss, lost ? `${lost.text} ` : '');
+      attr(loss, 'data-ask', lost && whyTopic('event', lost.seq));
       const whole = loss.textContent + sentence;
       if (whole === root.title) return;
       hide(root, !sentence);
@@ -164,7 +165,7 @@ export function createCaption(root, dispatch) {
     attr(root, 'data-now', hasNow);
     const now = situation && model.explain(/** @type {WireEvent} */ ({ say: nowPhrase(model, situation), kind: '' }));
     nowLine.draw(now?.text ?? '', nodes, true);
-    const lost = last ? lossText(model, last) : '';
+    const lost = last && describeLosses(model, last);
     lastLine.draw(last?.text || (hasSituation ? hintText : ''), nodes, hasNow && Boolean(last?.text), lost);
     const lastTopic = last && whyTopic('event', last.seq);
     attr(sentences, 'data-ask', hasSituation || !lastTopic ? whyTopic('all') : lastTopic);

@@ -71,12 +71,13 @@ export function createLastLine() {
 }
 
 /**
- * Returns the short sentences about the entries lost since the user's last action, unless "Last" itself tells of them.
+ * Describes the entries lost since the user's last action in short sentences, unless "Last" itself tells of them.
  * @param {Model} model
  * @param {Last} last
- * @returns {string}
+ * @returns {Last|null}
  */
-export function lossText(model, last) {
+export function describeLosses(model, last) {
   const others = lostMoments(model).filter(({ seq }) => seq > model.origin.seq && seq !== last.moment?.seq);
-  return [...new Set(others.map(({ loss }) => loss && momentText(model, loss)))].join(' ');
+  const sentences = new Set(others.map(({ loss }) => loss && momentText(model, loss)));
+  return others.length > 0 ? { text: [...sentences].join(' '), seq: others[0].about } : null;
 }
