@@ -111,8 +111,8 @@ def to_moment(scene: Scene, beats: Sequence[Beat]) -> StoryMoment | None:
     told = [beat for beat in beats if beat.said]
     if any(beat.kind in ("lost", "step_down") for beat in told):  # These fill a phone's strip.
         told = [beat for beat in told if beat.kind not in ("caught_up", "rejoin")]
-    if any(beat.kind == "rejoin" for beat in told):
-        told = [beat for beat in told if beat.kind != "caught_up"]
+    if any(beat.kind == "caught_up" for beat in told):
+        told = [beat for beat in told if beat.kind != "rejoin"]
     others = [beat for beat in told if beat.kind not in _ALWAYS_TOLD]
     if scene.protocol.has_story:
         told = [b for b in told if b.kind in _ALWAYS_TOLD or b in others[-_MAX_OTHER_BEATS:]]
