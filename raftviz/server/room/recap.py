@@ -21,6 +21,9 @@ from raftviz.simulation import Simulation
 _MAX_CHANGED_BLOCKS = 4
 """Number of blocks with changes that are read from each end of a range that is not serialized."""
 
+_MAX_SEARCHED_EVENTS = 50_000
+"""How far back the search goes. A reopened room must replay the events that it looks at."""
+
 _MAX_MOMENTS = 20
 """Maximum number of recent moments, and of losses, that a recap considers."""
 
@@ -31,7 +34,8 @@ def recap(simulation: Simulation, store: EventStore, seq: int) -> list[RecapMome
     If the latest moment is a verdict, the latest other one is included for pages that withhold it.
     """
     action = simulation.last_action(seq)
-    _serialize_changes(simulation, store, action, min(seq, store.skipped))
+    last = min(seq, store.skipped)
+    _serialize_changes(simulation, store, max(action, last - _MAX_SEARCHED_EVENTS), last)
     losses = store.losses[bisect_left(store.losses, action) : bisect_right(store.losses, seq)]
     found = {each: _read(store, each) for each in losses[-_MAX_MOMENTS:]}
     end = bisect_right(store.moments, seq)

@@ -153,3 +153,11 @@ def test_fault_in_the_story_does_not_hold_back_events(
     branch.collect()
     assert branch.last == len(branch.simulation.event_log)
     assert [record.levelname for record in caplog.records] == ["ERROR"]
+
+
+def test_reopened_run_is_searched_only_so_far_back(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("raftviz.server.room.recap._MAX_SEARCHED_EVENTS", BLOCK)
+    simulation = lost_write()
+    simulation.do({"advance": 10_000})
+    assert join(simulation, is_reopened=False)["snapshot"]["moments"]
+    assert not join(simulation, is_reopened=True)["snapshot"]["moments"]
