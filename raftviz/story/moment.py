@@ -51,5 +51,5 @@ class Beat:
     nodes: tuple[str, ...] = ()
     said: tuple[Sentence, ...] = ()
     topic: Any = None
-    """What two beats of one kind share if the second repeats the first."""
+    """The value that two beats of one kind share if the second repeats the first."""
     loss: Sentence | None = None

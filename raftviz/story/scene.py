@@ -1,4 +1,4 @@
-"""What a moment may depend on: one step, the cluster after it, and the beats shortly before it."""
+"""The inputs of a moment: one step, the cluster after it, and the beats shortly before it."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from raftviz.utils.yielding import yield_point
 PREFIX = "story.moment."
 MAX_NAMED_ENTRIES = 2
 FAULTS = ("cut", "heal", "crash", "restart")
-"""The kinds of beat after which even a long repetition is told anew."""
+"""The kinds of beat after which even a long repetition is told again."""
 _RECENT_EVENTS = 5000
 
 

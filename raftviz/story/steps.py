@@ -32,7 +32,7 @@ def steps(log: EventLog, after: int, end: int) -> Iterator[tuple[list[Event], bo
     """Yield each step that starts after event `after` and ends by `end`, and whether it is whole.
 
     A fork can cut a command short. What remains is not whole, and must have no moment, because the
-    fork shares these events with a run in which the step went on.
+    fork shares these events with a run in which the step continued.
     """
     step: list[Event] = []
     command_end, is_whole = 0, True

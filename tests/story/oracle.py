@@ -65,7 +65,7 @@ def check_story(
     for moment in by_seq.values():
         yield Finding("moment inside a step", moment.seq, moment.text, "")
     for step, node, entry in untold.values():
-        # A burst that is still going on has yet to be counted.
+        # A burst that is still under way has yet to be counted.
         if not (node in leaders(steps[-1].after) and open_entries(steps[-1], node)):
             yield Finding("untold commit", step.seq, "", f"{node} commits {entry}")
 

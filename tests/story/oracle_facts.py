@@ -1,4 +1,4 @@
-"""What happened in each step of a run, read from the engine and not from the story's code."""
+"""The facts of each step of a run, read from the engine and not from the story's code."""
 
 from __future__ import annotations
 

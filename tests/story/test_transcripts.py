@@ -1,4 +1,4 @@
-"""What the story tells about typical runs, by kind and facts."""
+"""The stories of typical runs, by kind and facts."""
 
 from __future__ import annotations
 
