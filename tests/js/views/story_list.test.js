@@ -6,10 +6,9 @@ import { createEvents } from '../../../static/js/views/events.js';
 import { MAX_LINES } from '../../../static/js/views/parts/story_list.js';
 import { all, button, openRoom, texts } from '../room_page.js';
 
-const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
-
 /** Opens the story of `count` moments, one per event, whose texts are their numbers. The second is a verdict. */
 async function openStory(count) {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
   const root = document.body.appendChild(document.createElement('div'));
   const actions = [];
   const view = createEvents(root, (action) => actions.push(action));
