@@ -24,7 +24,7 @@ const STOP_NOTICES = Object.freeze({ quiet: 'stopped.quiet', violation: 'stopped
 /**
  * @typedef {object} Page
  * @property {DOMStringMap} asked The URL parameters, as the server rendered them into the page.
- * @property {number|null} event The event specified in the URL.
+ * @property {() => number|null} event Returns the event specified in the URL.
  * @property {() => import('../net/room.js').Room} room Returns the room connection, once it exists.
  * @property {ReturnType<typeof import('../store/cursors.js').createCursors>} cursors
  * @property {ReturnType<typeof import('./run_autosave.js').createRunAutosave>} autosave
@@ -142,7 +142,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
 
   /** Seeks to the event specified in the URL, if any. @param {Opened} response */
   function seekToUrlEvent(response) {
-    const { event } = page;
+    const event = page.event();
     if (event === null || isOutsideStep(store.lesson(), asked.step, event)) return;
     const go = () => {
       goToEvent({ seekSeq: goTo, journal: player.journal }, uiState, event, store.lesson() !== null);

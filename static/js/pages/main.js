@@ -3,20 +3,18 @@
  * keyboard shortcuts.
  */
 
-import { createHandlers } from '../controllers/actions.js';
 import { preloadChallenge, solutionToOpen, withChallenge } from '../controllers/challenge_page.js';
-import { withClassActions } from '../controllers/class/actions.js';
 import { createDetourActions } from '../controllers/class/detour.js';
 import { replacePage, replacementUrl } from '../controllers/class/page.js';
 import { wasProjecting } from '../controllers/class/requests.js';
 import { createClassView } from '../controllers/class/view.js';
 import { createDialogs } from '../controllers/dialogs.js';
-import { DEFAULT_RATE, followRoom } from '../controllers/follow_room.js';
+import { DEFAULT_RATE } from '../controllers/follow_room.js';
 import { createSituationFetcher } from '../controllers/situation_fetcher.js';
 import { createLastPicture } from '../controllers/last_picture.js';
-import { withLessonActions } from '../controllers/lesson_actions.js';
 import { createLessonUrlSync } from '../controllers/lesson_url.js';
 import { openNextLesson } from '../controllers/next_lesson.js';
+import { wireRoom } from '../controllers/wiring.js';
 import { isUnderWay } from '../lib/class_activity.js';
 import { createDispatch } from '../lib/dispatch.js';
 import { presentedDraft } from '../lib/draft.js';
@@ -38,7 +36,6 @@ import { protocolNamed } from '../lib/protocol.js';
 import { createLessonLink } from '../net/lesson_link.js';
 import { createOfflineLink, isOfflinePage } from '../net/offline_link.js';
 import { createReloadStorage, roomPageKey } from '../net/reload_memory.js';
-import { createRoom } from '../net/room.js';
 import { createLink } from '../net/socket.js';
 import { createWorkerLink } from '../net/worker_link.js';
 import { takeOver } from '../opening/handover.js';
@@ -53,7 +50,7 @@ import { createPageTime, dateNow, wallNow } from '../store/clock.js';
 import { createCursors } from '../store/cursors.js';
 import { createLessonPlayer } from '../store/lesson_player.js';
 import { fetchLessonTranslation } from '../store/lesson_texts.js';
-import { INSPECT_KEY, advanceModel, createModel, createUiState } from '../store/model.js';
+import { INSPECT_KEY, createModel, createUiState } from '../store/model.js';
 import { createObserverModel } from '../store/observer.js';
 import { createPlayer } from '../store/player.js';
 import { createStore } from '../store/store.js';
@@ -153,8 +150,6 @@ const lessonLink = run?.room ? createLessonLink(link, run, () => autosave.hasSav
 
 /** @type {Model|null} */
 let shown = null;
-/** The model behind `shown`, before it is restricted to an observer. @type {Model|null} */
-let built = null;
 let dirty = true;
 let awaitingRoom = true;
 const markDrawn = deferIdleUntilDrawn();
@@ -184,12 +179,8 @@ const asObserved = createObserverModel();
  */
 function draw(wall) {
   if (awaitingRoom && uiState.connection === 'connecting' && !store.session()) return false;
-  const now = pageTime.at(wall);
-  const stepped = lessonPlayer.tick(now);
-  const moved = player.tick(now);
-  classroom.prepare();
-  if (dirty || moved || stepped) {
-    built = (built && !dirty && !stepped && advanceModel(built, store, player, lessonPlayer, uiState)) || model();
+  const built = advance(pageTime.at(wall), () => dirty, model);
+  if (built) {
     dirty = false;
     const next = asObserved(built);
     for (const view of parts) {
@@ -261,12 +252,10 @@ const context = { store, player, lessonPlayer, uiState, now: pageNow, changed };
 const autosave = createRunAutosave(context, before, { room: () => room, memory: () => memory, draft });
 const lastPicture = createLastPicture(context, cursors);
 let linkedEvent = packed?.session?.moment?.event ?? (page.event ? Number(page.event) : null);
-const { preview, ...listeners } = followRoom(context, {
+/** @type {Parameters<typeof wireRoom>[3]} */
+const followed = {
   asked: page,
-  get event() {
-    return linkedEvent;
-  },
-  room: () => room,
+  event: () => linkedEvent,
   cursors,
   autosave,
   entered(answer) {
@@ -282,9 +271,7 @@ const { preview, ...listeners } = followRoom(context, {
     }
   },
   reason: (playing) => explain(/** @type {any} */ ({ ...playing, kind: '' }))?.text ?? '',
-  onRunChanged: () => onRunChanged(),
-  maxDuration: () => maxDuration(),
-});
+};
 const roomId = page.room || before?.room || null;
 if (roomId && presenterKey) {
   memory.saveToken(roomId, presenterKey);
@@ -293,15 +280,15 @@ if (roomId && presenterKey) {
 /** A challenge whose room is gone is restored from its moves instead. */
 const hasSavedRun = autosave.hasSavedRun && !solutionToOpen(before?.room);
 let isLeaving = false;
-const room = createRoom(
+const { room, preview, createActions, advance } = wireRoom(
+  context,
   lessonLink ?? link,
-  store,
   { room: roomId, token: roomId && memory.token(roomId), fresh: newRoom(), hasSavedRun },
-  {
-    ...listeners,
+  followed,
+  (follow) => ({
     opened(answer, again) {
       if (answer.token) memory.saveToken(answer.room, answer.token);
-      listeners.opened(answer, again);
+      follow.opened(answer, again);
       classroom.opened(answer, again, Boolean(page.event || page.branch), classParam('class'));
       if (queryParam('screen') === 'projector') showProjector();
       if (!again) detours.arrive();
@@ -318,15 +305,11 @@ const room = createRoom(
       return true;
     },
     lost: () => dispatch({ type: 'resumeRun' }),
-    classChanged: (state) => classroom.onClassChanged(state),
-    teacherMoved: (position) => classroom.onTeacherMoved(position),
-    dismissed: () => classroom.dismissed(),
-    ended: () => classroom.ended(),
     slow() {
       uiState.notice = t('connection.slow');
       changed();
     },
-  },
+  }),
 );
 const situationFetcher = createSituationFetcher({ ...context, room });
 
@@ -377,21 +360,13 @@ const theme = createTheme((value) => {
   uiState.theme = value;
   changed();
 });
-const {
-  handlers: lessonHandlers,
-  onRunChanged,
-  maxDuration,
-  part,
-} = withLessonActions(
-  { ...context, room, dispatch: (action) => dispatch(action), prepareRoom: lessonLink?.goLive },
-  createHandlers({ ...context, room, copyState }, { ...dialogs.handlers, theme: theme.flip }),
-);
 const detours = createDetourActions({ ...context, room }, (action) => dispatch(action));
 const classView = createClassView({ model, ask: room.ask, uiState, changed }, (action) => dispatch(action));
-const classroom = withClassActions(
+const { lesson, classroom } = createActions(
   {
-    ...context,
-    room,
+    dispatch: (action) => dispatch(action),
+    copyState,
+    prepareRoom: lessonLink?.goLive,
     saveToken: (id, token) => memory.saveToken(id, token),
     compareWith: (what) => (what ? dialogs.compareWith(what) : dialogs.handlers.leaveCompare()),
     showDialog: classView.showDialog,
@@ -401,7 +376,8 @@ const classroom = withClassActions(
     wantsReport: classParam('screen') === 'report',
     lessons: classParam('lessons')?.match(/[^\s,]+/g) ?? undefined,
   },
-  { ...lessonHandlers, ...autosave.handlers, ...detours.handlers },
+  { ...dialogs.handlers, theme: theme.flip },
+  { ...autosave.handlers, ...detours.handlers },
 );
 const {
   handlers,
@@ -422,7 +398,7 @@ const region = document.getElementById('announce');
 const parts = [
   ...createViews(dispatch),
   dialogs,
-  part,
+  lesson.part,
   challenge,
   createRulesSlot({ ...context, room, dispatch, runHistory }),
   ...(isOfflinePage() ? [] : [classroom.part, classView]),
@@ -507,7 +483,7 @@ Object.assign(window, {
       return dirty;
     },
     get hasPendingCommands() {
-      return maxDuration() !== undefined;
+      return lesson.maxDuration() !== undefined;
     },
     get end() {
       return player.journal().end();

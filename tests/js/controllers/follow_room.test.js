@@ -71,7 +71,7 @@ async function pageInRoom(role) {
     { store, player, lessonPlayer, uiState, now: () => clock, changed() {} },
     {
       asked: {},
-      event: null,
+      event: () => null,
       room: () => room,
       cursors: createCursors(player, lessonPlayer, store),
       autosave,

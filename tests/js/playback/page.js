@@ -1,17 +1,14 @@
-// A sandbox's page, wired like static/js/pages/main.js, with the views that make claims and those that have buttons.
+// A sandbox's page, with the views that make claims and those that have buttons.
 
 import { readFileSync } from 'node:fs';
 
-import { createHandlers } from '../../../static/js/controllers/actions.js';
-import { withClassActions } from '../../../static/js/controllers/class/actions.js';
-import { DEFAULT_RATE, followRoom } from '../../../static/js/controllers/follow_room.js';
-import { withLessonActions } from '../../../static/js/controllers/lesson_actions.js';
+import { DEFAULT_RATE } from '../../../static/js/controllers/follow_room.js';
 import { createSituationFetcher } from '../../../static/js/controllers/situation_fetcher.js';
+import { wireRoom } from '../../../static/js/controllers/wiring.js';
 import { createDispatch } from '../../../static/js/lib/dispatch.js';
-import { createRoom } from '../../../static/js/net/room.js';
 import { createCursors } from '../../../static/js/store/cursors.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
-import { advanceModel, createModel, createUiState } from '../../../static/js/store/model.js';
+import { createModel, createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { createPhrases } from '../../../static/js/ui/phrases.js';
@@ -68,51 +65,36 @@ export function openPage(network, name, { sandbox, position = null, ...address }
   let dirty = false;
   let branch = '';
 
+  const buildModel = () => createModel(store, player, lessonPlayer, uiState, explain);
   const changed = () => void (dirty = true);
   const context = { store, player, lessonPlayer, uiState, now: network.now, changed };
-  const listeners = followRoom(context, {
+  const followed = {
     asked: { kind: sandbox ? 'sandbox' : 'room' },
-    event: null,
-    room: () => room,
+    event: () => null,
     cursors: createCursors(player, lessonPlayer, store),
     autosave: { scheduleSave: noop },
     entered: () => position,
     welcome: () => address.room || dispatch({ type: 'begin' }),
     reason: () => '',
-    onRunChanged: () => actions.onRunChanged(),
-    maxDuration: () => actions.maxDuration(),
-  });
+  };
   const link = network.createLink(name, (type, body) => {
     requests.push({ time: network.now(), type, body, isLive: player.following() && store.playing().on });
     return requests.at(-1);
   });
   let { token } = address;
-  const room = createRoom(
-    link,
-    store,
-    { ...address, fresh: sandbox && { sandbox } },
-    {
-      ...listeners,
-      opened(answer, again) {
-        token ??= answer.token;
-        listeners.opened(answer, again);
-        classroom.opened(answer, again, false, null);
-      },
-      classChanged: (state) => classroom.onClassChanged(state),
-      teacherMoved: (place) => classroom.onTeacherMoved(place),
+  const fresh = sandbox && { sandbox };
+  const { room, createActions, advance } = wireRoom(context, link, { ...address, fresh }, followed, (follow) => ({
+    opened(answer, again) {
+      token ??= answer.token;
+      follow.opened(answer, again);
+      classroom.opened(answer, again, false, null);
     },
-  );
-  const actions = withLessonActions(
-    { ...context, room, dispatch: (action) => dispatch(action) },
-    createHandlers({ ...context, room }, {}),
-  );
-  const classroom = withClassActions(
-    { ...context, room, saveToken: noop, compareWith: noop, showDialog: noop },
-    actions.handlers,
-  );
+  }));
+  const services = { dispatch: (action) => dispatch(action), saveToken: noop, compareWith: noop, showDialog: noop };
+  const { lesson, classroom } = createActions(services, {}, {});
   const dispatch = createDispatch(classroom.handlers, changed);
   const { root, views } = mountViews(dispatch);
-  const parts = [...views, actions.part, createSituationFetcher({ ...context, room }), classroom.part];
+  const parts = [...views, lesson.part, createSituationFetcher({ ...context, room }), classroom.part];
   room.start();
 
   return {
@@ -126,14 +108,10 @@ export function openPage(network, name, { sandbox, position = null, ...address }
     branch: () => branch,
     /** Advances playback, and updates the views if anything changed. */
     draw() {
-      if (!store.session()) return;
-      const moved = player.tick(network.now());
-      classroom.prepare();
-      if (!dirty && !moved) return;
+      const next = store.session() && advance(network.now(), () => dirty, buildModel);
+      if (!next) return;
       const previous = model;
-      model =
-        (!dirty && advanceModel(model, store, player, lessonPlayer, uiState)) ||
-        createModel(store, player, lessonPlayer, uiState, explain);
+      model = next;
       dirty = false;
       if (player.journal() === store.journal()) branch = store.active();
       for (const part of parts) part.update(model, previous);
