@@ -1,4 +1,4 @@
-"""What the manual's examples take for granted: files, a lesson's head and a cluster's state."""
+"""The setup that the manual's examples assume: files, a lesson's head and a cluster's state."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""No scene fails a node for a legal habit, or for a planted mistake that does no harm.
+"""No scene fails a node for a legal habit, or for a planted bug that does no harm.
 
 Run this after you change the lab's scenes or their checks.
 """
@@ -13,7 +13,7 @@ from tests.lab_tests.nodes.raft import Json
 from tests.lab_tests.nodes.snapshots import SnapshotNode
 from tests.lab_tests.scenes import TABLE, program
 
-SHORT_CASE = "test_mistake_without_harm_passes_every_scene[keeps-term/RequestVote/new-term/leader]"
+SHORT_CASE = "test_bug_without_harm_passes_every_scene[keeps-term/RequestVote/new-term/leader]"
 
 
 class SavesAlways(SnapshotNode):
@@ -77,5 +77,5 @@ def test_legal_habit_passes_every_scene(node, make) -> None:
 
 
 @pytest.mark.parametrize("name", [name for names in TABLE["passes"].values() for name in names])
-def test_mistake_without_harm_passes_every_scene(name: str) -> None:
+def test_bug_without_harm_passes_every_scene(name: str) -> None:
     assert failures(program(name)) == []

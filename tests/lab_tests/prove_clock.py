@@ -17,7 +17,7 @@ SHORT_CASE = "test_faulty_variant_fails_a_scene_of_its_stage[vote-twice]"
 
 
 UNREPEATABLE = ("start-remembers", "unseeded-random")
-"""Variants whose only mistake in stage 0 is allowed with a clock."""
+"""Variants whose only bug in stage 0 is allowed with a clock."""
 
 
 def first_failure(program: lab.Program, settings: Settings) -> stages.Failure | None:

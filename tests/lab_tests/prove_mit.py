@@ -1,4 +1,4 @@
-"""`lab test --mit` passes a correct solution, and fails each mistake in its part of the lab.
+"""`lab test --mit` passes a correct solution, and fails each bug in its part of the lab.
 
 Run this after you change the lab's stages or its MIT adapter. It needs Go 1.25 or later.
 """
@@ -51,7 +51,7 @@ def test_a_correct_solution_passes_every_stage(lab_test, variant):
 
 
 @pytest.mark.parametrize(("variant", "part"), MISTAKES.items())
-def test_a_mistake_fails_in_its_part_until_it_is_fixed(lab_test, variant, part):
+def test_a_bug_fails_in_its_part_until_it_is_fixed(lab_test, variant, part):
     status, stages = lab_test(variant, "--schedules=10")
     assert status == FAILED
     stage = first_failed(stages)

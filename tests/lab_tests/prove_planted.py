@@ -1,9 +1,9 @@
-"""`lab test --mit` fails the planted mistakes that the course's tests fail, and no variation.
+"""`lab test --mit` fails the planted bugs that the course's tests fail, and no variation.
 
 Run this after you change the lab's stages, its MIT adapter or our solution. It needs Go 1.25 or
 later.
 
-The edits to our solution are in `planted.yaml`. Keep a mistake that the lab misses in that list.
+The edits to our solution are in `planted.yaml`. Keep a bug that the lab misses in that list.
 """
 
 from __future__ import annotations
@@ -107,10 +107,10 @@ def test_the_edits_still_fit_the_solution(tmp_path, name):
 
 
 @pytest.mark.parametrize("name", FAILED_BY_COURSE)
-def test_a_mistake_that_the_course_fails_is_failed(lab_test, tmp_path, name):
+def test_a_bug_that_the_course_fails_is_failed(lab_test, tmp_path, name):
     package = plant(MISTAKES[name]["edits"], tmp_path)
     runs = (lab_test(package, f"--stage={number}") for number in STAGES)
-    # A stage that is "not implemented yet" has the same exit status, but finds no mistake.
+    # A stage that is "not implemented yet" has the same exit status, but finds no bug.
     assert any(
         status == FAILED and any(stage["status"] == "failed" for stage in stages)
         for status, stages in runs

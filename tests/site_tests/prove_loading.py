@@ -1,4 +1,4 @@
-"""What a site's pages show while the engine loads, or fails to, in Chromium.
+"""A site's pages while the engine loads, or fails to, in Chromium.
 
 Run this after you change how a site loads its engine or shows the progress. It needs Chromium and
 Node.

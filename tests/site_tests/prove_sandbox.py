@@ -1,4 +1,4 @@
-"""What a site's sandbox shows before its engine has started, in Chromium.
+"""A site's sandbox before its engine has started, in Chromium.
 
 Run this after you change how a site's sandbox opens. It needs Chromium and Node.
 """
