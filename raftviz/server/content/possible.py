@@ -9,12 +9,13 @@ from itertools import groupby
 
 from raftviz.errors import Error
 from raftviz.i18n.errors import as_full_sentence, format_hint, format_template
-from raftviz.possible.analysis import MIN_ROWS, Analysis, analyze_rows, pad_rows
+from raftviz.possible.analysis import MIN_ROWS, Analysis, analyze, analyze_rows, pad_rows
 from raftviz.possible.grid import FIELDS, Row, format_grid, parse_grid
 from raftviz.possible.witness import MAX_TERM, reason_not_to_search
 from raftviz.practice.story import tell_story
 from raftviz.protocols.quorums import Quorums
 from raftviz.server.content.sandbox import DEFAULT_NODES, MIN_NODES
+from raftviz.server.core.once import RecentCache
 from raftviz.server.http.ui_texts import translate
 from raftviz.simulation import PROTOCOLS, Simulation
 from raftviz.simulation.queries import Outlook
@@ -40,6 +41,11 @@ EXAMPLES = {
 }
 
 _LOCATION = re.compile(r"given\.([^.]+)(?:\.(log\[(\d+)\]|commit|term|promised|accepted))?")
+
+_runs: RecentCache[str, Simulation | None] = RecentCache(
+    max_items=16, max_size=50_000, size=lambda run: len(run.event_log) if run else 0
+)
+"""The runs that recent searches found, by grid, because *Watch it* asks for the page's run."""
 
 
 @dataclass(slots=True)
@@ -91,9 +97,17 @@ def build_page(text: str, protocol: str, options: Mapping[str, object], language
         _describe_state(page, analysis, analysis.simulation, language)
         if page.outlook:
             _describe_run(page, analysis, options, language)
+    if analysis.run is not None:
+        _runs.get(format_grid(page.rows, ";"), lambda: analysis.run)
     if len(rows) < MIN_ROWS:
         page.sentences.append(translate("possible.padded", language, count=MIN_ROWS))
     return page
+
+
+def find_run(text: str) -> Simulation | None:
+    """Return a copy of the run that reaches the Raft grid in `text`, if one is found."""
+    run = _runs.get(text, lambda: analyze(text).run)
+    return run.fork() if run else None
 
 
 def explain_error(error: Error, where: str | None, language: str) -> list[str]:

@@ -8,9 +8,9 @@ import flask
 
 from raftviz.drawing.scene import term_color
 from raftviz.possible import grid, history
-from raftviz.possible.analysis import analyze, require_grid_protocol
+from raftviz.possible.analysis import require_grid_protocol
 from raftviz.server.content import possible_history
-from raftviz.server.content.possible import EXAMPLES, OPTIONS, build_page
+from raftviz.server.content.possible import EXAMPLES, OPTIONS, build_page, find_run
 from raftviz.server.content.proofs import record_run
 from raftviz.server.content.sandbox import MAX_NODES, MIN_NODES
 from raftviz.server.http import locale
@@ -58,7 +58,7 @@ def blueprint() -> flask.Blueprint:
 
     @routes.get("/api/possible/run.json")
     def run() -> flask.Response:
-        witness = analyze(flask.request.args.get("logs", "")).run
+        witness = find_run(flask.request.args.get("logs", ""))
         if witness is None:
             flask.abort(404)
         start = len(Simulation(witness.node_ids).event_log)  # These events set up the cluster.

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import re
 from html import unescape
+from unittest import mock
 
 import pytest
 from flask.testing import FlaskClient
 
 from raftviz import session
 from raftviz.errors import Error
+from raftviz.possible.witness import find_witness
 from raftviz.server.app import create_http_app
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.possible import EXAMPLES, build_page
@@ -128,6 +130,18 @@ def test_answer_without_a_run_has_no_button(
 @pytest.mark.parametrize(("logs", "status"), [("1;2;3", 404), ("", 400), ("1 x", 400)])
 def test_request_for_a_missing_run_is_rejected(client: FlaskClient, logs: str, status: int) -> None:
     assert client.get("/api/possible/run.json", query_string={"logs": logs}).status_code == status
+
+
+def test_watching_a_run_does_not_repeat_the_search(client: FlaskClient) -> None:
+    logs = "Ann: 1 2; Bob: 1"
+    with mock.patch("raftviz.possible.analysis.find_witness", wraps=find_witness) as search:
+        page = client.get("/possible", query_string={"logs": logs}).text
+        (url,) = re.findall(r'data-run="([^"]*)"', page)
+        watched = [client.get(unescape(url)).json for _ in range(2)]
+        assert search.call_count == 1
+        searched = client.get("/api/possible/run.json", query_string={"logs": f"{logs}; S3: -"})
+        assert search.call_count == 2
+    assert searched.status_code == 200 and watched == [searched.json] * 2
 
 
 def test_faulty_cell_is_located() -> None:
