@@ -1,7 +1,8 @@
 """Division of a run into steps: one input or command, with its consequences.
 
 These are the steps of `static/js/lib/steps.js`, except that a step which has ended never grows. A
-message that is due at the instant of a command therefore has its own step.
+message that is due at the instant of a command therefore has its own step. So does each move of a
+`duel`.
 """
 
 from __future__ import annotations

@@ -24,6 +24,7 @@ from raftviz.server.wire.requests import (
 )
 from raftviz.server.wire.serialize import Json
 from tests.js.playback.server import Server
+from tests.js.story_runs import record_stories
 from tests.server.room_helpers import RoomHarness, lesson, sandbox
 
 
@@ -65,6 +66,8 @@ def main() -> None:
         match json.loads(line):
             case "lessons":
                 response = [each.id for each in lessons.library()]
+            case "stories":
+                response = record_stories()
             case "server":
                 server, response = Server(library), None
             case {"now": now, "messages": messages}:

@@ -39,16 +39,17 @@ const HEADLINE_KINDS = new Set([
   'client_gave_up',
   'checked',
   'program_output',
+  'program_failed',
 ]);
 
 /** Reasons for a commit index advance that involve counting a majority. */
 const QUORUM_REASONS = new Set(['majority', 'chosen']);
 
 /** Commands that only advance time. They are omitted because the resulting events are listed. */
-const TIME_COMMANDS = new Set(['start', 'step', 'advance', 'run_until']);
+const TIME_COMMANDS = new Set(['start', 'step', 'advance', 'run_until', 'settle']);
 
-/** Commands that the page sends by itself in a guided experiment. */
-const GUIDED_COMMANDS = ['settle', 'heartbeat'];
+/** The command that the page sends by itself in a guided experiment. */
+const GUIDED_COMMAND = 'heartbeat';
 
 /** Number of recent events scanned one by one. Before those, only timeline marks are used. */
 const SCAN_DEPTH = 600;
@@ -180,7 +181,7 @@ export function createHeadlines() {
     ({ branch, first, seq } = model);
     const causes = new Set(collected.map(({ cause }) => cause));
     const isRedundant = (/** @type {WireEvent} */ { seq: own, data }) =>
-      causes.has(own) || (model.screen?.responds && GUIDED_COMMANDS.some((name) => name in data.command));
+      causes.has(own) || (model.screen?.responds && GUIDED_COMMAND in data.command);
     return collected.filter((each) => each.kind !== 'command' || !isRedundant(each)).slice(0, MAX_SHOWN);
   };
 }

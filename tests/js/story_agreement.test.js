@@ -1,0 +1,28 @@
+// The server's story repeats the page's rules for notable events and for steps.
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import { findStep } from '../../static/js/lib/steps.js';
+import { isHeadline } from '../../static/js/views/parts/narration.js';
+import { request } from './room_page.js';
+
+test('the page and the story agree on notable events and on steps', async () => {
+  for (const [name, { events, notable, starts }] of Object.entries(await request('stories'))) {
+    const event = (seq) => events[seq - 1];
+
+    // The story has its own sentence for a changed rule's decision.
+    for (const each of events.filter(({ say, kind }) => say && kind !== 'rule_used')) {
+      assert.equal(isHeadline(each, event), notable.includes(each.seq), `${name}: ${each.kind} at ${each.seq}`);
+    }
+
+    // Only the story gives each move of a duel its own step.
+    const isDuelMove = (seq) => event(event(seq).cause)?.data.command?.duel !== undefined;
+    const bounds = [...starts, events.length + 1];
+    for (let step = findStep({ event }, 1, 1); step; step = findStep({ event }, step.end + 1, 1)) {
+      const { start, end } = step;
+      const isSplit = bounds.some((seq) => seq > start && seq <= end && !isDuelMove(seq));
+      assert.ok(bounds.includes(start) && bounds.includes(end + 1) && !isSplit, `${name}: the step at ${start}`);
+    }
+  }
+});
