@@ -1,5 +1,7 @@
 """`make proof` records every result, survives failures, and resumes after an interruption."""
 
+import subprocess
+
 import pytest
 
 from tests.nested_pytest import run_pytest
@@ -54,7 +56,7 @@ def test_interrupted_run_resumes_with_the_cases_that_did_not_pass(tmp_path):
     }
 
     with (tmp_path / "record.tsv").open("a") as record:
-        record.write("a line that was cut of")
+        record.write("0123abcd\tpassed\t1.")  # The interruption cut this line off.
     assert prove(tmp_path, "prove_b.py", "--resume", "-n", "1") == (0, "12")
     assert outcomes(tmp_path)["prove_b.py::test_teardown"] == "passed"
     assert prove(tmp_path, "prove_b.py", "--resume") == (0, "")
@@ -71,3 +73,43 @@ def test_report_counts_earlier_failures_and_the_cases_that_remain(tmp_path):
     options = ["--proof", "--each-file", "--record=record.tsv"]
     assert "1 failed, 2 not run, 1 passed" in run_pytest(tmp_path, *options, FAULTS="1").stdout
     assert "1 failed, 3 passed " in run_pytest(tmp_path, *options, "--resume", "-k", "case").stdout
+
+
+def test_passed_cases_run_again_without_resume_or_after_a_commit(tmp_path):
+    def git(*arguments):
+        settings = ["-c", "user.name=a", "-c", "user.email=a@b", "-c", "commit.gpgsign=false"]
+        subprocess.run(["git", *settings, *arguments], cwd=tmp_path, check=True)
+
+    (tmp_path / "prove_b.py").write_text(PROOF)
+    git("init")
+    for arguments in ([], ["--resume"]):
+        git("commit", "--allow-empty", "--message=Change")
+        assert prove(tmp_path, *arguments) == (0, "012")
+    assert prove(tmp_path) == (0, "012")
+
+
+def test_mended_file_loses_its_collection_error_and_an_empty_run_fails(tmp_path):
+    options = ["--proof", "--resume", "--record=new/record.tsv"]
+    (tmp_path / "prove_a.py").write_text("import missing_module")
+    assert "1 collection error" in run_pytest(tmp_path, *options).stdout
+    (tmp_path / "prove_a.py").write_text("SHORT_CASE = None")
+    done = run_pytest(tmp_path, *options)
+    assert "collection error" not in done.stdout
+    assert done.returncode == pytest.ExitCode.NO_TESTS_COLLECTED
+
+
+def test_resuming_needs_a_record(tmp_path):
+    assert run_pytest(tmp_path, "--resume").returncode == pytest.ExitCode.USAGE_ERROR
+
+
+def test_crashed_worker_fails_its_case_and_the_report_counts_the_rest(tmp_path):
+    (tmp_path / "test_a.py").write_text("import os\ndef test_a(): os._exit(1)\ndef test_b(): pass")
+    done = run_pytest(tmp_path, "--record=record.tsv", "-n1", "--max-worker-restart=0")
+    assert outcomes(tmp_path) == {"test_a.py::test_a": "failed"}
+    assert "1 failed, 1 not run" in done.stdout
+
+
+def test_failure_outlasts_a_teardown_that_passes(tmp_path):
+    (tmp_path / "test_a.py").write_text("def test_a(): assert False")
+    run_pytest(tmp_path, "--record=record.tsv")
+    assert outcomes(tmp_path) == {"test_a.py::test_a": "failed"}

@@ -52,6 +52,26 @@ def test_suites_cover_every_function_and_the_proof_every_other_case(tmp_path):
     assert collected("test_a.py", "prove_b.py") == {*sweeps, *unswept, "long"}
 
 
+@pytest.mark.integration
+def test_sample_ignores_a_keyword_and_keeps_a_slow_short_case(tmp_path):
+    (tmp_path / "test_a.py").write_text(TESTS)
+    (tmp_path / "prove_b.py").write_text(f"SHORT_CASE = 'test_sweep[b]'{TESTS}")
+    done = run_pytest(tmp_path, "--collect-only", "-q", "--rest", "-k", "sweep and not sweep[a]")
+    assert [line for line in done.stdout.splitlines() if "::" in line] == [
+        "prove_b.py::test_sweep[b]"
+    ]
+
+
+@pytest.mark.integration
+def test_proof_without_a_short_case_is_rejected_and_a_broken_one_keeps_its_error(tmp_path):
+    (tmp_path / "prove_a.py").write_text("def test_long(): pass")
+    (tmp_path / "prove_b.py").write_text("import missing_module")
+    done = run_pytest(tmp_path, "--proof")
+    assert done.returncode == pytest.ExitCode.INTERRUPTED
+    assert "ERROR prove_a.py" in done.stdout
+    assert "missing_module" in done.stdout
+
+
 def test_last_line_names_each_missing_tool_with_its_command(monkeypatch):
     for variable in ("CHROME", "FIREFOX", "REDIS_SERVER"):
         monkeypatch.setenv(variable, sys.executable)
