@@ -64,6 +64,7 @@ test('eviction and forks keep the latest moments and the losses since the last a
   journal.maxEvents = KEYFRAME_INTERVAL;
   journal.evictOldest(journal.last());
   assert.ok(journal.first > 8);
+  assert.deepEqual(journal.story.actions, []);
   for (const each of [journal, journal.fork(journal.first)]) {
     assert.deepEqual(shown(each), [8, [4]]);
     assert.deepEqual(shown(each, each.last(), ['verdicts']), [7, [4]]);

@@ -140,3 +140,39 @@ test('a hint takes the place of Last until something happens', async () => {
     t('caption.free'),
   );
 });
+
+test('a step is told once the cursor has moved, and not live, in a challenge, on another branch or before it', async () => {
+  const { room, show } = await openCaption();
+  const { seq, session } = room.model();
+  const moment = show().last;
+  for (const fields of [
+    { live: true },
+    { session: { ...session, challenge: {} } },
+    { playing: true, branch: 'other' },
+    { playing: true, seq: seq - 1 },
+  ]) {
+    assert.notEqual(show(STEPPED).last, moment);
+    assert.equal(show({ ...STEPPED, ...fields }).last, moment, Object.keys(fields).join());
+  }
+  assert.equal(show({ steppedFrom: seq }).last, moment);
+  assert.equal(show({ ...STEPPED, origin: { ...room.model().origin, seq } }).last, t('caption.free'));
+});
+
+test('the menu has the legend and all of a long Last, which starts with its loss', async () => {
+  const { room, root, show } = await openCaption();
+  const { seq } = room.model();
+  const line = root.querySelector('.caption-last');
+  show();
+  assert.ok(!line.hasAttribute('data-long'));
+  const [loss, sentence] = ['a', 'b'].map((letter) => letter.repeat(100));
+  const moments = [
+    { seq: seq - 1, loss: [loss] },
+    { seq, about: seq, say: [sentence] },
+  ];
+  show({ moments, explain: ({ say }) => ({ text: say[0] }) });
+  assert.ok(line.hasAttribute('data-long'));
+  const menu = [...document.querySelectorAll('#caption-more-menu')].at(-1);
+  menu.dispatchEvent(Object.assign(new window.Event('beforetoggle'), { newState: 'open' }));
+  assert.ok(menu.querySelector('[data-line=last]').textContent.includes(`${loss} ${sentence}`));
+  assert.ok(menu.querySelector('.legend').textContent);
+});

@@ -189,3 +189,11 @@ test('a lesson has no suggestion and no past', async () => {
   room.seek(0);
   assert.deepEqual(all('#suggestion, #past, .site-nav'), []);
 });
+
+test("the question's tooltip explains ballots only in single-decree Paxos", async () => {
+  for (const protocol of ['paxos', 'multi-paxos']) {
+    await openRoom({ sandbox: { protocol, nodes: 3, seed: 1 } });
+    const { title } = all('#suggestion > p')[0];
+    assert.equal(title.includes(t('suggest.ballots')), protocol === 'paxos');
+  }
+});

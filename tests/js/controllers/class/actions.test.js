@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { withClassActions } from '../../../../static/js/controllers/class/actions.js';
 import { createDispatch } from '../../../../static/js/lib/dispatch.js';
+import { hasPresented } from '../../../../static/js/lib/taught_rooms.js';
 import { createLessonPlayer } from '../../../../static/js/store/lesson_player.js';
 import { createUiState } from '../../../../static/js/store/model.js';
 import { createPlayer } from '../../../../static/js/store/player.js';
@@ -326,4 +327,15 @@ test('forward leaves a summary that arrived before its press was acknowledged, u
       expected,
     );
   }
+});
+
+test('the browser remembers that it has presented, even without a class', (context) => {
+  const [stored, original] = [new Map(), globalThis.localStorage];
+  globalThis.localStorage = { getItem: (key) => stored.get(key) ?? null, setItem: stored.set.bind(stored) };
+  context.after(() => (globalThis.localStorage = original));
+  const project = (role, on) => (page('sandbox', role).dispatch({ type: 'project', on }), hasPresented());
+  assert.deepEqual(
+    [project('viewer', true), project('presenter', false), project('presenter', true), project('presenter', false)],
+    [false, false, true, true],
+  );
 });
