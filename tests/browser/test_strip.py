@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import BrowserContext, expect
 
 from tests.browser.projector import dispatch
-from tests.browser.room import Room, leader_of
+from tests.browser.room import Room, elected, leader_of
 from tests.server.process import Server
 
 MAX_HEIGHTS = {(1366, 650): 70, (1024, 700): 120, (390, 664): 126, (844, 390): 62}
@@ -136,3 +136,44 @@ def test_phone_makes_room_for_the_story(open_room: Callable[..., Room]) -> None:
     room.page.get_by_role("tab", name="Events").click()
     room.page.get_by_role("radio", name="Story").click()
     expect(room.page.locator("#panel-events li").last).to_be_in_viewport(ratio=0.9)
+
+
+RING = """(selector) => {
+  const button = document.querySelector(selector);
+  button.focus();
+  const { outlineOffset, outlineWidth } = getComputedStyle(button);
+  return button.getBoundingClientRect().bottom + parseFloat(outlineOffset) + parseFloat(outlineWidth);
+}"""
+"""Script that focuses a button, and returns the lower edge of its focus ring."""
+
+
+def edges(room: Room, selector: str) -> dict[str, float]:
+    """Return an element's bounding rectangle."""
+    return dict(room.evaluate(f"document.querySelector('{selector}').getBoundingClientRect()"))
+
+
+def test_focus_rings_stay_in_the_strip_and_off_its_link(open_room: Callable[..., Room]) -> None:
+    room = elected(open_room, viewport={"width": 1366, "height": 650})
+    room.page.keyboard.press("Tab")  # Only the keyboard shows rings.
+    assert room.evaluate(RING, ".caption-now button") <= edges(room, ".stage-foot")["bottom"]
+    assert room.evaluate(RING, "#caption-more") <= edges(room, ".caption-why")["top"]
+
+
+def test_strip_without_a_suggestion_keeps_its_text_off_the_edge(
+    open_room: Callable[..., Room],
+) -> None:
+    room = elected(open_room)
+    room.press("Hide suggestions")
+    for size in ((1366, 650), (390, 664)):
+        room.resize(*size)
+        assert edges(room, ".stage-foot")["bottom"] - edges(room, ".caption-now")["bottom"] >= 4
+
+
+def test_phones_question_about_an_old_entry_does_not_run_into_now(
+    open_room: Callable[..., Room],
+) -> None:
+    room = elected(open_room, "/sandbox?nodes=5&seed=7", viewport={"width": 390, "height": 664})
+    write = f"write: {{key: 'y', value: 2, to: '{leader_of(room)}'}}"
+    room.do("split: [2, 3]", write, "advance: 600", "heal: true", "advance: 200")
+    expect(room.page.locator("#suggestion")).to_have_attribute("data-move", "resolve")
+    assert edges(room, "#suggestion > p")["top"] >= edges(room, ".caption-now")["bottom"] + 2
