@@ -106,4 +106,5 @@ def _lesson_text(simulation: Simulation, kind: str, harm: str, lang: str) -> str
     """Return a failing run as a recorded lesson, with the harm as its summary."""
     title = console_text(f"explore.rule.title.{kind}", lang)
     lesson = yaml.safe_load(lessons.recorded(simulation, f"found-rule-{kind}", title, lang))
+    lesson.pop("skip_idle", None)  # In a stall, the waiting is the finding.
     return finish(dumping({**lesson, "summary": harm, "level": "advanced"}))

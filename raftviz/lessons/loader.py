@@ -279,6 +279,7 @@ class _Reader(Checker):
             follow=tuple(value.get("next", ())),
             needs=tuple(value["needs"]) if "needs" in value else None,
             picture=self._thumbnail_step(value),
+            skip_idle=value.get("skip_idle", False),
             warnings=find_warnings(self.tree, self.file),
         )
         if "challenge" in value:

@@ -207,6 +207,7 @@ class Lesson:
     - `picture`: the 1-based number of the step to use as the thumbnail, or None if unspecified.
     - `warnings`: valid but probably unintended input in the lesson or its translations.
     - `challenge`: the task for the student, if the lesson is a challenge.
+    - `skip_idle`: whether the steps fast-forward through idle stretches.
     """
 
     id: str
@@ -228,6 +229,7 @@ class Lesson:
     texts: dict[str, Translation] = field(default_factory=dict, repr=False, compare=False)
     warnings: tuple[LessonError, ...] = field(default=(), repr=False, compare=False)
     challenge: Challenge | None = None
+    skip_idle: bool = field(default=False, kw_only=True)
 
     def __post_init__(self) -> None:
         """Also accept the positional arguments `follow, picture, texts`, without `needs`."""

@@ -44,6 +44,7 @@ def test_failure_is_explained_and_saved_as_a_lesson_that_passes(
     assert main(["check", str(FOUND)]) == 0
     found = finish(search_rules(dict([rule.split("=", 1)]), runs=200))
     assert lessons.load(FOUND).summary == text(found.harm)
+    assert not lessons.load(FOUND).skip_idle
     headline, needed, *rest = out.splitlines()
     assert text(found.headline) in headline and rule.partition("=")[2] in needed
     assert [line[3:] for line in rest if line[:1].isdigit()] == [

@@ -43,6 +43,22 @@ def record(simulation: Simulation) -> lessons.Lesson:
     return lesson
 
 
+@pytest.mark.parametrize("timers", ["auto", "manual"])
+def test_recording_skips_idle_stretches_only_with_automatic_timers(timers: str) -> None:
+    simulation = Simulation(nodes=3, seed=1, timers=timers)
+    simulation.do({"timeout": "node1"})
+    text = lessons.recorded(simulation, "a")
+    assert ("skip_idle" in text) == lessons.loads(text, "a.yaml").skip_idle == (timers == "auto")
+
+
+def test_recording_that_starts_from_a_lesson_skips_idle_stretches() -> None:
+    source = "{id: b, title: B, summary: B., cluster: {timers: auto}, steps: [{do: {advance: 9}}]}"
+    script = lessons.loads(source, "b.yaml")
+    text = lessons.recorded(lessons.run(script).simulation, "a", script=script)
+    assert not script.skip_idle
+    assert lessons.loads(text, "a.yaml").skip_idle
+
+
 def advances(lesson: lessons.Lesson) -> list[float]:
     return [each["advance"] for step in lesson.steps for each in step.do if "advance" in each]
 

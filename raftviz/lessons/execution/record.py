@@ -118,8 +118,10 @@ def recording(
         if translation
         else narrate.text(narrate.sentence("lesson.recorded"), lang),
         "level": "beginner",
-        "cluster": cast("LessonConfig", cluster),
     }
+    if cluster["timers"] == "auto":
+        lesson["skip_idle"] = True
+    lesson["cluster"] = cast("LessonConfig", cluster)
     if given:
         lesson["given"] = given
     if replay.start_error:

@@ -161,6 +161,7 @@ class LessonDocument(_Try, total=False):
     level: str
     minutes: int
     picture: int
+    skip_idle: bool
     layout: str
     focus: str
     panel: str

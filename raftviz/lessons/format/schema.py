@@ -206,6 +206,7 @@ def lesson_schema(protocol: str | None = None) -> Schema:
                 "maximum": 200,
                 "description": Part("lesson.picture"),
             },
+            "skip_idle": {"type": "boolean", "description": Part("lesson.skip_idle")},
             "layout": _layout,
             "focus": _focus,
             "panel": {**_panel, "description": Part("lesson.panel")},

@@ -308,6 +308,8 @@ class LessonLibrary:
             "course": self._position(card["id"], "en"),
             "steps": [wire_step(step) for step in run.steps],
         }
+        if lesson.skip_idle:
+            session["lesson"]["skipsIdle"] = True
         return RoomStart(session, branch)
 
     def _position(self, lesson_id: str, language: str) -> CoursePosition | None:

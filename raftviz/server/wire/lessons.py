@@ -166,6 +166,8 @@ class LessonInfo(LessonCard, ClosingTexts):
     steps: list[WireStep]
     #: None in a draft and in an exported page, which cannot link to the course.
     course: CoursePosition | None
+    #: Present only if the steps fast-forward through idle stretches.
+    skipsIdle: NotRequired[bool]
 
 
 class LessonTexts(_CardTexts, ClosingTexts):

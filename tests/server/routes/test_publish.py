@@ -77,6 +77,15 @@ def test_offline_page_has_answers_and_outcomes_but_no_notes() -> None:
     assert json.loads(baked(page, "/api/lessons/first-vote/outcome/2.json"))["events"]
 
 
+@pytest.mark.parametrize("line", ["", "skip_idle: false\n", "skip_idle: true\n"])
+def test_published_lesson_tells_the_page_to_skip_idle_stretches_only_if_set(line: str) -> None:
+    client = browser()
+    source = post(client, "/api/publish", line + WITH_NOTES)["source"]
+    page = post(client, "/api/publish/offline", source)["page"]
+    lesson = recording(page)["open"]["session"]["lesson"]
+    assert lesson.get("skipsIdle", "absent") == (True if "true" in line else "absent")
+
+
 def test_lesson_text_adds_no_markup_to_the_offline_page() -> None:
     hostile = '"></title></script></body><link rel="stylesheet" href="/static/../app.py"><b x='
     write = "[{settle: true}, {write: {key: x, value: VALUE}}]"
