@@ -163,7 +163,7 @@ test('the suggestion follows the displayed state, not the latest one', async () 
 
 test('a move that the user may not make is not suggested', async () => {
   const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
-  await room.run({ crash: 'node1' }, { run_until: { leader: true } });
+  await room.run({ crash: 'node1' }, { run_until: { leader: true } }, { advance: 100 });
   const allowing = (...allowed) => nextMove({ ...room.model(), may: (name) => allowed.includes(name) }, null);
   assert.equal(allowing('restart').name, 'restart');
   assert.equal(allowing(), null);

@@ -21,6 +21,9 @@ const FEWER_SEEDS = Math.max(2, SEEDS / 5);
 /** How long the user takes to notice each suggestion, ms of virtual time. The seeds take turns. */
 const DELAYS = [0, 0, 30, 200];
 
+/** The longest wait for an outcome, µs. It is less than the time after which the suggestion gives up. */
+const MAX_WATCH = 3_000_000;
+
 /** Opens a sandbox without views, which would take most of the time. */
 async function openSandbox(sandbox) {
   const store = createStore();
@@ -39,14 +42,13 @@ async function openSandbox(sandbox) {
     player.seekSeq(journal.last());
   }
 
-  /** Returns the next suggestion that is not to watch, at the very event at which it appears. */
+  /** Returns the next suggestion that is not to watch, and leaves the run at the very step at which it appears. */
   async function next(dismissed) {
-    for (let seq = player.seq(); ; seq += 1) {
-      while (seq > journal.last()) await run({ advance: 40 });
-      if (journal.event(seq + 1)?.time === journal.event(seq).time) continue;
-      player.seekSeq(seq);
+    const { time } = model().view;
+    for (; ; await run({ step: 1 })) {
       const move = nextMove(model(), sandbox.protocol === 'paxos' ? createChosenValue()(model()) : null, dismissed);
       if (!move.watches) return move;
+      assert.ok(model().view.time - time < MAX_WATCH, `${move.name} stays`);
     }
   }
 
@@ -189,9 +191,7 @@ for (const protocol of ['raft', 'multipaxos', 'zab']) {
       const crash = await follow('crash', ending.request);
       await follow('restart');
       assert.notEqual(leaderOf(model()) ?? crash.node, crash.node);
-      // The crashed leader may have been the only node to know that z=3 is committed.
-      const isKnown = protocol !== 'raft' || model().view.nodes[leaderOf(model())].commitIndex === 2;
-      await follow(isKnown ? 'partition' : 'resolve');
+      await follow('partition');
       assert.ok(!outcomesOf(model(), 'y').includes('ok'));
     }));
 
@@ -208,6 +208,82 @@ for (const protocol of ['raft', 'multipaxos', 'zab']) {
       assert.deepEqual((await follow('lost')).params, { entry: 'y=2', replacement: 'z=3' });
     }));
 }
+
+/** Asserts that `ids` follow the leader, and know that `count` entries are committed. */
+function assertSettled(model, ids, count) {
+  const leader = leaderOf(model);
+  const states = ids.map((id) => model.view.nodes[id]).map((node) => [node.leader, node.commitIndex]);
+  assert.deepEqual(states, Array(ids.length).fill([leader, count]));
+}
+
+/** Clicks every suggestion at the first instant that it is offered, from the start to the second partition. */
+async function clickAtOnce(protocol, nodes, seed) {
+  const { model, run, next } = await openSandbox({ protocol, nodes, seed });
+  const follow = async (name, check, dismissed) => {
+    const move = await next(dismissed);
+    assert.equal(move.name, name);
+    check?.(model());
+    await run(...move.commands);
+    return move;
+  };
+
+  // The first click comes at the start, or during the hold on the first election.
+  if (seed % 2 === 1) await run({ run_until: { leader: true } });
+  await follow('write');
+  await follow('partition', (now) => assertSettled(now, now.nodes, 1));
+  await follow('stranded');
+  await follow('quorum', (now) => assertSettled(now, now.situation.side, 1));
+  await follow('heal', (now) => assertSettled(now, now.situation.side, 2));
+  const ending = await follow('lost');
+  assert.deepEqual(ending.params, { entry: 'y=2', replacement: 'z=3' });
+  const crash = await follow('crash', (now) => assertSettled(now, now.nodes, 2), ending.request);
+  await follow('restart', (now) => assert.notEqual(leaderOf(now) ?? crash.node, crash.node));
+  await follow('partition', (now) => assertSettled(now, now.nodes, 2));
+  assert.deepEqual(new Set(logsOf(model())), new Set(['x=1,z=3']));
+  assert.deepEqual(
+    ['x', 'y', 'z'].map((key) => outcomesOf(model(), key).includes('ok')),
+    [true, false, true],
+  );
+}
+
+for (const protocol of ['raft', 'multipaxos', 'zab']) {
+  for (const nodes of [3, 5]) {
+    test(`clicks at the first instant tell the same story in ${protocol} with ${nodes} nodes`, () =>
+      forEachSeed((seed) => clickAtOnce(protocol, nodes, seed)));
+  }
+}
+
+test('the first write is not sent to a leader that a rival is about to depose', () => clickAtOnce('multipaxos', 3, 5));
+
+test('a leader that will commit an old entry with its no-op needs no write', async () => {
+  const { model, run, next } = await openSandbox({ nodes: 3, seed: 1, options: { noop_on_election: true } });
+  await run({ run_until: { leader: true } }, { advance: 100 });
+  const crash = leaderOf(model());
+  await run({ write: { key: 'x', value: 1 } }, { deliver: { from: crash } }, { crash }, { restart: crash });
+  assert.equal((await next()).name, 'partition');
+});
+
+test('the suggestion does not wait for nodes that will never learn of a commit', async () => {
+  const cases = [
+    [{}, (leader, other) => ({ crash: other })],
+    [{}, (leader, other) => ({ pause: other })],
+    [{ options: { pre_vote: true } }, (leader, other) => ({ cut: { from: leader, to: other } })],
+    [{ options: { noop_on_election: true } }, (leader, other) => ({ remove_node: other })],
+    [{ options: { learners: ['node3'] } }],
+    [{ protocol: 'zab', options: { observers: ['node3'] } }],
+    [{ protocol: 'multipaxos', options: { learners: ['node1', 'node2'], proposers: ['node1'] } }],
+    [{ protocol: 'multipaxos', options: { acceptors: ['node1', 'node2'], proposers: ['node1'] } }],
+    [{ protocol: 'multipaxos', options: { acceptors: ['node1'], learners: ['node1'] } }],
+  ];
+  for (const [config, fault] of cases) {
+    const { model, run } = await openSandbox({ nodes: 3, seed: 1, ...config });
+    await run({ run_until: { leader: true } }, { advance: 100 });
+    const leader = leaderOf(model());
+    const other = model().nodes.find((id) => id !== leader);
+    await run(...(fault ? [fault(leader, other)] : []), { write: { key: 'x', value: 1 } }, { advance: 140 });
+    assert.ok(!nextMove(model(), null).watches, JSON.stringify([config, fault?.(leader, other)]));
+  }
+});
 
 test('messages that cannot arrive are not offered for dropping', async () => {
   const { model, run } = await openDialogue('raft', 1);

@@ -6,8 +6,9 @@
 import { connectedGroups } from '../../geometry/sides.js';
 import { entryLabel } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
-import { entryAt } from '../../lib/log.js';
+import { entryAt, lastIndex, lastTerm } from '../../lib/log.js';
 import { hasLeaders, hasLog, isLeading, protocolText, termText } from '../../lib/protocol.js';
+import { paxosRolesOf } from '../../lib/quorums.js';
 import { hasElectionQuorum } from '../parts/election_quorum.js';
 import { findLostWrite } from './lost_write.js';
 import {
@@ -24,7 +25,7 @@ import {
   writeCommands,
 } from '../parts/quick_commands.js';
 import { requestText } from '../parts/request_text.js';
-import { leaderOf } from '../parts/roles.js';
+import { leaderOf, membershipOf } from '../parts/roles.js';
 import { entryInFlight, latestAction, latestMark, writeBeforeCrash } from '../parts/sandbox_state.js';
 
 /** @import { Mark, Model, NodeView } from '../../types.js' */
@@ -36,7 +37,7 @@ import { entryInFlight, latestAction, latestMark, writeBeforeCrash } from '../pa
  * @property {(
  *   | 'duel' | 'propose' | 'write' | 'stranded' | 'quorum' | 'heal' | 'resolve' | 'restart' | 'crash' | 'partition'
  *   | 'block' | 'unblock' | 'lost' | 'drop' | 'overrule' | 'final'
- *   | `watch.${'reply'|'election'|'cluster'|'repair'|'decision'|'blocked'}`
+ *   | `watch.${'reply'|'election'|'cluster'|'repair'|'follow'|'commit'|'decision'|'blocked'}`
  * )} name
  * @property {Command[]} commands Empty if there is only something to watch or to read.
  * @property {boolean} [watches] Whether the move only asks the user to watch the run.
@@ -96,6 +97,49 @@ function watchElection(model) {
   return hasLeaders(model.protocol) && { name, commands: [], watches: true };
 }
 
+/**
+ * Lists the running nodes that `leader` can reach and tells of its commits. A node that is only an acceptor is not told.
+ * @param {Model} model
+ * @param {string} leader
+ */
+function reachableFollowers(model, leader) {
+  const { nodes, links, options } = model.view;
+  return model.nodes
+    .filter((id) => id !== leader && !nodes[id].crashed && membershipOf(model, id) !== 'outside')
+    .filter((id) => !links[`${leader}>${id}`]?.cut && !links[`${id}>${leader}`]?.cut)
+    .filter((id) => paxosRolesOf(model.protocol, options, id).join() !== 'acceptor')
+    .map((id) => nodes[id]);
+}
+
+/**
+ * Suggests watching until the nodes that `node` can reach follow it and know what it commits. Before that, a rival may
+ * still depose it, and a fault would leave the followers unaware of a commit.
+ * @param {Model} model
+ * @param {string} node The leader.
+ * @returns {Move|false}
+ */
+function watchFollowers(model, node) {
+  if (!hasOutlook(model)) return false;
+  const leader = model.view.nodes[node];
+  const followers = reachableFollowers(model, node);
+  // A leader commits an entry of its own, such as a no-op, without the user's help.
+  const goal = lastTerm(leader) === leader.term ? lastIndex(leader) : leader.commitIndex;
+  const name = followers.some((each) => each.leader !== node || each.term !== leader.term)
+    ? 'watch.follow'
+    : followers.some(({ commitIndex }) => commitIndex < goal) && 'watch.commit';
+  return name && { name, node, commands: [], watches: true };
+}
+
+/** Suggests watching while a node with a later term is about to depose the leader. @param {Model} model */
+function watchRival(model) {
+  const { nodes } = model.view;
+  const leader = hasOutlook(model) && leaderOf(model);
+  const hasRival = leader && reachableFollowers(model, leader).some(({ term }) => term > nodes[leader].term);
+  return (
+    hasRival && isWorthWatching(model) && /** @type {Move} */ ({ name: 'watch.cluster', commands: [], watches: true })
+  );
+}
+
 /** Returns a running leader that is cut off. Without quorums, any partition strands it. @param {Model} model */
 function strandedLeader(model) {
   const { nodes, view, situation } = model;
@@ -118,11 +162,13 @@ function partitionMoves(model) {
   const isAsked = (/** @type {string} */ id) => writes.some(({ node }) => node === id || !protocol.hasQuorums);
   const writeTo = (/** @type {string} */ to) => [{ write: { ...nextWrite(model), to, client: idleClient(model) } }];
   const canWatch = isWorthWatching(model);
+  const settling = canWatch && leader && watchFollowers(model, leader);
   return [
     cutOff && !isAsked(cutOff) && { name: 'stranded', node: cutOff, commands: writeTo(cutOff) },
     canWatch && hasOutlook(model) && !leader && watchElection(model),
-    leader && !isAsked(leader) && { name: 'quorum', node: leader, commands: writeTo(leader) },
+    leader && !isAsked(leader) && (settling || { name: 'quorum', node: leader, commands: writeTo(leader) }),
     canWatch && leader && watchReply(model, leader),
+    settling,
   ];
 }
 
@@ -154,6 +200,7 @@ function outcomesToWatch(model) {
     isRepairing && { name: 'watch.repair', node: leader, commands: [], watches: true },
     isDeciding && { name: 'watch.decision', commands: [], watches: true },
     watchReply(model),
+    leader && watchFollowers(model, leader),
   ];
 }
 
@@ -265,7 +312,7 @@ function candidateMoves(model) {
   return [
     dropInFlight(model),
     ...(heal.length > 0 ? partitionMoves(model) : []),
-    count === 0 && model.situation?.outlook !== 'blocked' && write,
+    count === 0 && model.situation?.outlook !== 'blocked' && (watchRival(model) || write),
     heal.length > 0 && { name: 'heal', commands: heal },
     ending(model),
     ...outcomesToWatch(model),
