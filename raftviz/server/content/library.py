@@ -34,6 +34,7 @@ from raftviz.server.wire.lessons import (
     closing_texts,
     notes,
     outcome,
+    pacing,
     step_texts,
     wire_step,
 )
@@ -305,11 +306,10 @@ class LessonLibrary:
         session["lesson"] = {
             **card,
             **closing_texts(lesson),
+            **pacing(lesson),
             "course": self._position(card["id"], "en"),
             "steps": [wire_step(step) for step in run.steps],
         }
-        if lesson.skip_idle:
-            session["lesson"]["skipsIdle"] = True
         return RoomStart(session, branch)
 
     def _position(self, lesson_id: str, language: str) -> CoursePosition | None:

@@ -160,14 +160,17 @@ class WireStep(StepTexts, _ScreenSettings):
     failures: list[WireFailure]
 
 
-class LessonInfo(LessonCard, ClosingTexts):
+class _Pacing(TypedDict, total=False):
+    #: Present only if the steps fast-forward through idle stretches.
+    skipsIdle: bool
+
+
+class LessonInfo(LessonCard, ClosingTexts, _Pacing):
     """A lesson with its steps."""
 
     steps: list[WireStep]
     #: None in a draft and in an exported page, which cannot link to the course.
     course: CoursePosition | None
-    #: Present only if the steps fast-forward through idle stretches.
-    skipsIdle: NotRequired[bool]
 
 
 class LessonTexts(_CardTexts, ClosingTexts):
@@ -224,6 +227,11 @@ def closing_texts(lesson: Lesson) -> ClosingTexts:
         "recap": _html(lesson.recap),
         "try": _html(lesson.try_it),
     }
+
+
+def pacing(lesson: Lesson) -> _Pacing:
+    """Serialize a lesson's playback settings, omitting those that are unset."""
+    return {"skipsIdle": True} if lesson.skip_idle else {}
 
 
 def notes(run: Run) -> list[StepNotes]:
