@@ -13,6 +13,7 @@ from raftviz.story import clients, elections, faults, writes
 from raftviz.story.losses import losses
 from raftviz.story.moment import Beat, StoryMoment
 from raftviz.story.notable import MINOR, headline, narrate
+from raftviz.story.pace import pace_of
 from raftviz.story.scene import PREFIX, Scene
 
 Handlers = Mapping[str, Handler[Scene, Any, Beat | None]]
@@ -138,6 +139,7 @@ def to_moment(scene: Scene, beats: Sequence[Beat]) -> StoryMoment | None:
         main.about,
         any(_is_verdict(scene.lookup(beat.about), beat) for beat in told),
         loss,
+        pace_of(scene, told, joined),
     )
 
 

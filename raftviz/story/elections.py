@@ -101,6 +101,7 @@ def _campaign(scene: Scene, event: Event, term: int, is_pre_vote: bool = False) 
         return Beat("rival", event.seq)
     earlier = scene.earlier("campaign", FAULTS if is_hopeless and not is_forced else _FRESH_STARTS)
     tried = [each.nodes[0] for each in earlier if each.topic == topic]
+    beat.is_repeat = len(tried) > (topic == "open")  # The retry after a split vote matters too.
     asks = _asks(scene, event, term, is_pre_vote)
     if not tried:
         beat.said = (asks, scene.say("campaign.minority")) if is_hopeless else (asks,)

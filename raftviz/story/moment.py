@@ -10,6 +10,16 @@ from raftviz.narrate.spoken import require_language
 
 
 @dataclass(frozen=True, slots=True)
+class Pace:
+    """How narrated playback continues from a moment, until its time is up or another pace begins."""
+
+    rate: float
+    """Virtual seconds per real second. A hold has the rate 0."""
+    seconds: float
+    """The longest duration, in real time."""
+
+
+@dataclass(frozen=True, slots=True)
 class StoryMoment:
     """A point of a run at which a teacher would speak."""
 
@@ -27,6 +37,8 @@ class StoryMoment:
     """Whether it states a conclusion that no node has drawn, which could answer a question."""
     loss: Sentence | None = None
     """If entries were lost, a very short form to keep beside later moments."""
+    pace: Pace | None = None
+    """The slow motion or the hold that follows it at the speed *Narrated*."""
 
     def localize(self, lang: str = "en") -> str:
         """Return the moment's text in `lang`. Raise `raftviz.Error` for an unknown language."""
@@ -53,3 +65,5 @@ class Beat:
     topic: Any = None
     """The value that two beats of one kind share if the second repeats the first."""
     loss: Sentence | None = None
+    is_repeat: bool = False
+    """Whether it is one of a series, which playback does not slow down or hold for."""

@@ -67,6 +67,7 @@ def _commit(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:
     fresh = [entry for entry in entries if not before(entry["index"])]
     is_burst = _is_own_write(scene, node, last + 1)
     beat = Beat("commit", event.seq, (node,), topic=(is_burst, data["from"], last))
+    beat.is_repeat = is_burst  # Only a burst's last commit holds.
     if data["why"] == "new_leader":
         if fresh:
             beat.said = (scene.say("commit.also", node=node, entries=scene.labels(fresh)),)
@@ -152,6 +153,7 @@ def _learn(scene: Scene, event: Event, index: int) -> Beat | None:
             beat.said = (scene.say(claim, nodes=informed, entry=scene.label(entry)),)
     elif not any(scene.earlier("elected")) and not scene.has(ev.SNAPSHOT_INSTALLED):
         beat.kind = "caught_up"  # Later steps read both kinds alike.
+        beat.is_repeat = any(scene.earlier("learn")) or any(scene.earlier("caught_up"))
         if scene.last_index(node) == index:  # Otherwise the index would seem to be its log's end.
             beat.said = (scene.say("caught_up", node=node, leader=leader, index=index),)
     return beat

@@ -66,6 +66,7 @@ def _describe(protocol: Description) -> dict[str, object]:
         "impliedVerdicts": protocol.implied_verdicts,
         "citedPrefix": protocol.cited_prefix,
         "hasQuorums": protocol.has_quorums,
+        "hasStory": protocol.has_story,
         "expectedViolations": list(protocol.expected_violations),
         "fixedBugs": list(protocol.fixed_bugs),
         "eventKinds": list(protocol.event_kinds),

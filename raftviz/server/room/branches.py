@@ -25,6 +25,7 @@ from raftviz.server.wire.responses import CatchUp, EventPage, SessionInfo, Snaps
 from raftviz.server.wire.serialize import ITEMS_PER_BATCH, Encoded, Say, wire_event
 from raftviz.session import Moment, SavedBranch, Session, file_text, save
 from raftviz.simulation import Simulation
+from raftviz.story import StoryMoment
 from raftviz.utils.yielding import yield_point
 
 _AUTO_NAME = re.compile(r"What if (\d+)")
@@ -118,6 +119,11 @@ class Branch:
     def last(self) -> int:
         """The sequence number of the last event."""
         return len(self.encoded)
+
+    @property
+    def paced(self) -> StoryMoment | None:
+        """The latest moment with a pace among the events that this branch has collected itself."""
+        return self._encoder.paced
 
     @property
     def own_events(self) -> int:

@@ -6,7 +6,8 @@ whole microseconds.
 
 from __future__ import annotations
 
-from raftviz.server.wire.broadcasts import PlaybackState
+from raftviz.server.wire.broadcasts import HoldState, PlaybackState
+from raftviz.story import StoryMoment
 
 TICK = 1 / 25
 """Seconds between two advances of a playing room's virtual time."""
@@ -32,23 +33,32 @@ class Playback:
     """A room's playback state. `rate` is in virtual seconds per real second.
 
     During playback, virtual time grows linearly from an anchor: the (real, virtual) time pair at
-    which playback last started, changed rate or fell behind.
+    which playback last started, changed rate or fell behind. If playback is `narrated`, a moment's
+    pace replaces `rate` for a while.
     """
 
     __slots__ = (
+        "_held_until",
+        "_hold",
         "_hurry_until",
         "_last_sample",
+        "_paced_rate",
         "_real",
+        "_slow_until_us",
         "_virtual",
         "actual_rate",
+        "narrated",
         "next_tick",
         "on",
         "rate",
+        "resumed",
     )
 
     def __init__(self, rate: float = DEFAULT_RATE) -> None:
         self.on = False
         self.rate = rate
+        self.narrated = False
+        self.resumed = False
         self.next_tick = 0.0
         self.actual_rate: float | None = None
         """The actual playback rate if it is well below `rate`, and None otherwise."""
@@ -56,19 +66,64 @@ class Playback:
         self._virtual = 0
         self._last_sample = (0.0, 0)
         self._hurry_until = 0.0
+        self._paced_rate: float | None = None
+        """The rate during slow motion or a hold."""
+        self._slow_until_us = 0
+        self._held_until = 0.0
+        self._hold: HoldState | None = None
 
     def start(self, now: float, virtual_us: int, rate: float | None = None) -> None:
         """Start playing from `virtual_us`, or change the rate if already playing."""
         self.rate = self.rate if rate is None else rate
         self.next_tick = min(self.next_tick, now + TICK) if self.on else now
         self.on = True
-        self.actual_rate = None
-        self._last_sample = now, virtual_us
-        self.anchor(now, virtual_us)
+        self._change_pace(now, virtual_us, None)
 
     def stop(self) -> None:
         """Pause playback."""
         self.on = False
+
+    @property
+    def is_held(self) -> bool:
+        """Whether virtual time stands still for a moment."""
+        return self._hold is not None
+
+    def set_pace(
+        self, now: float, virtual_us: int, moment: StoryMoment | None, holds: bool
+    ) -> None:
+        """End any hold, and take the pace from the run's latest `moment` that has one.
+
+        Slow motion depends only on virtual time, so it survives a pause. A hold begins only if
+        `holds` says that the moment is new.
+        """
+        pace = moment.pace if moment and self.narrated else None
+        if moment and pace and pace.rate:
+            self._slow_until_us = moment.time + round(pace.rate * pace.seconds * 1_000_000)
+            is_slow = virtual_us < self._slow_until_us and pace.rate < self.rate
+            self._change_pace(now, virtual_us, pace.rate if is_slow else None)
+        elif moment and pace and holds and moment.time == virtual_us:
+            self._change_pace(now, virtual_us, 0)
+            self._held_until = now + pace.seconds
+            self._hold = {"seq": moment.seq, "left": pace.seconds}
+        elif self._paced_rate is not None:
+            self._change_pace(now, virtual_us, None)
+
+    def expire_pace(self, now: float, virtual_us: int) -> None:
+        """Count down a hold, and return to `rate` once a hold or slow motion is over."""
+        if self._hold and now + SLOW_TICK <= self._held_until:
+            self._hold = {**self._hold, "left": round(self._held_until - now, 2)}
+        elif self._hold or (self._paced_rate and virtual_us >= self._slow_until_us):
+            # This tick advances by a whole interval, or the pages' cursors would stall once more.
+            self._change_pace(now - SLOW_TICK, virtual_us, None)
+
+    def _change_pace(self, now: float, virtual_us: int, rate: float | None) -> None:
+        self._paced_rate, self._hold, self.actual_rate = rate, None, None
+        self._last_sample = now, virtual_us
+        self.anchor(now, virtual_us)
+
+    @property
+    def _current_rate(self) -> float:
+        return self.rate if self._paced_rate is None else self._paced_rate
 
     def anchor(self, now: float, virtual_us: int) -> None:
         """Make playback continue from `virtual_us` at the real time `now`, dropping any lag."""
@@ -85,7 +140,7 @@ class Playback:
 
     def target(self, now: float) -> int:
         """Return the virtual time, in microseconds, that playback should have reached at `now`."""
-        return self._virtual + int(max(0.0, now - self._real) * self.rate * 1_000_000)
+        return self._virtual + int(max(0.0, now - self._real) * self._current_rate * 1_000_000)
 
     def is_due(self, now: float) -> bool:
         """Return whether the next tick is due, with a tolerance of one microsecond."""
@@ -107,7 +162,8 @@ class Playback:
         if virtual_us < before or now - since < MEASURE_SECONDS:
             return
         reached = (virtual_us - before) / 1_000_000 / (now - since)
-        self.actual_rate = round(reached, 2) if reached < SLOW_THRESHOLD * self.rate else None
+        is_lagging = reached < SLOW_THRESHOLD * self._current_rate
+        self.actual_rate = round(reached, 2) if is_lagging else None
         self._last_sample = now, virtual_us
 
     def to_json(self) -> PlaybackState:
@@ -115,4 +171,10 @@ class Playback:
         state: PlaybackState = {"on": self.on, "rate": self.rate}
         if self.on and self.actual_rate is not None:
             state["reached"] = self.actual_rate
+        if self.on and self.narrated:
+            state["narrated"] = True
+        if self.on and self._hold:
+            state["hold"] = self._hold
+        if self.on and self.resumed:
+            state["resumed"] = True
         return state

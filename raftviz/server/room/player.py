@@ -16,6 +16,8 @@ from raftviz.server.room.programs import faults
 from raftviz.server.room.quota import RoomQuota
 from raftviz.server.wire.broadcasts import StopReason
 from raftviz.server.wire.responses import PlaybackResponse
+from raftviz.simulation import Simulation
+from raftviz.story import StoryMoment
 
 SLICE_US = 5_000
 EVENTS_PER_SLICE = 20_000
@@ -53,8 +55,17 @@ class RoomPlayer:
         self._unwatched_since: float | None = None
         self._variant_pending = False
         """Whether the run shown side by side with this one still has pending work."""
+        self._paced: StoryMoment | None = None
+        """The moment that last set the pace."""
 
-    def start(self, rate: float | None, now: float, beside: bool = False) -> PlaybackResponse:
+    def start(
+        self,
+        rate: float | None,
+        now: float,
+        beside: bool = False,
+        narrated: bool = False,
+        resumed: bool = False,
+    ) -> PlaybackResponse:
         """Start playback and return the response.
 
         Playback stops at once if nothing is pending, unless `beside` says that a side-by-side run
@@ -62,6 +73,7 @@ class RoomPlayer:
         """
         self._quota.check_available()
         self._variant_pending = beside
+        self._playback.narrated, self._playback.resumed = narrated, resumed
         active = self._branches.active
         if self._is_idle(active):
             self._playback.rate = self._playback.rate if rate is None else rate
@@ -72,6 +84,7 @@ class RoomPlayer:
                 self._branches.add(branch)
                 self.switch_to(branch, now)
             self._playback.start(now, self._branches.active.simulation.now_us, rate)
+            self._set_pace(now, holds=False)
             self._unwatched_since = None
             self._outbox.queue_playback()
         return {"ok": True, "playing": self._playback.to_json()}
@@ -90,13 +103,16 @@ class RoomPlayer:
         self._outbox.queue_branch(branch, removed)
         if self._playback.on:
             self._playback.anchor(now, branch.simulation.now_us)
+            self._set_pace(now, holds=False)
 
     def after_command(self, branch: Branch, now: float, *, jumped: bool, violated: bool) -> None:
         """Sync the playback clock if a command `jumped` in time, and stop on a safety violation.
 
-        Syncing drops the time since the last tick, so frequent commands would slow playback.
+        Syncing drops the time since the last tick, so frequent commands would slow playback. A command
+        ends a hold, and its own moment may begin another.
         """
         if self._playback.on:
+            self._set_pace(now, holds=branch.paced is not self._paced)
             if jumped:
                 self._playback.anchor(now, branch.simulation.now_us)
             if violated:
@@ -116,6 +132,11 @@ class RoomPlayer:
             self._stop(None)
             self._outbox.queue_notice("error", internal_error())
 
+    def _set_pace(self, now: float, holds: bool) -> None:
+        branch = self._branches.active
+        self._paced = branch.paced
+        self._playback.set_pace(now, branch.simulation.now_us, self._paced, holds)
+
     def _stop(self, why: StopReason | None) -> None:
         """Stop playback, then queue a final frame and the reason for stopping."""
         self._playback.stop()
@@ -131,8 +152,9 @@ class RoomPlayer:
             return
         branch = self._branches.active
         simulation = branch.simulation
+        self._playback.expire_pace(now, simulation.now_us)
         target = self._playback.target(now)
-        self._outbox.time_passed = True
+        self._outbox.time_passed |= not self._playback.is_held
         start_seq = branch.last
         why: StopReason | None = None
         while why is None and simulation.now_us < target:
@@ -140,8 +162,11 @@ class RoomPlayer:
                 why = "limit"
                 break
             violations_before, faults_before = len(simulation.violations), len(faults(simulation))
-            simulation.run_to(min(target, simulation.now_us + SLICE_US), EVENTS_PER_SLICE)
+            simulation.run_to(min(target, self._slice_end(simulation)), EVENTS_PER_SLICE)
             self._quota.collect(branch)
+            if self._playback.narrated and branch.paced is not self._paced:
+                self._set_pace(now, holds=True)
+                target = simulation.now_us
             if len(simulation.violations) > violations_before:
                 why = "violation"
             elif len(faults(simulation)) > faults_before:
@@ -159,6 +184,12 @@ class RoomPlayer:
         self._playback.measure_rate(now, simulation.now_us)
         if why is not None:
             self._stop(why)
+
+    def _slice_end(self, simulation: Simulation) -> int:
+        """Return the time at which to look at the run again. Any step could change a narrated pace."""
+        end = simulation.now_us + SLICE_US
+        due = simulation.live_cluster.scheduler.next_time() if self._playback.narrated else None
+        return end if due is None else min(end, max(simulation.now_us, due))
 
     def _is_idle(self, branch: Branch) -> bool:
         """Return whether nothing is pending, either on `branch` or in the side-by-side run."""

@@ -327,7 +327,7 @@ class Room:
             self._player.pause()
         if self.resumes and teachers:
             self.resumes = False
-            self._player.start(None, now)
+            self._player.start(None, now, resumed=True)
 
     def _process_queue(
         self, now: float, started: float
@@ -368,7 +368,7 @@ class Room:
         if isinstance(request, Play):
             if self.attempt and self.attempt.stops_time:
                 return self._player.pause()
-            return self._player.start(request.rate, now, request.beside)
+            return self._player.start(request.rate, now, request.beside, request.narrated)
         if isinstance(request, Pause):
             return self._player.pause()
         if isinstance(request, Fork):

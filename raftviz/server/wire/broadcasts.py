@@ -17,12 +17,23 @@ StopReason = Literal["quiet", "violation", "fault", "limit"]
 NoticeLevel = Literal["info", "warn", "error"]
 
 
+class HoldState(TypedDict):
+    """A hold on the moment at event `seq`, which ends in `left` seconds."""
+
+    seq: int
+    left: float
+
+
 class PlaybackState(TypedDict):
     """A room's playback state. `reached` is the actual rate if it is well below `rate`."""
 
     on: bool
     rate: float
     reached: NotRequired[float]
+    narrated: NotRequired[bool]
+    hold: NotRequired[HoldState]
+    resumed: NotRequired[bool]
+    """Whether a reloaded room began to play by itself. It does not know if it was `narrated`."""
     why: NotRequired[StopReason]
     say: NotRequired[Say]
     """Why the cluster is idle, if that stopped playback."""

@@ -36,6 +36,8 @@ class EventEncoder:
         self._simulation = simulation
         self._tellers: dict[int, Teller] = {}
         """The idle teller, if any, by the last event that it has read."""
+        self.paced: StoryMoment | None = None
+        """The moment with a pace that was encoded last."""
 
     def encode(self, first: int, end: int) -> Iterator[str]:
         """Yield the events from index `first` up to `end`, each as a JSON string."""
@@ -57,4 +59,5 @@ class EventEncoder:
             _log.exception("telling the story failed")
             return {}
         self._tellers = {end: teller}
+        self.paced = next((moment for moment in reversed(moments) if moment.pace), self.paced)
         return {moment.seq: moment for moment in moments}

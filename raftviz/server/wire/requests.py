@@ -306,11 +306,12 @@ class Play(ControlRequest):
     """Request to play at `rate`, or at the previous rate if it is None.
 
     `beside` means that a side-by-side run still has pending work, so time advances even if this run
-    is idle.
+    is idle. `narrated` lets the story's moments slow down and hold playback.
     """
 
     rate: Annotated[float | None, _RATE] = None
     beside: Annotated[bool, _FLAG] = False
+    narrated: Annotated[bool, _FLAG] = False
 
 
 @message("pause", "presenter", cost=1)

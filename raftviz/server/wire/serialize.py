@@ -33,6 +33,13 @@ Say = list[object]
 """A narration sentence: its catalog key and its parameters."""
 
 
+class WirePace(TypedDict):
+    """A moment's `Pace`."""
+
+    rate: float
+    seconds: float
+
+
 class WireMoment(TypedDict):
     """A moment of the story, as a part of the event that ends its step."""
 
@@ -42,6 +49,7 @@ class WireMoment(TypedDict):
     about: int
     verdict: NotRequired[Literal[True]]
     loss: NotRequired[Say]
+    pace: NotRequired[WirePace]
 
 
 class RecapMoment(WireMoment):
@@ -130,6 +138,8 @@ def wire_moment(moment: StoryMoment) -> WireMoment:
         payload["verdict"] = True
     if moment.loss is not None:
         payload["loss"] = wire(moment.loss)
+    if moment.pace is not None:
+        payload["pace"] = {"rate": moment.pace.rate, "seconds": moment.pace.seconds}
     return payload
 
 

@@ -1,0 +1,93 @@
+"""Which moments slow down or hold narrated playback."""
+
+from __future__ import annotations
+
+import pytest
+
+from raftviz import Simulation
+from raftviz.story.pace import MAX_HOLD, MIN_HOLD
+from tests.story.runs import PROTOCOLS, crash, elected, partition, write
+
+
+def held(sim, after=0):
+    return [m.kind for m in sim.story() if m.pace and not m.pace.rate and m.seq > after]
+
+
+def slowed(sim, after=0):
+    return [m.kind for m in sim.story() if m.pace and m.pace.rate and m.seq > after]
+
+
+def test_partition_demo_slows_for_requests_and_holds_on_outcomes():
+    sim = partition()
+    assert slowed(sim) == ["campaign", "append", "append", "campaign", "heal", "append"]
+    assert held(sim) == ["elected", "commit", "elected", "step_down", "lost", "commit"]
+
+
+@pytest.mark.parametrize("demo", [partition, crash])
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_holds_are_bounded_and_faults_have_no_pace(protocol, demo):
+    story = demo(protocol).story()
+    holds = [m.pace.seconds for m in story if m.pace and not m.pace.rate]
+    assert len(set(holds)) > 1, "a longer sentence is held for longer"
+    assert MIN_HOLD <= min(holds) <= max(holds) <= MAX_HOLD == 3
+    assert not any(m.pace for m in story if m.kind in ("cut", "crash", "learn"))
+
+
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_burst_of_writes_holds_once(protocol):
+    sim = elected(protocol)
+    start = len(sim.event_log)
+    for value in range(10):
+        write(sim, "x", value, 3)
+    sim.do({"advance": 300})
+    assert held(sim, start) == ["commit"]
+
+
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_failing_elections_play_at_full_speed(protocol):
+    sim = elected(protocol)
+    sim.do({"partition": [[node] for node in sim.node_ids]})
+    start = len(sim.event_log)
+    sim.do({"advance": 3000})
+    assert len(slowed(sim, start)) == 1
+    assert "elected" not in held(sim, start)
+
+
+def test_leaders_that_keep_changing_are_held_only_at_first():
+    sim = Simulation(5, 7, timers="auto", timing={"heartbeat": 400})
+    sim.do({"advance": 8000})
+    assert sum(m.kind == "elected" for m in sim.story()) > 5
+    assert held(sim).count("elected") == 3
+    assert held(sim).count("step_down") <= 3
+
+
+def test_only_the_first_node_that_catches_up_is_held():
+    sim = elected()
+    away = [node for node in sim.node_ids if node != sim.leader][:2]
+    for node in away:
+        sim.do({"crash": node})
+    write(sim, "x", 1)
+    for node in away:
+        sim.do({"restart": node})
+    start = len(sim.event_log)
+    sim.do({"advance": 300})
+    assert sum(m.kind == "caught_up" for m in sim.story()) == 2
+    assert held(sim, start) == ["caught_up"]
+
+
+def test_read_is_slow_and_its_answer_is_held():
+    sim = elected()
+    write(sim, "x", 1)
+    start = len(sim.event_log)
+    sim.do({"read": {"key": "x"}})
+    sim.do({"advance": 100})
+    assert slowed(sim, start) == held(sim, start) == ["read"]
+
+
+def test_protocol_without_a_story_has_no_pace():
+    sim = Simulation(3, 7, "primary-backup", timers="auto")
+    write(sim, "x", 1)
+    for command in ({"crash": "node2"}, {"restart": "node2"}):
+        sim.do(command)
+    assert sim.story()
+    assert not any(m.pace for m in sim.story())
