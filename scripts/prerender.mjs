@@ -38,7 +38,7 @@ Reflect.set(window.Animation.prototype, 'cancel', never);
 // The modules read the globals and the protocols when they load.
 document.head.append(Object.assign(document.createElement('meta'), { name: 'protocols', content: protocols }));
 const { startChallenge } = await import('../static/js/challenge/challenge.js');
-const { DEFAULT_RATE } = await import('../static/js/controllers/follow_room.js');
+const { LESSON_RATE, sandboxSpeed } = await import('../static/js/controllers/speed.js');
 const { setLanguage } = await import('../static/js/lib/i18n.js');
 const { createInertStage, createPicture, stillOf } = await import('../static/js/opening/picture.js');
 const { createLessonPlayer } = await import('../static/js/store/lesson_player.js');
@@ -62,7 +62,9 @@ async function findStageWords() {
 function firstVisit(page) {
   const store = createStore(page.texts);
   store.preview(page, 'presenter');
-  const player = createPlayer(store.journal(), page.kind === 'sandbox' ? DEFAULT_RATE.sandbox : DEFAULT_RATE.lesson);
+  const player = createPlayer(store.journal(), LESSON_RATE);
+  const speed = page.kind === 'sandbox' && sandboxSpeed(page.session);
+  if (speed) player.setRate(speed.rate, 0, speed.narrated);
   const lessonPlayer = createLessonPlayer(player, store.lesson, () => false);
   if (store.lesson()) lessonPlayer.go(0);
   else player.seekSeq(store.journal().last());

@@ -199,6 +199,7 @@
  * @property {number} about The event that *Why?* explains for it.
  * @property {true} [verdict] Present if it states a verdict, which waits while a question is open.
  * @property {Say} [loss] If entries were lost, a short sentence to keep beside later moments.
+ * @property {{rate: number, seconds: number}} [pace] The slow motion after it at the speed Narrated. Rate 0 is a hold.
  */
 
 /** @typedef {WireMoment & {seq: number, time: number}} StoryMoment A moment, with its event's number and time. */
@@ -284,9 +285,21 @@
 /** @typedef {{at: number, done: CommandLogItem[]}} LogPart A branch's command log from the 0-based index `at` on. */
 
 /**
- * @typedef {{on: boolean, rate: number, reached?: number, why?: string, say?: Say}} Playing The server's playback
- *   state. `why` is the reason for an automatic stop, and `say` explains it if nothing more can happen. `reached` is
- *   the actual rate if it is well below `rate`.
+ * @typedef {{rate: number, narrated?: boolean}} Speed The rate is in virtual seconds per real second. If `narrated`,
+ *   the story's moments slow it down and hold it.
+ */
+
+/**
+ * The server's playback state.
+ * @typedef {object} Playing
+ * @property {boolean} on
+ * @property {number} rate
+ * @property {boolean} [narrated]
+ * @property {{seq: number, left: number}} [hold] The event of the moment that is held, and the seconds that remain.
+ * @property {boolean} [resumed] Whether a reloaded room began to play by itself, at a constant rate.
+ * @property {number} [reached] The actual rate if it is well below `rate`.
+ * @property {string} [why] The reason for an automatic stop.
+ * @property {Say} [say] Why nothing more can happen.
  */
 
 /**
@@ -522,6 +535,10 @@
  * @property {'reading'|'question'|null} waiting What autoplay is waiting for between lesson steps: reading time or an
  *   answer.
  * @property {number} rate Virtual seconds per real second.
+ * @property {boolean} narrated Whether the speed is Narrated.
+ * @property {StoryMoment|null} hold The moment at which playback is waiting.
+ * @property {number} holdTime How long the hold still lasts when it is first shown, ms.
+ * @property {boolean} isFastForward Whether playback is crossing an idle stretch.
  * @property {number|null} reached The server's actual playback rate, if it cannot keep up with the selected one.
  * @property {boolean} live Whether the cursor follows the server's live playback.
  * @property {boolean} past Whether the user has rewound a free run, so that a command would start a new branch.
@@ -591,7 +608,7 @@
  *   | {type: 'toEnd'}
  *   | {type: 'nextElection'}
  *   | {type: 'nextCommit'}
- *   | {type: 'rate', value: number}
+ *   | {type: 'rate', value: number, narrated?: boolean}
  *   | {type: 'slower'}
  *   | {type: 'faster'}
  *   | {type: 'seek', p: number, step?: number}

@@ -22,11 +22,15 @@ REUSABLE = {*PAGE_OPTIONS, "locale", "has_touch", "is_mobile"}
 LASTING = ("add_init_script", "expose_function", "on", "once", "route", "route_web_socket")
 """Methods of pages and contexts whose effect a reset does not undo."""
 
+CONSTANT_SPEED = """try { localStorage['raftviz:speed'] ??= '{"rate": 0.05}'; } catch {}"""
+"""Script that picks the speed Slow for new sandboxes, because slow motion and holds take time."""
+
 
 def create_context(browser: Browser, **options: Any) -> BrowserContext:
     """Create a browser context with the tests' default options."""
     context = browser.new_context(**PAGE_OPTIONS | options)
     context.set_default_timeout(TIMEOUT_MS)
+    context.add_init_script(CONSTANT_SPEED)
     return context
 
 

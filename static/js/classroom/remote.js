@@ -128,7 +128,7 @@ export function createRemote(source) {
   ]);
   // A remote never shows the desk, so it takes over the strip and the tools, which the page's views keep up to date.
   const adopt = (/** @type {string} */ id) => (source.model().classroom.remote ? document.getElementById(id) : null);
-  const strip = html('div', { class: 'remote-strip' }, [adopt('caption')]);
+  const strip = html('div', { class: 'remote-strip' }, [adopt('caption'), adopt('countdown')]);
   const tools = html('div', { class: 'remote-tools' }, [adopt('stage-tools')]);
   const body = html('div', { class: 'remote-body', tabindex: 0 }, [
     title,

@@ -317,7 +317,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
     const pending = other && hasPendingEvents(other);
     if ((uiState.parallelRun?.pending ?? null) === pending) return;
     updateUi({ parallelRun: pending === null ? null : { pending, at: otherModel } });
-    if (now.live) dispatch({ type: 'rate', value: now.rate }); // Setting the rate resends the play request.
+    if (now.live) dispatch({ type: 'rate', value: now.rate, narrated: now.narrated }); // This resends `play`.
   }
 
   /** @param {OtherRun} run @param {Model} now @param {Model} there @returns {[here: string, there: string]} */

@@ -18,6 +18,7 @@ import { isPresenting } from '../lib/presenting.js';
 import { respondsByItself } from '../store/lesson_texts.js';
 import { adjacentEvent, nextMark, nodesAt, previousMark } from '../store/queries.js';
 import { gestureText } from '../ui/gesture_text.js';
+import { rememberSpeed } from './speed.js';
 import { createStepper } from './stepper.js';
 import { createUndo } from './undo.js';
 import { createWhyActions } from './why_actions.js';
@@ -302,7 +303,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
       return;
     }
     const comparison = uiState.parallelRun?.pending ? { beside: true } : {};
-    room.ask('play', { rate: player.rate(), ...comparison }).catch(showError);
+    room.ask('play', { ...player.speed(), ...comparison }).catch(showError);
   }
 
   function play() {
@@ -310,10 +311,18 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     uiState.notice = null;
     stepper.cancel();
     if (store.lesson()) lessonPlayer.play(now());
-    else if (store.playing().on) player.live(now());
+    else if (store.playing().on) playLive();
     else if (player.seq() < player.journal().last()) playRecorded();
+    else if (player.leg())
+      player.finish(); // The last moment of a replay is being held.
     else if (isExported()) replay();
     else requestPlay();
+  }
+
+  /** Follows the live run. If the page already does, this ends the hold that it shows. */
+  function playLive() {
+    if (store.playing().hold && player.following() && store.role() === 'presenter') requestPlay();
+    player.live(now());
   }
 
   /** Plays an exported run from its start, because a failure's page may open at its last event. */
@@ -329,8 +338,8 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     const { stops } = uiState;
     const stop = stops?.branch === store.active() && stops.events.find((seq) => seq > player.seq());
     if (stop) playToStop({ player, now }, stop);
-    else if (violation) player.moveTo(Math.max(violation.seq, journal.seqAt(violation.p)), now());
-    else player.moveTo(journal.last(), now(), { arrived: requestPlay, replay: player.inPast() });
+    else if (violation) player.moveTo(Math.max(violation.seq, journal.seqAt(violation.p)), now(), { narrates: true });
+    else player.moveTo(journal.last(), now(), { arrived: requestPlay, replay: player.inPast(), narrates: true });
   }
 
   /**
@@ -465,9 +474,11 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     else jump(() => void fetchAndSeek({ store, player, uiState, room, changed }, seq));
   }
 
-  /** @param {number} value */
-  function setRate(value) {
-    player.setRate(value, now());
+  /** @param {number} value @param {boolean} [narrated] */
+  function setRate(value, narrated = false) {
+    const isNew = value !== player.rate() || narrated !== Boolean(player.speed().narrated);
+    player.setRate(value, now(), narrated);
+    if (isNew && store.session()?.kind === 'sandbox' && store.role() === 'presenter') rememberSpeed(player.speed());
     if (store.playing().on && player.following() && store.role() === 'presenter') requestPlay();
   }
 
@@ -554,7 +565,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     },
     nextElection: () => toMark('election'),
     nextCommit: () => toMark('commit'),
-    rate: ({ value }) => setRate(value),
+    rate: ({ value, narrated }) => setRate(value, narrated),
     slower: () => setRate(nextRate(player.rate(), -1)),
     faster: () => setRate(nextRate(player.rate(), 1)),
     seek({ p, step }) {

@@ -9,14 +9,12 @@ import { language, t } from '../lib/i18n.js';
 import { answersToRestore } from '../lib/lesson_progress.js';
 import { hasSilentLeader, isExpectedViolation, protocolNamed } from '../lib/protocol.js';
 import { violationAt } from '../store/violations.js';
+import { sandboxSpeed } from './speed.js';
 import { goToEvent, goToStep, isOutsideStep } from './start_position.js';
 
 /** @import { SavedPosition } from '../net/reload_memory.js' */
 /** @import { Listeners } from '../net/room.js' */
-/** @import { Opened, Playing } from '../types.js' */
-
-/** The default playback rates for lessons and sandboxes, in virtual seconds per real second. */
-export const DEFAULT_RATE = Object.freeze({ lesson: 1 / 50, sandbox: 1 / 20 });
+/** @import { Opened, Playing, Session, Speed } from '../types.js' */
 
 /** The translation keys of the notices shown when the server stops playback by itself, by reason. */
 const STOP_NOTICES = Object.freeze({ quiet: 'stopped.quiet', violation: 'stopped.violation' });
@@ -25,6 +23,7 @@ const STOP_NOTICES = Object.freeze({ quiet: 'stopped.quiet', violation: 'stopped
  * @typedef {object} Page
  * @property {DOMStringMap} asked The URL parameters, as the server rendered them into the page.
  * @property {() => number|null} event Returns the event specified in the URL.
+ * @property {Speed|null} [speed] The speed that the page had before a reload.
  * @property {() => import('../net/room.js').Room} room Returns the room connection, once it exists.
  * @property {ReturnType<typeof import('../store/cursors.js').createCursors>} cursors
  * @property {ReturnType<typeof import('./run_autosave.js').createRunAutosave>} autosave
@@ -69,13 +68,35 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     hasSilentLeader(protocolNamed(store.session()?.cluster?.protocol)) &&
     Object.values(store.journal().head().clients).every((client) => client?.outcome !== 'waiting');
 
+  /** @param {Speed} speed */
+  const setSpeed = ({ rate, narrated }) => player.setRate(rate, now(), narrated);
+
+  /** Gives a sandbox its speed, unless the page already had one. @param {Session} session */
+  function chooseSpeed(session) {
+    const isSandbox = asked.kind === 'sandbox' || (asked.kind === 'room' && session.kind === 'sandbox');
+    if (isSandbox && !page.speed) setSpeed(sandboxSpeed(session));
+  }
+
+  /** Returns whether this page must remind a reloaded room of its pace, which is not stored. @param {Playing} playing */
+  const knowsLostPace = ({ resumed }) => Boolean(resumed && player.speed().narrated) && store.role() === 'presenter';
+
+  /** Takes the room's speed. A presenter keeps their own rate, because a slider's echoes are late. @param {Playing} playing */
+  function followSpeed(playing) {
+    if (knowsLostPace(playing))
+      page
+        .room()
+        .ask('play', player.speed())
+        .catch(() => {}); // The room keeps playing.
+    else if (store.role() === 'viewer' || playing.narrated !== player.speed().narrated) setSpeed(playing);
+  }
+
   /** @param {Playing} playing */
   function onPlaybackChange(playing) {
     if (playing.on && !wasPlaying && !store.lesson() && player.atHead()) {
-      if (store.role() === 'viewer') player.setRate(playing.rate, now());
+      followSpeed(playing);
       player.live(now());
-    } else if (playing.on && player.following() && store.role() === 'viewer') {
-      player.setRate(playing.rate, now());
+    } else if (playing.on && (player.following() || knowsLostPace(playing))) {
+      followSpeed(playing);
     } else if (!playing.on) {
       player.drain();
       const why = /** @type {keyof typeof STOP_NOTICES} */ (playing.why);
@@ -187,8 +208,8 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     } else {
       seekToUrlEvent(response);
     }
-    if (asked.kind === 'room' && response.session.kind === 'sandbox') player.setRate(DEFAULT_RATE.sandbox, now());
-    if (response.playing.on) player.setRate(response.playing.rate, now());
+    if (!wasPreviewed) chooseSpeed(response.session);
+    if (response.playing.on && !(page.speed && knowsLostPace(response.playing))) setSpeed(response.playing);
     onPlaybackChange(response.playing);
     page.welcome(response, Boolean(same));
   }
@@ -229,6 +250,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
       if (lesson && (!step || step.ask || step.predict || step.beside)) return;
       store.preview(run, 'presenter');
       cursors.take(store.journal());
+      chooseSpeed(run.session);
       if (!lesson) return;
       uiState.answers = answersToRestore(lesson, Boolean(asked.step));
       goToStep(lesson, lessonPlayer, uiState, asked.step);

@@ -96,13 +96,13 @@ export function createRunAutosave({ store, player, lessonPlayer, uiState, change
             branch: store.active(),
             seq: player.seq(),
             step: lessonPlayer.step(),
-            rate: player.rate(),
+            ...player.speed(),
             answers: uiState.answers,
           }
         : {
             room: old,
             step: -1,
-            rate: player.rate(),
+            ...player.speed(),
             answers: {},
             ...before,
             branch: fittedRun.moment.branch,

@@ -2,7 +2,8 @@
 
 import { protocolNamed } from '../lib/protocol.js';
 import { MAX_EVENT_TIME } from '../store/lesson_player.js';
-import { eventsOfPress, findStep, findStop, idleLeader, messagesBefore } from '../lib/steps.js';
+import { idleStretchAround } from '../lib/idle_stretch.js';
+import { eventsOfPress, findStep, findStop, idleLeader, messagesBefore, runOf } from '../lib/steps.js';
 
 /** @import { Run } from '../lib/steps.js' */
 
@@ -28,6 +29,21 @@ function safeStepCount(run, head) {
 }
 
 /**
+ * Finds the stop at which a press ends, searching from `seq` inclusive. It crosses a whole idle stretch.
+ * @param {Run} run
+ * @param {number} seq
+ * @param {1|-1} direction
+ * @returns {{end: number}|null}
+ */
+function findPressEnd(run, seq, direction) {
+  const stop = findStop(run, seq, direction);
+  const stretch = stop && idleStretchAround(run, stop);
+  if (!stretch) return stop;
+  const edge = direction > 0 ? stretch.end : stretch.start - 1;
+  return findStop(run, direction > 0 ? edge + 1 : edge, direction) ?? { end: edge };
+}
+
+/**
  * Creates the queue of presses. Each one waits for the server's responses to those before it.
  * @param {Pick<import('./actions.js').Context, 'store'|'player'|'now'|'changed'>} context
  * @param {object} playback
@@ -41,12 +57,7 @@ export function createStepper({ store, player, now, changed }, { stop, rejectIfR
   /** The wall time up to which earlier requests have used the rate limit, ms. */
   let usedUntil = -Infinity;
 
-  /** @returns {Run} */
-  function currentRun() {
-    const { event, viewAt, presentation } = player.journal();
-    const protocol = protocolNamed(store.session()?.cluster?.protocol);
-    return { event, viewAt, arrow: (id) => presentation.byId.get(id), protocol };
-  }
+  const currentRun = () => runOf(player.journal(), protocolNamed(store.session()?.cluster?.protocol));
 
   async function pace() {
     usedUntil = Math.max(usedUntil, now() - PACE.burst * PACE.interval) + PACE.interval;
@@ -72,15 +83,15 @@ export function createStepper({ store, player, now, changed }, { stop, rejectIfR
   /** Plays to the next stop after event `from`, or to the end of the run. @param {number} from */
   function playForward(from) {
     const run = currentRun();
-    const end = findStop(run, from + 1, 1)?.end;
+    const end = findPressEnd(run, from + 1, 1)?.end;
     const target = end !== undefined && findStep(run, end + 1, 1) ? end : player.journal().last();
-    player.moveTo(target, now(), { maxDuration: MAX_EVENT_TIME });
+    player.moveTo(target, now(), { maxDuration: MAX_EVENT_TIME, skipsIdle: true });
   }
 
   function jumpBack() {
     const run = currentRun();
     const current = findStep(run, player.seq(), -1);
-    const previous = current && findStop(run, current.start - 1, -1);
+    const previous = current && findPressEnd(run, current.start - 1, -1);
     if (previous) player.seekSeq(previous.end);
   }
 

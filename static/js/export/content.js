@@ -5,10 +5,11 @@
 
 import { speedText } from '../lib/format.js';
 import { language, t } from '../lib/i18n.js';
+import { fastForwardLegs } from '../store/pace.js';
 import { revealLimit } from '../views/parts/reveal_limit.js';
 import { bothRuns } from './compared_run.js';
 import { createFigureRenderer, describeFigure, drawSideBySide } from './figure.js';
-import { FRAMES_PER_SECOND, LAST_FRAME_DURATION, MAX_FRAMES, encodeGif, frameCount, frameTime } from './video.js';
+import { FRAMES_PER_SECOND, LAST_FRAME_DURATION, MAX_FRAMES, encodeGif, frameCount, frameAt } from './video.js';
 import { videoRate } from './video_speed.js';
 import { actionSpan } from './action_span.js';
 import { freezeRun, videoWindow, modelAt, toPresentationTime, stepSpan, trimEmptyEnd } from './model_at.js';
@@ -47,6 +48,12 @@ export function createExportContent(source, opened, typedRange) {
 
   /** @param {Span|null} span The video's time window; null if the video has a fixed duration. */
   const rateOf = (span) => videoRate(chosen.speed, chosen.take === 'here' ? null : span, model.rate);
+
+  /** @param {Span} span @returns {import('./video.js').Clip} */
+  function clipOf(span) {
+    const rate = rateOf(span);
+    return { span, rate, legs: fastForwardLegs(journal, model.protocol, span, rate) };
+  }
 
   /** @param {Span} span @returns {Range} */
   const until = (span) => ({ span, seen: journal.seqAt(span.p1) });
@@ -119,10 +126,12 @@ export function createExportContent(source, opened, typedRange) {
    * @param {(fraction: number) => void} progress Called with the completed fraction, from 0 to 1.
    */
   async function encodeVideo(range, signal, progress) {
-    const clip = { span: range.span, rate: rateOf(range.span) };
+    const clip = clipOf(range.span);
     const frames = frameCount(clip);
-    const at = (/** @type {number} */ index) =>
-      frame(frameTime(clip, index), index === frames - 1 ? range.seen : undefined);
+    const at = (/** @type {number} */ index) => {
+      const { p, isFastForward } = frameAt(clip, index);
+      return { ...frame(p, index === frames - 1 ? range.seen : undefined), isFastForward };
+    };
     const maker = createFigureRenderer(journal, sheetOf(range));
     try {
       /** @type {Set<string>} */
@@ -170,15 +179,15 @@ export function createExportContent(source, opened, typedRange) {
     /** @param {Range} range @returns {string} An error message if the video would be too long, otherwise empty. */
     tooLong({ span }) {
       const rate = rateOf(span);
-      const frames = frameCount({ span, rate });
-      if (!isVideo() || frames <= MAX_FRAMES) return '';
+      const frames = isVideo() ? frameCount(clipOf(span)) : 0;
+      if (frames <= MAX_FRAMES) return '';
       const seconds = Math.ceil(frames / FRAMES_PER_SECOND);
       return t('takeaway.wrong.long', { seconds, rate: speedText(rate), most: MAX_FRAMES / FRAMES_PER_SECOND });
     },
     /** @param {Range} range @returns {string} A description of the video's duration. */
     length({ span }) {
       const rate = rateOf(span);
-      const seconds = Number(((frameCount({ span, rate }) - 1) / FRAMES_PER_SECOND).toFixed(1));
+      const seconds = Number(((frameCount(clipOf(span)) - 1) / FRAMES_PER_SECOND).toFixed(1));
       const length = t('takeaway.length', { seconds, rate: speedText(rate), last: LAST_FRAME_DURATION / 1000 });
       return comparedRun ? `${length} ${t('takeaway.length.left', { name: comparedRun.names[0] })}` : length;
     },

@@ -47,6 +47,8 @@ export function modelAt(model, journal, p, seq = journal.seqAt(p)) {
     selection: null,
     question: null,
     tool: 'select',
+    hold: null,
+    isFastForward: false,
     playing: false,
     live: false,
   };

@@ -4,6 +4,7 @@
  */
 
 import gifenc from 'gifenc';
+import { createLegClock, totalTime } from '../store/pace.js';
 import { paintFigure } from './raster.js';
 
 /** @import { Figure } from './figure.js' */
@@ -26,28 +27,33 @@ const PALETTE_SIZE = 256;
 const KEEP_FRAME = 1;
 
 /**
- * @typedef {{span: Span, rate: number}} Clip The time window to record, in µs of presentation time, and the playback
- *   rate, in virtual seconds per real second.
+ * @typedef {{span: Span, rate: number, legs?: import('../store/pace.js').Leg[]}} Clip The time window to record, in µs
+ *   of presentation time, and the playback rate, in virtual seconds per real second. `legs` replace the constant rate.
  */
+
+/** @param {Clip} clip */
+const legsOf = ({ span: { p0, p1 }, rate, legs }) => legs ?? [{ p: p1, ms: (p1 - p0) / 1000 / rate }];
 
 /**
  * Returns the number of frames in a video clip, including the frames at both ends.
  * @param {Clip} clip
  * @returns {number}
  */
-export function frameCount({ span, rate }) {
-  return Math.max(2, Math.round(((span.p1 - span.p0) / 1e6 / rate) * FRAMES_PER_SECOND) + 1);
+export function frameCount(clip) {
+  return Math.max(2, Math.round(totalTime(legsOf(clip)) / FRAME_DURATION) + 1);
 }
 
 /**
- * Returns the presentation time that a video frame shows. The first and last frames are at the ends of the clip.
+ * Returns what a video frame shows. The first and last frames are at the ends of the clip.
  * @param {Clip} clip
  * @param {number} index The 0-based frame index.
- * @returns {number}
+ * @returns {{p: number, isFastForward: boolean}}
  */
-export function frameTime(clip, index) {
-  const { p0, p1 } = clip.span;
-  return p0 + ((p1 - p0) * index) / (frameCount(clip) - 1);
+export function frameAt(clip, index) {
+  const legs = legsOf(clip);
+  const clock = createLegClock(clip.span.p0, legs, 0);
+  const p = Math.min(clip.span.p1, clock.at(totalTime(legs) * (index / (frameCount(clip) - 1))));
+  return { p, isFastForward: Boolean(clock.leg()?.isFastForward) };
 }
 
 /**

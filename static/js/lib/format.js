@@ -26,6 +26,9 @@ export function withThousands(value) {
 /** The preset playback rates for the keyboard shortcuts, slowest first, in virtual seconds per real second. */
 export const RATES = Object.freeze([1 / 100, 1 / 50, 1 / 20, 1 / 10, 1 / 5, 1 / 2, 1, 2, 5, 10]);
 
+/** The rate of the speed Narrated, outside its slow motion and holds. */
+export const NARRATED_RATE = 1 / 20;
+
 /**
  * @param {number} rate Virtual seconds per real second.
  * @returns {string} The rate as a multiplier, for example "1/50×" or "2×".

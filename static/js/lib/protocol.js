@@ -52,6 +52,7 @@ import { hasTranslation, t } from './i18n.js';
  * @property {boolean} [confirming] Whether a leader tracks how far each follower has acknowledged its log.
  * @property {string} [heartbeat] The message type that serves as a heartbeat when it has no entries.
  * @property {boolean} [oneDecision] Whether logs have a single slot.
+ * @property {boolean} [hasStory] Whether its moments have sentences and a pace of their own.
  * @property {boolean} [hasQuorums] Whether progress needs a quorum of the nodes.
  * @property {string[]} [expectedViolations] The properties that the design does not guarantee, even without a bug.
  * @property {string[]} [fixedBugs] The bugs that earlier versions of raftviz had, in the order they were fixed.
@@ -325,3 +326,6 @@ export const supportsCommand = (protocol, command, options) =>
   !isRefused(protocol, command) &&
   !(hasQuorumSizes(options) && MEMBERSHIP_COMMANDS.includes(command)) &&
   (!PROTOCOL_COMMANDS.has(command) || usablePart(protocol, options).orders.includes(command));
+
+/** Returns whether a run has the speed Narrated. @param {import('../types.js').Session} session */
+export const canNarrate = ({ cluster, program }) => !program && Boolean(protocolNamed(cluster?.protocol).hasStory);

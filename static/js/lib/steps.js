@@ -5,7 +5,6 @@
 
 import { INPUTS, differsFromRaft } from './changed_rules.js';
 import { isHeartbeat, verdictOf } from './messages.js';
-import { isRoutine } from './routine.js';
 
 /** @import { Message, Model, NodeId, WireEvent } from '../types.js' */
 /** @typedef {Pick<Model, 'event'|'viewAt'|'arrow'|'protocol'>} Run */
@@ -16,6 +15,19 @@ import { isRoutine } from './routine.js';
  * @property {number} end The sequence number of its last event.
  * @property {WireEvent[]} events Its narrated events; at least one.
  */
+
+/**
+ * Returns what the functions of this module need of a journal.
+ * @param {Pick<Run, 'event'|'viewAt'> & {presentation: {byId: Map<number, import('../types.js').Arrow>}}} journal
+ * @param {Run['protocol']} protocol
+ * @returns {Run}
+ */
+export const runOf = ({ event, viewAt, presentation }, protocol) => ({
+  event,
+  viewAt,
+  arrow: (id) => presentation.byId.get(id),
+  protocol,
+});
 
 /** The commands that only advance time. What happens meanwhile has its own steps. */
 const TIME_COMMANDS = ['advance', 'step', 'run_until', 'settle'];
@@ -96,7 +108,6 @@ function roundLeader(run, event) {
  * @returns {NodeId|null} The leader whose heartbeats the step moves, if it does nothing else; otherwise null.
  */
 export function idleLeader(run, { events }) {
-  if (!events.every(isRoutine)) return null;
   const senders = events.filter(({ kind }) => kind !== 'timer_fired').map((each) => roundLeader(run, each));
   return senders.length > 0 && senders.every(Boolean) ? senders[0] : null;
 }

@@ -18,6 +18,7 @@ const TOKENS_KEY = 'raftviz:tokens';
  *   seq: number,
  *   step: number,
  *   rate: number,
+ *   narrated?: boolean,
  *   answers: Record<string, number>,
  *   compare?: string|null,
  * }} SavedPosition A saved position. `compare` is the comparison target, in URL form.

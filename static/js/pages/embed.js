@@ -13,6 +13,7 @@ import { linkedEdition } from '../lib/lesson_editions.js';
 import { scoreText } from '../lib/lesson_progress.js';
 import { shownStep } from '../lib/shown_step.js';
 import { describeBadValues } from '../lib/page_query.js';
+import { protocolNamed } from '../lib/protocol.js';
 import { isSite, lessonRunUrl, urlOf } from '../lib/urls.js';
 import { fetchTranslations, setLanguage, t } from '../lib/i18n.js';
 import { goToEvent, goToStep, isOutsideStep } from '../controllers/start_position.js';
@@ -89,7 +90,8 @@ byId('transport').append(back, play, next, bar);
 
 let store = createStore(texts);
 const stage = createStaticStage(byId('stage'));
-let player = createPlayer(store.journal(), RATE, prefersReducedMotion);
+const protocol = () => protocolNamed(store.session()?.cluster?.protocol);
+let player = createPlayer(store.journal(), RATE, prefersReducedMotion, protocol);
 const isAnswered = (/** @type {number} */ step) => question.isAnswered(store.lesson()?.steps[step]);
 let lessonPlayer = createLessonPlayer(player, store.lesson, isAnswered);
 const uiState = createUiState();
@@ -208,7 +210,7 @@ const loop = createFrameLoop(draw);
 function loadRun(run) {
   store = createStore(texts);
   store.preview(run, 'viewer');
-  player = createPlayer(store.journal(), RATE, prefersReducedMotion);
+  player = createPlayer(store.journal(), RATE, prefersReducedMotion, protocol);
   lessonPlayer = createLessonPlayer(player, store.lesson, isAnswered);
   drawnStep = '';
   const lessonTitle = store.session()?.title ?? '';

@@ -9,7 +9,6 @@ import { replacePage, replacementUrl } from '../controllers/class/page.js';
 import { wasProjecting } from '../controllers/class/requests.js';
 import { createClassView } from '../controllers/class/view.js';
 import { createDialogs } from '../controllers/dialogs.js';
-import { DEFAULT_RATE } from '../controllers/follow_room.js';
 import { createSituationFetcher } from '../controllers/situation_fetcher.js';
 import { createLastPicture } from '../controllers/last_picture.js';
 import { createLessonUrlSync } from '../controllers/lesson_url.js';
@@ -44,6 +43,7 @@ import { followLinkChanges, openLinkedRun } from '../controllers/linked_run.js';
 import { createRulesSlot } from '../controllers/rules_slot.js';
 import { createRunAutosave } from '../controllers/run_autosave.js';
 import { createRunHistory } from '../controllers/run_history.js';
+import { LESSON_RATE } from '../controllers/speed.js';
 import { comparisonToRestore } from '../controllers/start_position.js';
 import { shownAnswers } from '../store/classroom.js';
 import { createPageTime, dateNow, wallNow } from '../store/clock.js';
@@ -63,6 +63,7 @@ import { listenToKeys } from '../ui/keys.js';
 import { createPhrases } from '../ui/phrases.js';
 import { createProgressBanner } from '../ui/progress.js';
 import { createTheme } from '../ui/theme.js';
+import { createWakeLock } from '../ui/wake_lock.js';
 import { createViews } from '../views/index.js';
 import { skipBetweenEvents } from '../views/parts/between_events.js';
 import { notationLines, lineText } from '../views/notation.js';
@@ -137,11 +138,9 @@ phone.addEventListener('change', () => {
   uiState.phone = phone.matches;
   changed();
 });
-const player = createPlayer(
-  store.journal(),
-  before?.rate ?? (page.kind === 'sandbox' ? DEFAULT_RATE.sandbox : DEFAULT_RATE.lesson),
-  prefersReducedMotion,
-);
+const protocol = () => protocolNamed(store.session()?.cluster?.protocol);
+const player = createPlayer(store.journal(), LESSON_RATE, prefersReducedMotion, protocol);
+if (before?.rate) player.setRate(before.rate, 0, before.narrated);
 const lessonPlayer = createLessonPlayer(player, store.lesson, (step) => String(step) in shownAnswers(uiState));
 const cursors = createCursors(player, lessonPlayer, store);
 const createLiveLink = isSite() ? createWorkerLink : createLink;
@@ -160,7 +159,7 @@ let isNarrationDeferred = page.kind === 'lesson' && !page.step && !before;
 async function loadNarration() {
   // Without the catalog, events are labeled by their kind.
   const catalog = (await fetchOptionalJson(urlOf(`/api/phrases/${language()}.json`))) ?? {};
-  explain = createPhrases(catalog, () => protocolNamed(store.session()?.cluster?.protocol).citedPrefix);
+  explain = createPhrases(catalog, () => protocol().citedPrefix);
   changed();
 }
 
@@ -256,6 +255,7 @@ let linkedEvent = packed?.session?.moment?.event ?? (page.event ? Number(page.ev
 const followed = {
   asked: page,
   event: () => linkedEvent,
+  speed: before,
   cursors,
   autosave,
   entered(answer) {
@@ -403,6 +403,7 @@ const parts = [
   createRulesSlot({ ...context, room, dispatch, runHistory }),
   ...(isOfflinePage() ? [] : [classroom.part, classView]),
   createProgress(dateNow),
+  createWakeLock(),
   ...(page.kind === 'lesson' && !isOfflinePage()
     ? [
         createLessonUrlSync(page, () => {
@@ -433,7 +434,7 @@ function savePosition() {
     branch: store.active(),
     seq,
     step: lessonPlayer.lastStep(),
-    rate: player.rate(),
+    ...player.speed(),
     answers: uiState.answers,
     compare: uiState.compare,
   });

@@ -70,6 +70,8 @@
  * @property {boolean} [replays] Whether the replay of a failure is playing up to `seq`.
  * @property {number} [steppedFrom] The event at which the teacher pressed a step button, if that was their last move.
  * @property {number} rate
+ * @property {boolean} [narrated]
+ * @property {number} [replaysFrom] The event from which the teacher's narrated replay is playing up to `seq`.
  * @property {number|null} outcome The step whose outcome is shown.
  * @property {Selection|null} selection
  * @property {Question|null} why

@@ -175,7 +175,8 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     resumeAt = null;
     pausedAtStep = -1;
     const target = steps()[index];
-    player.moveTo(target.end, now, { maxDuration: MAX_STEP_TIME, arrived: () => arrived(index, now) });
+    const skipsIdle = lessonOf()?.skipsIdle;
+    player.moveTo(target.end, now, { maxDuration: MAX_STEP_TIME, skipsIdle, arrived: () => arrived(index, now) });
   }
 
   /**

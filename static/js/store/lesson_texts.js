@@ -60,6 +60,7 @@ import { isPresenting } from '../lib/presenting.js';
  * @property {string|null} [nextTitle] The title of the next lesson.
  * @property {string} [goal] The learning objective.
  * @property {number|null} [minutes] The estimated duration, in minutes.
+ * @property {true} [skipsIdle] Present if its steps fast-forward through idle stretches.
  * @property {string} [recap] A summary of the lesson, as safe HTML.
  * @property {string} [try] Suggested experiments, as safe HTML.
  * @property {LessonLink[]} [leads] The suggested follow-up lessons.

@@ -10,6 +10,7 @@ import { readStored } from '../lib/storage.js';
 import { positionAt } from './bisect.js';
 import { branchOrigin } from './branch_origin.js';
 import { maySendCommand, emptyClassroom, shownAnswers } from './classroom.js';
+import { JITTER } from './clock.js';
 import { shownRound } from './prediction_round.js';
 import { flightsAt, nodesAt } from './queries.js';
 import { PANELS, createScreenCache } from './lesson_screen.js';
@@ -256,6 +257,26 @@ function timeFields(store, player, lessonPlayer, timeWindows, { view, session, p
 }
 
 /**
+ * Returns the fields of a model that describe the pace. The server holds a live run, and the player a replay.
+ * @param {Store} store
+ * @param {Player} player
+ * @returns {Pick<Model, 'rate'|'narrated'|'hold'|'holdTime'|'isFastForward'>}
+ */
+function paceFields(store, player) {
+  const { on, hold } = store.playing();
+  const leg = player.leg();
+  const isHeld = on && hold && player.following() && player.seq() >= hold.seq;
+  const { moments } = player.journal().story;
+  return {
+    narrated: false,
+    ...player.speed(),
+    hold: (isHeld ? moments.findLast(({ seq }) => seq === hold.seq) : leg?.hold) ?? null,
+    holdTime: isHeld ? hold.left * 1000 - JITTER : leg?.hold ? leg.ms : 0,
+    isFastForward: Boolean(leg?.isFastForward),
+  };
+}
+
+/**
  * Advances a live run's model to the cursor, which is cheaper than building a new one. The store and the UI state must
  * be unchanged since the model was built.
  * @param {Model} model
@@ -328,7 +349,7 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     guess: cachedShownRound(round, view, protocol),
     waiting: lessonPlayer.waiting(),
     playing,
-    rate: player.rate(),
+    ...paceFields(store, player),
     reached: (store.playing().on && store.playing().reached) || null,
     live: player.following() && store.playing().on,
     role: store.role(),

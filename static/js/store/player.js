@@ -3,12 +3,16 @@
  * independent of lessons and the server, and takes the wall time as an argument.
  */
 
+import { protocolNamed } from '../lib/protocol.js';
 import { countUpTo } from './bisect.js';
 import { JITTER, createClock, followHead } from './clock.js';
+import { createLegClock, fastForwardLegs, jumpingLegs, narratedLegs, narratedRate, totalTime } from './pace.js';
 import { LINGER } from './queries.js';
 
 /** @import { Journal } from './journal.js' */
 /** @import { RateClock } from './clock.js' */
+/** @import { Leg, Protocol } from './pace.js' */
+/** @import { Speed } from '../types.js' */
 /** @import { Rest } from './queries.js' */
 
 /** How long a dropped message takes to fade after the cursor stops, ms of wall time. */
@@ -30,7 +34,11 @@ const MIN_DRAIN_DISTANCE = 50_000;
  *   branch that may still grow.
  * @property {() => number} reveal Returns the furthest event shown on this branch.
  * @property {() => number} rate
- * @property {(rate: number, now: number) => void} setRate
+ * @property {() => Speed} speed
+ * @property {(rate: number, now: number, narrated?: boolean) => void} setRate
+ * @property {() => Leg|undefined} leg Returns the current leg of a paced movement.
+ * @property {() => number|null} replaysFrom Returns the event at which a narrated replay began or last held; null
+ *   outside one.
  * @property {(p: number) => void} seek Jumps to a presentation time.
  * @property {(seq: number) => void} seekSeq Jumps to the state after an event.
  * @property {(seq: number, now: number, options?: MoveOptions) => void} moveTo Plays forward to an event.
@@ -62,6 +70,8 @@ const MIN_DRAIN_DISTANCE = 50_000;
  *   necessary.
  * @property {number} [minDuration] The minimum duration, unless it exceeds the maximum. The rate is reduced if necessary.
  * @property {boolean} [replay] Whether the movement starts in the past, unlike one that shows new events.
+ * @property {boolean} [narrates] Whether the movement has slow motion and holds if the speed is Narrated.
+ * @property {boolean} [skipsIdle] Whether to fast-forward through idle stretches, as a narrated movement always does.
  * @property {() => void} [arrived] Called when the movement completes, but not if another movement replaces it.
  */
 
@@ -71,17 +81,27 @@ const MIN_DRAIN_DISTANCE = 50_000;
  * @param {number} firstRate
  * @param {() => boolean} [prefersReducedMotion] Returns whether the user prefers reduced motion, in which case
  *   movements become jumps.
+ * @param {() => Protocol} [protocol] Returns the run's protocol.
  * @returns {Player}
  */
-export function createPlayer(firstJournal, firstRate, prefersReducedMotion = () => false) {
+export function createPlayer(
+  firstJournal,
+  firstRate,
+  prefersReducedMotion = () => false,
+  protocol = () => protocolNamed(undefined),
+) {
   let journal = firstJournal;
   let rate = firstRate;
+  let narrated = false;
   let p = journal.end();
   let seq = journal.last();
   let reveal = seq;
   /** @type {'still'|'moving'|'live'|'draining'} */
   let mode = 'still';
-  /** @type {{seq: number, clock: RateClock, maxDuration: number, arrived: () => void, replay?: boolean}|null} */
+  /**
+   * The movement from event `from` to event `seq`. It has one of the two kinds of clock.
+   * @type {MoveOptions & {from: number, seq: number, clock?: RateClock, legs?: ReturnType<typeof createLegClock>}|null}
+   */
   let move = null;
   let lastTick = 0;
   let buffer = JITTER;
@@ -187,28 +207,56 @@ export function createPlayer(firstJournal, firstRate, prefersReducedMotion = () 
     halt();
     setPosition(timeOfEvent(target), target);
     startFade();
-    arrived();
+    arrived?.();
+  }
+
+  /**
+   * Returns the legs of a paced movement; null if it has a constant rate.
+   * @param {number} end
+   * @param {MoveOptions} options
+   * @returns {Iterable<Leg>|null}
+   */
+  function planLegs(end, { narrates, skipsIdle, maxDuration = Infinity }) {
+    const span = { p0: p, p1: end };
+    if (narrates && narrated) {
+      const legs = narratedLegs(journal, protocol(), span, rate);
+      return prefersReducedMotion() ? jumpingLegs(journal, legs, p) : legs;
+    }
+    if (!skipsIdle || prefersReducedMotion()) return null;
+    const legs = fastForwardLegs(journal, protocol(), span, rate);
+    const scale = Math.min(1, maxDuration / totalTime(legs));
+    return legs.map((leg) => ({ ...leg, ms: leg.ms * scale }));
   }
 
   /** @type {Player['moveTo']} */
   function moveTo(to, now, options = {}) {
-    const arrived = options.arrived ?? (() => {});
     const target = Math.min(journal.last(), to);
     halt();
     endFade();
     const distance = timeOfEvent(target) - p;
-    if (target < seq || prefersReducedMotion() || distance <= 0) {
-      setPosition(timeOfEvent(target), target);
-      startFade();
-      arrived();
-      return;
-    }
-    const maxDuration = options.maxDuration ?? Infinity;
-    const slowed = Math.min(rate, distance / 1000 / (options.minDuration ?? 0));
-    const pace = Math.max(slowed, distance / 1000 / maxDuration);
-    move = { seq: target, clock: createClock(p, pace, now), maxDuration, arrived, replay: options.replay };
+    const isAhead = target >= seq && distance > 0;
+    const legs = isAhead && planLegs(timeOfEvent(target), options);
+    move = { ...options, from: seq, seq: target };
     mode = 'moving';
+    if (legs) move.legs = createLegClock(p, legs, now);
+    else if (!isAhead || prefersReducedMotion()) finish();
+    else {
+      const slowed = Math.min(rate, distance / 1000 / (options.minDuration ?? 0));
+      move.clock = createClock(p, Math.max(slowed, distance / 1000 / (options.maxDuration ?? Infinity)), now);
+    }
   }
+
+  /** @type {Player['setRate']} */
+  function setRate(value, now, isNarrated = false) {
+    if (move?.legs && value === rate && isNarrated === narrated) return;
+    [rate, narrated] = [value, isNarrated];
+    if (!move) return;
+    const { seq: target, clock, legs, ...options } = move;
+    if (legs || (narrated && options.narrates)) moveTo(target, now, options);
+    else clock?.setRate(value, now);
+  }
+
+  const isNarrating = () => Boolean(move?.narrates && move.legs && narrated);
 
   /** @param {number} now */
   function live(now) {
@@ -251,7 +299,10 @@ export function createPlayer(firstJournal, firstRate, prefersReducedMotion = () 
   /** @type {Player['onGrowth']} */
   function onGrowth(oldLast, now, maxDuration) {
     if (paused && mode !== 'draining' && isFar()) return;
-    if (mode === 'moving' && move && move.seq === oldLast) {
+    if (move?.seq === oldLast && isNarrating()) {
+      const { arrived } = move; // A new plan would cut the current hold short.
+      move.arrived = () => moveTo(journal.last(), lastTick, { narrates: true, replay: true, arrived });
+    } else if (mode === 'moving' && move && move.seq === oldLast) {
       moveTo(journal.last(), now, { arrived: move.arrived, maxDuration: maxDuration ?? move.maxDuration });
     } else if (mode === 'still' && seq === oldLast) {
       moveTo(journal.last(), now, { maxDuration });
@@ -262,8 +313,9 @@ export function createPlayer(firstJournal, firstRate, prefersReducedMotion = () 
   function tickMove(now) {
     if (!move) return;
     const end = timeOfEvent(move.seq);
-    const at = move.clock.at(now);
-    if (at < end) {
+    lastTick = now;
+    const at = (move.legs ?? move.clock)?.at(now) ?? end;
+    if (at < end || move.legs?.leg()) {
       setPosition(at, Math.max(seq, Math.min(move.seq, journal.seqAt(at))));
       return;
     }
@@ -275,7 +327,13 @@ export function createPlayer(firstJournal, firstRate, prefersReducedMotion = () 
     const elapsed = Math.max(0, now - lastTick);
     lastTick = now;
     const head = journal.end();
-    const at = followHead(p, head, rate, elapsed, mode === 'live' ? buffer : 0);
+    const at = followHead(
+      p,
+      head,
+      narrated ? narratedRate(journal, seq, p, rate) : rate,
+      elapsed,
+      mode === 'live' ? buffer : 0,
+    );
     setPosition(at, at >= head ? journal.last() : Math.max(seq, journal.seqAt(at)));
     if (mode === 'draining' && (now >= stopDeadline ? at >= head || isFar() : at >= head && !paused)) {
       halt();
@@ -288,10 +346,11 @@ export function createPlayer(firstJournal, firstRate, prefersReducedMotion = () 
   function tick(now) {
     const before = p;
     const beforeSeq = seq;
+    const beforeLeg = move?.legs?.leg();
     const fades = tickFade(now);
     if (mode === 'moving') tickMove(now);
     else if (mode !== 'still') tickLive(now);
-    return fades || p !== before || seq !== beforeSeq;
+    return fades || p !== before || seq !== beforeSeq || move?.legs?.leg() !== beforeLeg;
   }
 
   const atHead = () =>
@@ -309,10 +368,10 @@ export function createPlayer(firstJournal, firstRate, prefersReducedMotion = () 
     target: () => (mode === 'live' || mode === 'draining' ? null : (move?.seq ?? seq)),
     reveal: () => reveal,
     rate: () => rate,
-    setRate(value, now) {
-      rate = value;
-      if (move) move.clock.setRate(value, now);
-    },
+    speed: () => ({ rate, ...(narrated && { narrated }) }),
+    setRate,
+    leg: () => move?.legs?.leg(),
+    replaysFrom: () => (move && isNarrating() ? (move.legs?.lastHold() ?? move.from) : null),
     seek,
     seekSeq,
     moveTo,

@@ -2,6 +2,7 @@
 
 import { branchName } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
+import { describeCrossing } from '../lib/idle_stretch.js';
 import { latestMoment, momentsAt, momentText } from '../lib/moments.js';
 import { shownStep } from '../lib/shown_step.js';
 
@@ -91,7 +92,11 @@ function runLines(model, previous, stepText) {
   const after = model.seq < previous.seq ? from - 1 : previous.seq;
   const latest = latestMoment(model)?.seq ?? 0;
   const moments = latest > after ? momentsAt(model).filter(({ seq }) => seq > after) : [];
-  const lines = moments.map((moment) => momentLine(model, moment));
+  const crossing = rest ? describeCrossing(model) : '';
+  const lines = [
+    ...(crossing ? [{ text: crossing, priority: 1 }] : []),
+    ...moments.map((each) => momentLine(model, each)),
+  ];
   return rest && latest < from ? [...lines, { text: rest.text, priority: 1 }] : lines;
 }
 

@@ -8,6 +8,7 @@ import { createWhenIdle } from '../lib/idle.js';
 import { createBackToNow, createPastBanner } from './back_to_now.js';
 import { createDesk } from './desk.js';
 import { createCaption } from './strip/caption.js';
+import { createCountdown } from './strip/countdown.js';
 import { createFault } from './fault.js';
 import { createHeader } from './header.js';
 import { createLegend } from './strip/legend.js';
@@ -100,6 +101,7 @@ const VIEWS = Object.freeze([
   ['violation', createViolation],
   ['fault', createFault],
   ['caption', createCaption],
+  ['countdown', createCountdown],
   ['lesson', createLesson],
   ['desk', createCompletionSlot],
   ['tabs', createTabs],
@@ -133,6 +135,7 @@ const STILL_VIEWS = new Set([
   'violation',
   'fault',
   'caption',
+  'countdown',
   'lesson',
   'tabs',
   'state',

@@ -126,6 +126,7 @@ async function pageInRoom(role) {
   playFor(400);
   return {
     answers,
+    server,
     player,
     store,
     uiState,
@@ -338,4 +339,29 @@ test('only a shutdown notice outlasts the connection, and only until the server 
     await settle();
     assert.deepEqual([uiState.connection, uiState.notice], ['open', null], kind);
   }
+});
+
+for (const [role, narrated, asks] of [
+  ['presenter', true, true],
+  ['presenter', false, false],
+  ['viewer', true, false],
+]) {
+  test(`after a restart, a ${role} with narrated=${narrated} ${asks ? 'asks' : 'does not ask'} for the pace`, async () => {
+    const page = await pageInRoom(role);
+    const requests = [];
+    page.answers.play = (message) => (requests.push(message), {});
+    page.callbacks.playing({ on: true, rate: RATE, ...(narrated && { narrated }) });
+    await page.breakFor(SHORT, () => (page.server.playing = { on: false, rate: RATE }));
+    page.callbacks.playing({ on: true, rate: RATE, resumed: true });
+    await page.settle();
+    assert.deepEqual(requests, asks ? [{ rate: RATE, narrated }] : []);
+    assert.equal(page.model().narrated, asks);
+  });
+}
+
+test("a presenter's page follows a co-presenter from Narrated to a constant speed", async () => {
+  const page = await pageInRoom('presenter');
+  page.callbacks.playing({ on: true, rate: 1 / 20, narrated: true });
+  page.callbacks.playing({ on: true, rate: 1 / 5 });
+  assert.deepEqual(page.player.speed(), { rate: 1 / 5 });
 });

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { openLinkedRun } from '../../../static/js/controllers/linked_run.js';
 import { bothRuns } from '../../../static/js/export/compared_run.js';
-import { FRAMES_PER_SECOND, frameCount, frameTime } from '../../../static/js/export/video.js';
+import { FRAMES_PER_SECOND, frameAt, frameCount } from '../../../static/js/export/video.js';
 import { fileName } from '../../../static/js/export/session_file.js';
 import {
   liveLink,
@@ -342,8 +342,8 @@ test('video frames are evenly spaced and include both endpoints', () => {
   const take = { span: { p0: 1000, p1: 41_000 }, rate: 1 / 50 };
   const frames = frameCount(take);
   assert.equal(frames, 2 * FRAMES_PER_SECOND + 1);
-  assert.deepEqual([frameTime(take, 0), frameTime(take, frames - 1)], [1000, 41_000]);
-  assert.equal(frameTime(take, 20) - frameTime(take, 19), 1000);
+  assert.deepEqual([frameAt(take, 0).p, frameAt(take, frames - 1).p], [1000, 41_000]);
+  assert.equal(Math.round(frameAt(take, 20).p - frameAt(take, 19).p), 1000);
   assert.equal(frameCount({ span: { p0: 5, p1: 6 }, rate: 10 }), 2);
   assert.equal(
     frameCount({ span: { p0: 0, p1: 40_900 }, rate: 1 / 50 }),

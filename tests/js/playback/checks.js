@@ -14,6 +14,12 @@ const MAX_STALENESS = 250;
 /** How long Why? may lack its details in one situation, ms. They need trials, so the page asks sparingly. */
 const MAX_DETAILS_DELAY = 2000;
 
+/** How long a hold may last, ms. */
+const MAX_HOLD = 3000 + FRAME;
+
+/** How long a playing cursor may stand still without a countdown, ms. */
+const MAX_STALL = 320;
+
 const NO_DETAILS = 'Why? has no details';
 
 const explain = createPhrases(PHRASES.en);
@@ -95,6 +101,23 @@ function flickers(allFrames) {
   });
 }
 
+/** Lists the frames in which playback holds for too long, hangs without a countdown, or claims to lag. */
+function wrongPace(frames, narrated) {
+  let [held, stalled] = [0, 0];
+  return frames.flatMap((frame, index) => {
+    const before = frames[index - 1];
+    held = frame.hold && frame.hold.seq === before?.hold?.seq ? held + FRAME : 0;
+    stalled = frame.playing && !frame.hold && frame.p === before?.p ? stalled + FRAME : 0;
+    return [
+      frame.hold && !narrated && 'a constant speed holds',
+      frame.hold && !frame.playing && 'a paused page counts down',
+      held === MAX_HOLD + FRAME && 'a hold lasts too long',
+      narrated && stalled === MAX_STALL + FRAME && 'playback hangs without a countdown',
+      frame.reached && !before?.reached && 'the speed is shown as lagging',
+    ].flatMap((what) => (what ? [{ frame, what }] : []));
+  });
+}
+
 /** Lists the requests for the strip that a page should not have sent. */
 async function needlessRequests({ name, requests }) {
   const found = [];
@@ -127,8 +150,8 @@ async function isOneSituation(branch, ...ends) {
  * @returns {Promise<{frames: number, staleness: number, report: string}>} `staleness` is the longest time for which a
  *   statement was wrong, ms. `report` is empty if there is no fault.
  */
-export async function checkSequence(seed) {
-  const { description, pages } = await playSequence(seed);
+export async function checkSequence(seed, narrated = false) {
+  const { description, pages } = await playSequence(seed, narrated);
   const frames = pages.flatMap((page) => page.frames);
   const summaries = await fetchSummaries(frames.flatMap((frame) => [frame, frame.diagnosed ?? frame]));
   const lines = [];
@@ -144,6 +167,7 @@ export async function checkSequence(seed) {
           what: `for ${duration} ms, ${what}; the engine says "${expected}"`,
         })),
       ...flickers(page.frames),
+      ...wrongPace(page.frames, narrated),
       ...page.requests
         .filter(({ type, error }) => type === 'why' && error)
         .map(({ time, body, error }) => ({

@@ -2,10 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 
-import { DEFAULT_RATE } from '../../../static/js/controllers/follow_room.js';
 import { createSituationFetcher } from '../../../static/js/controllers/situation_fetcher.js';
+import { LESSON_RATE } from '../../../static/js/controllers/speed.js';
 import { wireRoom } from '../../../static/js/controllers/wiring.js';
 import { createDispatch } from '../../../static/js/lib/dispatch.js';
+import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import { createCursors } from '../../../static/js/store/cursors.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { createModel, createUiState } from '../../../static/js/store/model.js';
@@ -53,11 +54,15 @@ function mountViews(dispatch) {
  * @param {string} name
  * @param {{sandbox?: object, room?: string, token?: string, position?: object}} address A new sandbox or an open room,
  *   with the position that the page saved before a reload.
+ * @param {{speed?: object|null, reducesMotion?: boolean}} [settings] Without a speed, the page chooses its own.
  */
-export function openPage(network, name, { sandbox, position = null, ...address }) {
+export function openPage(network, name, { sandbox, position = null, ...address }, settings = {}) {
+  const { speed = position, reducesMotion = false } = settings;
   const store = createStore();
   const uiState = createUiState();
-  const player = createPlayer(store.journal(), DEFAULT_RATE.sandbox);
+  const protocol = () => protocolNamed(store.session()?.cluster?.protocol);
+  const player = createPlayer(store.journal(), LESSON_RATE, () => reducesMotion, protocol);
+  if (speed) player.setRate(speed.rate, 0, speed.narrated);
   const lessonPlayer = createLessonPlayer(player, store.lesson, () => false);
   const explain = createPhrases(PHRASES.en);
   const requests = [];
@@ -71,6 +76,7 @@ export function openPage(network, name, { sandbox, position = null, ...address }
   const followed = {
     asked: { kind: sandbox ? 'sandbox' : 'room' },
     event: () => null,
+    speed,
     cursors: createCursors(player, lessonPlayer, store),
     autosave: { scheduleSave: noop },
     entered: () => position,
@@ -120,7 +126,7 @@ export function openPage(network, name, { sandbox, position = null, ...address }
     close() {
       link.stop();
       const seq = player.inPast() ? player.seq() : store.journal().last();
-      const saved = { room: uiState.room, branch: store.active(), seq, step: -1, answers: {} };
+      const saved = { room: uiState.room, branch: store.active(), seq, step: -1, answers: {}, ...player.speed() };
       return { sandbox, room: uiState.room, token, position: saved };
     },
   };

@@ -16,7 +16,7 @@ const CLASS_INTERVAL = 5;
 
 const PRESSES = 9;
 
-/** The times between two presses, ms. At the default speed, an election takes about five seconds. */
+/** The times between two presses, ms. At the speed Slow, an election takes about five seconds. */
 const WAITS = [120, 400, 400, 1000, 1000, 2500, 6000];
 
 /** The maximum number of steps in a row, and the time between two, ms, which lets the cursor rest at each. */
@@ -110,6 +110,7 @@ const CHOICES = [
   PLAY,
   STEP,
   RELOAD,
+  button('Skip', 2, '#countdown button'),
   { name: 'Cut one way', weight: 2, press: cutOneWay },
   { name: 'Rewind', weight: 1, press: rewind },
 ];
@@ -119,21 +120,21 @@ const choicesOn = (page) =>
   CHOICES.filter(({ isAvailable }) => isAvailable?.(page) ?? true).flatMap((each) => Array(each.weight).fill(each));
 
 /** Plays the sequence with this seed. Returns its description, and each page's frames and requests. */
-export async function playSequence(seed) {
+export async function playSequence(seed, narrated = false) {
   const random = seededRandom(seed);
   const pick = (list) => list[random(list.length)];
   const sandbox = { protocol: PROTOCOLS[seed % PROTOCOLS.length], nodes: SIZES[seed % SIZES.length], seed };
   const [presses, pages] = [[], []];
   const openPages = new Set();
   const describe = () =>
-    `Seed ${seed}, ${sandbox.protocol} with ${sandbox.nodes} nodes\n  presses: ${presses.join(', ')}`;
+    `Seed ${seed}, ${narrated ? 'narrated ' : ''}${sandbox.protocol} with ${sandbox.nodes} nodes\n  presses: ${presses.join(', ')}`;
   let presenter;
   let viewer = null;
   useHappyDom();
   const network = await createNetwork();
 
   function open(role, address) {
-    const page = openPage(network, `${role}${pages.length}`, address);
+    const page = openPage(network, `${role}${pages.length}`, address, narrated ? {} : { speed: { rate: 1 / 20 } });
     Object.assign(page, { frames: [], read: createReader(page) });
     pages.push(page);
     openPages.add(page);
@@ -160,8 +161,9 @@ export async function playSequence(seed) {
         page.draw();
         const model = page.model();
         if (!model) continue;
-        const { seq, view, playing } = model;
-        page.frames.push({ time: network.now(), branch: page.branch(), seq, view, playing, ...page.read(model) });
+        const { seq, view, playing, p, hold, reached } = model;
+        const where = { time: network.now(), branch: page.branch(), seq, p };
+        page.frames.push({ ...where, view, playing, hold, reached, ...page.read(model) });
       }
     }
   }

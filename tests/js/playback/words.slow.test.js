@@ -14,3 +14,11 @@ for (let seed = 0; seed < SEQUENCES; seed += 1) {
     assert.ok(!report, report);
   });
 }
+
+/** These have every protocol, and a class. */
+for (const seed of [0, 1, 5]) {
+  test(`the page's words and pace stay true while sequence ${seed} is narrated`, async () => {
+    const { report } = await checkSequence(seed, true);
+    assert.ok(!report, report);
+  });
+}

@@ -42,6 +42,18 @@ export function createFollower(context) {
     }
   }
 
+  /**
+   * Replays the past as the teacher does. The position changes after each hold, which keeps the pages together.
+   * @param {import('../../store/classroom.js').TeacherPosition} position
+   * @param {number} from
+   */
+  async function followReplay(position, from) {
+    if (player.replaysFrom() === from) return;
+    await fetchAndSeek(context, from);
+    if (classroom().teacherPosition !== position) return;
+    player.moveTo(position.seq ?? player.journal().last(), now(), { narrates: true, replay: true });
+  }
+
   async function follow() {
     const { teacherPosition: position, progress } = classroom();
     if (!position) {
@@ -57,8 +69,10 @@ export function createFollower(context) {
         return;
       }
     }
-    if (position.rate !== player.rate()) player.setRate(position.rate, now());
+    const { rate, narrated } = position.seq === null && store.playing().on ? store.playing() : position;
+    if (rate !== player.rate() || narrated !== player.speed().narrated) player.setRate(rate, now(), narrated);
     if (store.lesson()) followInLesson(position);
+    else if (position.replaysFrom !== undefined) await followReplay(position, position.replaysFrom);
     else if (position.replays && Number(position.seq) > player.seq()) playToStop(context, Number(position.seq));
     else if (position.seq !== null) void fetchAndSeek(context, position.seq);
     else if (store.playing().on) player.live(now());

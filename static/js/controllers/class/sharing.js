@@ -22,6 +22,7 @@ export function createViewSharing({ store, player, lessonPlayer, uiState, room, 
     const lesson = store.lesson();
     const aside = lessonPlayer.aside();
     const target = aside ? aside.from : player.target();
+    const replaysFrom = player.replaysFrom();
     const end = !lesson && (target === null || target >= player.journal().last());
     return {
       lesson: classroom().lesson,
@@ -30,7 +31,8 @@ export function createViewSharing({ store, player, lessonPlayer, uiState, room, 
       ...(lesson && { step: lessonPlayer.step(), ended: lessonPlayer.ended(), goes: player.moving() && !aside }),
       ...(uiState.stops && player.moving() && { replays: true }),
       ...(uiState.steppedFrom !== null && { steppedFrom: uiState.steppedFrom }),
-      rate: player.rate(),
+      ...(replaysFrom !== null && { replaysFrom }),
+      ...player.speed(),
       outcome: aside ? aside.step : null,
       selection: uiState.selection,
       why: uiState.question,

@@ -1,8 +1,9 @@
 /** The playback controls that the bottom bar and the drawer share: play or pause, and speed. */
 
 import { attr, html, text } from '../../lib/dom.js';
-import { RATES, snapRate, speedText } from '../../lib/format.js';
+import { NARRATED_RATE, RATES, snapRate, speedText } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
+import { canNarrate } from '../../lib/protocol.js';
 import { attachDropdown, dropdownGroup, dropdownItem } from './dropdown.js';
 import { icon, iconButton } from './icons.js';
 
@@ -52,6 +53,8 @@ export function createPlayButton(dispatch) {
  */
 export function createSpeedButton(id, dispatch) {
   let rate = 0;
+  let narrated = false;
+  let offersNarrated = false;
   /** @type {number|null} */
   let reached = null;
   const label = html('span');
@@ -67,27 +70,35 @@ export function createSpeedButton(id, dispatch) {
   });
   const output = html('output', { class: 'speed-value' });
   attachDropdown(element, t('transport.speed.name'), () => [
-    dropdownGroup(
-      PRESETS.map(([value, name]) =>
+    dropdownGroup([
+      offersNarrated &&
+        dropdownItem(t('speed.narrated'), () => dispatch({ type: 'rate', value: NARRATED_RATE, narrated: true }), '', {
+          'aria-current': narrated && 'true',
+          title: t('speed.narrated.hint'),
+        }),
+      ...PRESETS.map(([value, name]) =>
         dropdownItem(t(name), () => dispatch({ type: 'rate', value }), speedText(value), {
-          'aria-current': value === rate && 'true',
+          'aria-current': value === rate && !narrated && 'true',
         }),
       ),
-    ),
+    ]),
     dropdownGroup([html('div', { class: 'speed-custom' }, [slider, output])]),
   ]);
   return {
     element,
     update(model) {
-      if (rate === model.rate && reached === model.reached) return;
-      ({ rate, reached } = model);
+      offersNarrated = !model.lesson && canNarrate(model.session);
+      if (rate === model.rate && narrated === model.narrated && reached === model.reached) return;
+      ({ rate, narrated, reached } = model);
       const shown = reached ?? rate;
-      const name = reached ? 'speed.limited' : PRESETS.find(([value]) => value === rate)?.[1];
+      const preset = narrated ? 'speed.narrated' : PRESETS.find(([value]) => value === rate)?.[1];
+      const name = reached ? 'speed.limited' : preset;
       const speed = name ? t(name) : speedText(rate);
       text(label, speed);
       text(output, speedText(shown));
       attr(element, 'aria-label', t('speed.button', { speed }));
-      attr(element, 'title', t(reached ? 'transport.slowed' : 'transport.rate', { rate: speedText(shown) }));
+      const hint = reached ? 'transport.slowed' : narrated ? 'speed.narrated.hint' : 'transport.rate';
+      attr(element, 'title', t(hint, { rate: speedText(shown) }));
       slider.value = String(Math.log10(rate));
       attr(slider, 'aria-valuetext', t('transport.rate', { rate: speedText(rate) }));
     },

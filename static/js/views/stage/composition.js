@@ -6,6 +6,7 @@
 import { attr, html, style, svg } from '../../lib/dom.js';
 import { createChosen } from './chosen.js';
 import { createClients } from './clients.js';
+import { drawFastForward } from './fast_forward.js';
 import { createLayoutCache } from './layout.js';
 import { createLinks } from './links.js';
 import { createMessages } from './messages.js';
@@ -43,6 +44,7 @@ export function composeStage(root, nameOf, interaction) {
     marks: layer('marks'),
     nodes: layer('nodes'),
     clients: layer('clients'),
+    fastForward: layer('fast-forward'),
   };
   const picture = svg('svg', { class: 'stage-picture' }, Object.values(layers));
   // The timers have their own element, so that they repaint alone. It is in front of the cards, which are opaque.
@@ -86,6 +88,7 @@ export function composeStage(root, nameOf, interaction) {
     links.update(model, layout, partition);
     nodes.update(model, layout);
     clients.update(model, layout);
+    drawFastForward(layers.fastForward, model, layout);
     const obstacles = [
       ...layout.obstacles,
       ...chosen(model, layout),

@@ -284,7 +284,10 @@ export function createNodes(layer, dials, onSelect, nameOf = (card) => card.id) 
       const scene = sceneOf(model);
       const selected = model.selection?.kind === 'node' ? model.selection.id : null;
       const targets = moveTargets(model);
-      for (const [id, { group }] of cards) toggle(group, 'targeted', targets.includes(id));
+      for (const [id, { group }] of cards) {
+        toggle(group, 'targeted', targets.includes(id));
+        toggle(group, 'held', model.hold?.nodes.includes(id) ?? false);
+      }
       const { nodes, clients } = model.view;
       const before = last?.model.view;
       const same = layout === last?.layout && scene === last.scene && selected === last.selected;

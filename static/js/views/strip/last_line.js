@@ -1,5 +1,7 @@
 /** Chooses the words of "Last": the latest moment of the story, or the step that the user has just taken. */
 
+import { t } from '../../lib/i18n.js';
+import { describeCrossing } from '../../lib/idle_stretch.js';
 import { lostMoments, momentsAt, momentText } from '../../lib/moments.js';
 import { withOutput } from '../../lib/program.js';
 import { findStep } from '../../lib/steps.js';
@@ -49,6 +51,12 @@ function describeStep(model, moment) {
   return step && addOutput(model, step);
 }
 
+/** Begins the words with the idle stretch that a press crossed. @param {Model} model @param {Last|null} last */
+function addCrossing(model, last) {
+  const first = describeCrossing(model);
+  return first && last ? { ...last, text: t('step.two', { first, second: last.text }) } : last;
+}
+
 /**
  * Creates the function that returns the words of "Last". A step stays while the cursor moves on to the next one, unless
  * a moment follows.
@@ -64,7 +72,7 @@ export function createLastLine() {
     const isStepping = steppedFrom !== null && !model.live && !session.challenge;
     if (!isStepping || stop?.branch !== branch || stop.seq > seq) stop = null;
     const hasArrived = !playing && seq !== steppedFrom && seq > origin.seq;
-    if (isStepping && hasArrived) stop = { branch, seq, words: describeStep(model, moment) };
+    if (isStepping && hasArrived) stop = { branch, seq, words: addCrossing(model, describeStep(model, moment)) };
     if (stop?.words && stop.seq >= (moment?.seq ?? 0)) return stop.words;
     return moment ? describeMoment(model, moment) : null;
   };

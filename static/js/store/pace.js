@@ -1,0 +1,164 @@
+/**
+ * Paces the cursor: slow motion and holds as the story's moments ask for them, and a fast-forward through idle
+ * stretches. A paced movement is a series of legs.
+ */
+
+import { idleStretches } from '../lib/idle_stretch.js';
+import { runOf } from '../lib/steps.js';
+import { countUpTo } from './bisect.js';
+
+/** @import { Journal } from './journal.js' */
+/** @import { StoryMoment } from '../types.js' */
+/** @typedef {import('../types.js').Model['protocol']} Protocol */
+
+/**
+ * @typedef {object} Leg
+ * @property {number} p The presentation time at its end.
+ * @property {number} ms Its duration in wall time.
+ * @property {StoryMoment} [hold] The moment at which the cursor waits.
+ * @property {boolean} [isFastForward]
+ */
+
+/** The longest fast-forward, ms of wall time. */
+const FAST_FORWARD_TIME = 800;
+
+/** How long before the next change a fast-forward ends, µs. That shows the timer or the message that causes it. */
+const LEAD_IN = 20_000;
+
+/** With reduced motion, the longest wait between two moments, ms of wall time. */
+const MAX_WAIT = 3000;
+
+/** @param {number} distance µs @param {number} rate @returns {number} The wall time that it takes, ms. */
+const durationOf = (distance, rate) => distance / 1000 / rate;
+
+/** @param {Leg[]} legs @returns {number} Their wall time, ms. */
+export const totalTime = (legs) => legs.reduce((sum, { ms }) => sum + ms, 0);
+
+/** @param {Journal} journal @param {number} seq @returns {number} The number of moments up to an event. */
+const momentsUpTo = ({ story }, seq) => countUpTo(story.moments, seq, (moment) => moment.seq);
+
+/**
+ * Returns the slow motion at a position, as raftviz/server/room/playback.py does for a live run.
+ * @param {Journal} journal
+ * @param {number} seq
+ * @param {number} p
+ * @returns {{rate: number, left: number}} Its rate, and the virtual time that remains of it, µs; 0 if there is none.
+ */
+function slowMotionAt(journal, seq, p) {
+  const { moments } = journal.story;
+  let index = momentsUpTo(journal, seq) - 1;
+  while (index > 0 && !moments[index].pace) index -= 1;
+  const { time = 0, pace: { rate = 0, seconds = 0 } = {} } = moments[index] ?? {};
+  return { rate, left: Math.max(0, time + rate * seconds * 1e6 - journal.timeAt(p)) };
+}
+
+/**
+ * Returns the rate at which a narrated live run passed a position.
+ * @param {Journal} journal
+ * @param {number} seq
+ * @param {number} p
+ * @param {number} rate The rate outside slow motion.
+ */
+export function narratedRate(journal, seq, p, rate) {
+  const slow = slowMotionAt(journal, seq, p);
+  const isCommandGap = (journal.event(seq + 1)?.time ?? Infinity) <= journal.timeAt(p);
+  return slow.left > 0 && !isCommandGap ? Math.min(rate, slow.rate) : rate;
+}
+
+/**
+ * Plans a movement at a constant rate, with a fast-forward after the first round of each idle stretch.
+ * @param {Journal} journal
+ * @param {Protocol} protocol
+ * @param {{p0: number, p1: number}} span
+ * @param {number} rate
+ * @returns {Leg[]}
+ */
+export function fastForwardLegs(journal, protocol, { p0, p1 }, rate) {
+  const run = runOf(journal, protocol);
+  /** @type {Leg[]} */
+  const legs = [];
+  let at = p0;
+  for (const { secondRound, end } of idleStretches(run, journal.seqAt(p0), journal.seqAt(p1))) {
+    const from = journal.pOf(secondRound);
+    const to = Math.min(p1, end < journal.last() ? journal.pOf(end + 1) : p1) - LEAD_IN;
+    if (durationOf(to - from, rate) <= FAST_FORWARD_TIME) continue;
+    legs.push({ p: from, ms: durationOf(from - at, rate) }, { p: to, ms: FAST_FORWARD_TIME, isFastForward: true });
+    at = to;
+  }
+  return [...legs, { p: p1, ms: durationOf(p1 - at, rate) }];
+}
+
+/**
+ * Plans a narrated replay one moment at a time, because the run may be long.
+ * @param {Journal} journal
+ * @param {Protocol} protocol
+ * @param {{p0: number, p1: number}} span
+ * @param {number} rate
+ * @returns {Generator<Leg>}
+ */
+export function* narratedLegs(journal, protocol, { p0, p1 }, rate) {
+  for (let at = p0; at < p1;) {
+    const seq = journal.seqAt(at);
+    const next = journal.story.moments[momentsUpTo(journal, seq)];
+    const p = Math.min(p1, next ? journal.pOf(next.seq) : p1);
+    const slow = slowMotionAt(journal, seq, at);
+    const slowed = Math.min(slow.left, journal.timeAt(p) - journal.timeAt(at));
+    if (slowed > 0) yield { p: at + slowed, ms: durationOf(slowed, Math.min(rate, slow.rate)) };
+    yield* fastForwardLegs(journal, protocol, { p0: at + slowed, p1: p }, rate);
+    // The steps of one instant appear together, and the last pace among them counts.
+    const reached = journal.story.moments.slice(momentsUpTo(journal, seq), momentsUpTo(journal, journal.seqAt(p)));
+    const paced = reached.findLast(({ pace }) => pace);
+    if (paced?.pace?.rate === 0) yield { p, ms: paced.pace.seconds * 1000, hold: paced };
+    at = p;
+  }
+}
+
+/**
+ * Replaces the motion of a narrated replay with jumps. Each moment stays about as long as it would have.
+ * @param {Journal} journal
+ * @param {Iterable<Leg>} legs
+ * @param {number} p0
+ * @returns {Generator<Leg>}
+ */
+export function* jumpingLegs(journal, legs, p0) {
+  let shown = momentsUpTo(journal, journal.seqAt(p0));
+  /** The wait at the latest moment. The first jump does not wait. @type {Leg} */
+  let wait = { p: p0, ms: 0 };
+  for (const { p, ms } of legs) {
+    if (wait.hold) wait.ms = Math.min(MAX_WAIT, wait.ms + ms);
+    const count = momentsUpTo(journal, journal.seqAt(p));
+    if (count === shown) continue;
+    shown = count;
+    yield* [wait, { p, ms: 0 }];
+    wait = { p, ms: 0, hold: journal.story.moments[count - 1] };
+  }
+  yield wait;
+}
+
+/**
+ * Creates a clock that follows legs from the position `p`, starting at the wall time `now`.
+ * @param {number} p
+ * @param {Iterable<Leg>} legs
+ * @param {number} now
+ */
+export function createLegClock(p, legs, now) {
+  const remaining = legs[Symbol.iterator]();
+  let [from, since] = [p, now];
+  /** @type {Leg|undefined} */
+  let leg = remaining.next().value;
+  /** @type {number|null} */
+  let lastHold = null;
+  return {
+    /** Returns the position, which is infinite after the last leg. @param {number} wall It must never decrease. */
+    at(wall) {
+      for (; leg && wall - since >= leg.ms; leg = remaining.next().value) {
+        [from, since] = [leg.p, since + leg.ms];
+        lastHold = leg.hold?.seq ?? lastHold;
+      }
+      return leg ? from + ((leg.p - from) * Math.max(0, wall - since)) / (leg.ms || 1) : Infinity;
+    },
+    leg: () => leg,
+    /** Returns the event of the latest hold that has ended. */
+    lastHold: () => lastHold,
+  };
+}
