@@ -37,6 +37,7 @@ for (const protocol of ['raft', 'multipaxos', 'zab', 'paxos', 'primary-backup', 
   test(`${protocol}: every press has new words, and the same ones when it is taken back and repeated`, async () => {
     const page = await openSandbox({ nodes: 5, seed: 3, protocol });
     const request = protocol === 'paxos' ? { propose: { node: 'node1', value: 'a' } } : WRITE;
+    const start = await page.rest();
     const results = [];
     const step = async (count) => {
       for (let i = 0; i < count && !page.uiState.error; i += 1) {
@@ -56,12 +57,19 @@ for (const protocol of ['raft', 'multipaxos', 'zab', 'paxos', 'primary-backup', 
       assert.match(text, /^(?!.*\{\w+\}).{15,}$/);
       assert.notEqual(text, results[i - 1]?.text, `event ${seq}`);
     });
-    for (const expected of results.slice(0, -1).reverse()) {
+    const visited = results.slice(-1);
+    for (let index = results.length - 1; index > 0;) {
       page.key('ArrowLeft');
-      assert.deepEqual(await page.rest(), expected);
+      visited.unshift(await page.rest());
+      const skipped = results.slice(0, index).filter(({ seq }) => seq > visited[0].seq);
+      index -= skipped.length + 1;
+      assert.deepEqual(visited[0], results[index] ?? start);
+      if (skipped.length === 0) continue;
+      const events = page.model().events.slice(visited[0].seq, skipped.at(-1).seq);
+      assert.ok(skipped.length >= 3 && events.every(isRoutine), 'only an idle stretch is skipped');
     }
     page.sent.length = 0;
-    assert.deepEqual(await page.step(results.length - 1), results.slice(1));
+    assert.deepEqual(await page.step(visited.length - 1), visited.slice(1));
     assert.deepEqual(page.sent, []);
   });
 }
@@ -84,13 +92,16 @@ test('a press names each node that votes, refuses, stores or commits, with the s
   assert.deepEqual([...new Set(told)], reasons);
 });
 
-test('a press in a run that was played stops where one at the end of the run would', async () => {
+test('a press in a run that was played stops where one at the end of the run would, up to the idle stretch', async () => {
   const texts = (results) => results.map(({ text }) => text);
   const stepped = texts(await (await openSandbox({ nodes: 5, seed: 7 })).step(30));
   const page = await openSandbox({ nodes: 5, seed: 7 });
   await page.run(...Array(100).fill({ advance: 13 }));
   page.dispatch({ type: 'toStart' });
-  assert.deepEqual(texts(await page.step(30)), stepped);
+  const busy = stepped.findIndex((text) => text.includes('round'));
+  assert.ok(busy > 8);
+  assert.deepEqual(texts(await page.step(busy)), stepped.slice(0, busy));
+  assert.equal((await page.step())[0].seq, page.model().last);
 });
 
 test('an idle round is one press and a few requests, also across a partition', async () => {

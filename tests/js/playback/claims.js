@@ -109,6 +109,8 @@ const CLAIMS = {
   'suggest.stranded': leads,
   'suggest.watch.election': canElect,
   'suggest.watch.repair': leads,
+  'suggest.watch.follow': leads,
+  'suggest.watch.commit': leads,
 };
 
 /** Returns a pattern that matches a catalog's text, with a named group for each placeholder. */

@@ -54,7 +54,8 @@ function describeStep(model, moment) {
 /** Begins the words with the idle stretch that a press crossed. @param {Model} model @param {Last|null} last */
 function addCrossing(model, last) {
   const first = describeCrossing(model);
-  return first && last ? { ...last, text: t('step.two', { first, second: last.text }) } : last;
+  if (!first) return last;
+  return last ? { ...last, text: t('step.two', { first, second: last.text }) } : { text: first, seq: model.seq };
 }
 
 /**
