@@ -65,14 +65,16 @@ export function idleStretchAround(run, step) {
 /**
  * Says how long the idle stretch was that the user's last press crossed.
  * @param {Run & Pick<import('../types.js').Model, 'seq'|'steppedFrom'>} model
- * @returns {string} Empty if the press passed no stop in one.
+ * @returns {{text: string, endsInside: boolean}|null} null if the press passed no stop in one. It ends inside a
+ *   stretch only at the end of the run.
  */
 export function describeCrossing(model) {
   const ends = [model.seq, model.steppedFrom ?? model.seq];
   const passed = findStop(model, Math.min(...ends) + 1, 1);
   const isPassed = passed && passed.end < (findStep(model, Math.max(...ends), -1)?.start ?? 0);
   const stretch = isPassed ? idleStretchAround(model, passed) : null;
-  if (!stretch) return '';
+  if (!stretch) return null;
   const [from, to] = [stretch.start, stretch.end].map((seq) => model.event(seq)?.time ?? 0);
-  return t('step.idle', { time: milliseconds(to - from) });
+  const endsInside = (findStep(model, model.seq, -1)?.end ?? 0) === stretch.end;
+  return { text: t('step.idle', { time: milliseconds(to - from) }), endsInside };
 }

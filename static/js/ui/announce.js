@@ -92,12 +92,12 @@ function runLines(model, previous, stepText) {
   const after = model.seq < previous.seq ? from - 1 : previous.seq;
   const latest = latestMoment(model)?.seq ?? 0;
   const moments = latest > after ? momentsAt(model).filter(({ seq }) => seq > after) : [];
-  const crossing = rest ? describeCrossing(model) : '';
+  const crossing = rest ? describeCrossing(model) : null;
   const lines = [
-    ...(crossing ? [{ text: crossing, priority: 1 }] : []),
+    ...(crossing ? [{ text: crossing.text, priority: 1 }] : []),
     ...moments.map((each) => momentLine(model, each)),
   ];
-  return rest && latest < from ? [...lines, { text: rest.text, priority: 1 }] : lines;
+  return rest && latest < from && !crossing?.endsInside ? [...lines, { text: rest.text, priority: 1 }] : lines;
 }
 
 /** Returns the words of "Now"; '' if there are none. */

@@ -5,6 +5,7 @@ import { milliseconds } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { ALL_MOMENTS } from '../lib/moment_kinds.js';
 import { protocolText, supportsAction } from '../lib/protocol.js';
+import { isInMotion } from './parts/between_events.js';
 import { attachDropdown, dropdownGroup, dropdownItem } from './parts/dropdown.js';
 import { icon } from './parts/icons.js';
 import { createPlayButton, createSpeedButton } from './parts/playback.js';
@@ -92,7 +93,7 @@ export function createInspectHead(root, dispatch) {
       }
       attr(back, 'disabled', model.p <= model.span[0]);
       frames += 1;
-      if (model.playing && frames % CLOCK_FRAMES !== 0) return;
+      if (isInMotion(model) && frames % CLOCK_FRAMES !== 0) return;
       text(event, `#${model.seq}`);
       text(time, milliseconds(model.time));
     },

@@ -10,6 +10,7 @@ import { messageType } from '../lib/messages.js';
 import { moveAlong } from '../lib/motion.js';
 import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
+import { isInMotion } from './parts/between_events.js';
 import { canvasColors } from './parts/canvas_colors.js';
 import { createClientLane } from './parts/client_lane.js';
 import { arrowPosition, arrowsIn, drawDiagram, nearestArrow, nextArrow, rowY } from './parts/diagram.js';
@@ -323,7 +324,7 @@ export function createSpacetime(root, dispatch) {
     const playing = model.playing || between;
     const key = contentKey(model, revealedSeq, playing);
     frames += 1;
-    const skipsFrame = playing && timeWindow === drawnWindow && frames % redrawInterval(arrows) !== 0;
+    const skipsFrame = playing && !model.hold && timeWindow === drawnWindow && frames % redrawInterval(arrows) !== 0;
     if (
       !skipsFrame &&
       (key !== drawnKey || toX(timeWindow, model.p, size.width) > toX(timeWindow, drawnTo, size.width) + 1)
@@ -350,7 +351,7 @@ export function createSpacetime(root, dispatch) {
     for (const each of [cursor, futureOverlay]) {
       moveAlong(each, 'translateX(0px)', `translateX(${size.width}px)`, x / size.width);
     }
-    if (!model.playing || frames % CLOCK_FRAMES === 0) text(timeLabel, milliseconds(model.time));
+    if (!isInMotion(model) || frames % CLOCK_FRAMES === 0) text(timeLabel, milliseconds(model.time));
     const half = 44 * size.scale;
     const shift = x < half ? (-50 * x) / half : x > size.width - half ? -100 + (50 * (size.width - x)) / half : -50;
     style(timeLabel, 'transform', `translateX(${shift.toFixed(1)}%)`);

@@ -97,12 +97,14 @@ for (const protocol of ['raft', 'multipaxos', 'zab']) {
     const press = async (action) => (page.dispatch(action), await room.wait(1000), page.model());
     const back = await press({ type: 'wholeStep', direction: -1 });
     assert.ok(back.timeAt(back.pOf(end)) - back.time > 400_000);
-    assert.ok(page.root.querySelector('.caption-last').title.includes(describeCrossing(back) || 'nothing'));
+    const last = () => page.root.querySelector('.caption-last').title;
+    const { text } = describeCrossing(back);
+    assert.ok(last().startsWith(text) && last() !== text);
     assert.equal((await press({ type: 'wholeStep', direction: 1 })).seq, end);
-    assert.notEqual(describeCrossing(page.model()), '');
+    assert.equal(last(), text);
     const single = await press({ type: 'stepBack' });
     assert.ok(end - single.seq < 10);
-    assert.equal(describeCrossing(single), '');
+    assert.equal(describeCrossing(single), null);
   });
 }
 

@@ -19,6 +19,12 @@ function isUnchanged(name, model, previous) {
   return name === 'branches' && model.branches.length === previous.branches.length;
 }
 
+/**
+ * Returns whether more frames are about to follow. If not, a view must draw this one in full.
+ * @param {Pick<Model, 'playing'|'hold'>} model
+ */
+export const isInMotion = ({ playing, hold }) => playing && !hold;
+
 /** The last comparison, because most views ask for the same one. */
 let last = { model: {}, previous: {}, result: false };
 

@@ -7,6 +7,7 @@ import { routePoint } from '../../geometry/routes.js';
 import { isQuiet } from '../../geometry/message_weight.js';
 import { hide, html, style, toggle } from '../../lib/dom.js';
 import { termColor } from '../../lib/protocol.js';
+import { isInMotion } from '../parts/between_events.js';
 import { TERM_COLORS, canvasColors } from '../parts/canvas_colors.js';
 import { prefersReducedMotion } from '../parts/when_visible.js';
 
@@ -108,12 +109,13 @@ export function createMessageCanvas(layer) {
   }
 
   /** @param {Flight[]} flights @param {Model} model @param {Layout} layout @param {RouteOf} routeOf */
-  function paint(flights, { theme, protocol, playing }, layout, routeOf) {
+  function paint(flights, model, layout, routeOf) {
+    const { theme, protocol } = model;
     if (!context) return;
     fit(layout);
     const sprite = createSpriteFactory(canvasColors(layer, theme), layout.scale);
     const half = 8 * layout.scale;
-    const still = playing && prefersReducedMotion();
+    const still = isInMotion(model) && prefersReducedMotion();
     // Heartbeats come first, so that they stay below the other messages.
     for (const quiet of [true, false]) {
       for (const { message, fade, fraction, dies } of flights) {
@@ -147,7 +149,7 @@ export function createMessageCanvas(layer) {
       if (!crowded) return 'alone';
       paint(flights, model, layout, routeOf);
       frame += 1;
-      if (model.playing && frame % (moved ? UPDATE_INTERVAL.pointed : UPDATE_INTERVAL.normal) !== 0) return 'wait';
+      if (isInMotion(model) && frame % (moved ? UPDATE_INTERVAL.pointed : UPDATE_INTERVAL.normal) !== 0) return 'wait';
       moved = false;
       return 'follow';
     },

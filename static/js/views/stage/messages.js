@@ -12,7 +12,7 @@ import { hasTranslation, t } from '../../lib/i18n.js';
 import { messageTexts, purposeOf } from '../../lib/messages.js';
 import { moveThrough, moveTo } from '../../lib/motion.js';
 import { whyTopic } from '../../lib/why_topic.js';
-import { hasOnlyTimePassed } from '../parts/between_events.js';
+import { hasOnlyTimePassed, isInMotion } from '../parts/between_events.js';
 import { prefersReducedMotion } from '../parts/when_visible.js';
 import { TRANSFER_SHARE, createEntryTransfers, transfersOf } from './entry_transfers.js';
 import { DOT, drawForm, formsOf } from './envelopes.js';
@@ -291,6 +291,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
         model.selection === last.model.selection &&
         model.pointed === last.model.pointed &&
         model.playing === last.model.playing &&
+        model.hold === last.model.hold &&
         model.theme === last.model.theme;
       if (same) return;
       // Tracks are cached by route, and depend on the labels.
@@ -307,7 +308,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       for (const id of drawings.keys()) if (!alive.has(id)) drawings.delete(id);
 
       const moving = model.playing || model.isVideoFrame === true;
-      const still = model.playing && prefersReducedMotion();
+      const still = isInMotion(model) && prefersReducedMotion();
       const scale = Math.max(layout.scale, layout.minFontSize / 11);
       const shown = mode === 'alone' ? flights : flights.filter((flight) => isSelected(flight, model));
       const envelopes = flights.filter(({ message, fade }) => fade === 0 && !isQuiet(message, model.protocol)).length;
@@ -329,7 +330,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       const transfers = [];
       const items = flights.map((flight) => {
         const placement = /** @type {(Placement & {form: Form})|undefined} */ (placements.get(flight.id));
-        const isTransferring = placement && moving && !still && flight.message.entries?.length;
+        const isTransferring = placement && moving && !still && !model.hold && flight.message.entries?.length;
         const own = isTransferring ? transfersOf(flight, placement, model, cellAt) : [];
         transfers.push(...own);
         return { flight, model, scale, route: routeOf(layout, flight.message, flight.dies), unloaded: own.length > 0 };

@@ -6,6 +6,7 @@ import { attr, svg, text, toggle } from '../../lib/dom.js';
 import { entryAt, snapshotIndex } from '../../lib/log.js';
 import { roleStyle } from '../../lib/protocol.js';
 import { whyTopic } from '../../lib/why_topic.js';
+import { isInMotion } from '../parts/between_events.js';
 import { prefersReducedMotion } from '../parts/when_visible.js';
 import { cellBox, drawCard, drawRowHeadings } from './card/card.js';
 import { createDial } from './card/dial.js';
@@ -300,10 +301,10 @@ export function createNodes(layer, dials, onSelect, nameOf = (card) => card.id) 
       last.model = model;
       const wasReset = nodes !== before.nodes;
       skipped += 1;
-      if (model.playing && !wasReset && skipped % DIAL_FRAMES !== 0) return;
+      if (isInMotion(model) && !wasReset && skipped % DIAL_FRAMES !== 0) return;
       if (model.time === time && !wasReset && !isLabelStale) return;
       time = model.time;
-      isLabelStale = model.playing && !wasReset && skipped < LABEL_FRAMES;
+      isLabelStale = isInMotion(model) && !wasReset && skipped < LABEL_FRAMES;
       if (!isLabelStale) skipped = 0;
       for (const [id, { dial }] of cards) if (nodes[id]) dial.update(nodes[id], time, !isLabelStale);
     },

@@ -53,9 +53,10 @@ function describeStep(model, moment) {
 
 /** Begins the words with the idle stretch that a press crossed. @param {Model} model @param {Last|null} last */
 function addCrossing(model, last) {
-  const first = describeCrossing(model);
-  if (!first) return last;
-  return last ? { ...last, text: t('step.two', { first, second: last.text }) } : { text: first, seq: model.seq };
+  const crossing = describeCrossing(model);
+  if (!crossing) return last;
+  if (!last || crossing.endsInside) return { text: crossing.text, seq: last?.seq ?? model.seq };
+  return { ...last, text: t('step.two', { first: crossing.text, second: last.text }) };
 }
 
 /**
