@@ -24,8 +24,6 @@ _MAX_REPEATS = {"elected": 3, "step_down": 3, "lost": 3, "refused": 2}
 
 def pace_of(scene: Scene, told: Sequence[Beat], sentence: Sentence) -> Pace | None:
     """Return the pace of the moment that tells some beats, or None if playback just continues."""
-    if not scene.protocol.has_story:
-        return None
     kinds = {beat.kind for beat in told if not _is_repeat(scene, beat)}
     if kinds & _OUTCOMES or ("read" in kinds and scene.has(ev.CLIENT_REPLY)):
         # A class has one pace in all its languages.

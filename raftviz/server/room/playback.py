@@ -99,7 +99,7 @@ class Playback:
         pace = moment.pace if moment and self.narrated else None
         if moment and pace and pace.rate:
             self._slow_until_us = moment.time + round(pace.rate * pace.seconds * 1_000_000)
-            is_slow = virtual_us < self._slow_until_us and pace.rate < self.rate
+            is_slow = virtual_us < self._slow_until_us
             self._change_pace(now, virtual_us, pace.rate if is_slow else None)
         elif moment and pace and holds and moment.time == virtual_us:
             self._change_pace(now, virtual_us, 0)

@@ -62,7 +62,7 @@ function slowMotionAt(journal, seq, p) {
 export function narratedRate(journal, seq, p, rate) {
   const slow = slowMotionAt(journal, seq, p);
   const isCommandGap = (journal.event(seq + 1)?.time ?? Infinity) <= journal.timeAt(p);
-  return slow.left > 0 && !isCommandGap ? Math.min(rate, slow.rate) : rate;
+  return slow.left > 0 && !isCommandGap ? slow.rate : rate;
 }
 
 /**
@@ -103,7 +103,7 @@ export function* narratedLegs(journal, protocol, { p0, p1 }, rate) {
     const p = Math.min(p1, next ? journal.pOf(next.seq) : p1);
     const slow = slowMotionAt(journal, seq, at);
     const slowed = Math.min(slow.left, journal.timeAt(p) - journal.timeAt(at));
-    if (slowed > 0) yield { p: at + slowed, ms: durationOf(slowed, Math.min(rate, slow.rate)) };
+    if (slowed > 0) yield { p: at + slowed, ms: durationOf(slowed, slow.rate) };
     yield* fastForwardLegs(journal, protocol, { p0: at + slowed, p1: p }, rate);
     // The steps of one instant appear together, and the last pace among them counts.
     const reached = journal.story.moments.slice(momentsUpTo(journal, seq), momentsUpTo(journal, journal.seqAt(p)));

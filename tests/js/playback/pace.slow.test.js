@@ -169,6 +169,8 @@ test('a picked speed applies to new sandboxes only', async (context) => {
   const [old, picker] = [room.open({ sandbox }), room.open({ sandbox })];
   await room.wait(400);
   picker.dispatch({ type: 'rate', value: 1 / 5 });
+  old.dispatch({ type: 'pause' });
+  await room.wait(400);
   const pages = [room.reload(old), room.open({ sandbox })];
   await room.wait(400);
   const speeds = pages.map((page) => [page.model().rate, page.model().narrated]);
