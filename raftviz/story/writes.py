@@ -74,7 +74,7 @@ def _commit(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:
         return beat
     own = [entry for entry in entries if entry["term"] == entries[-1]["term"]]
     is_ok = _covers_replies(scene, node, own)
-    earlier = scene.earlier("commit", ("action", "elected"))
+    earlier = scene.earlier("commit", ("elected", *FAULTS))
     burst = [*takewhile(lambda each: each.nodes == (node,) and each.topic[0], earlier)]
     if burst:
         # Each one is counted, because a crash could make it the last.

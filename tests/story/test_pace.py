@@ -6,7 +6,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.story.pace import MAX_HOLD, MIN_HOLD
-from tests.story.runs import PROTOCOLS, crash, elected, partition, write
+from tests.story.runs import PROTOCOLS, claims, crash, elected, partition, write
 
 
 def held(sim, after=0):
@@ -41,6 +41,18 @@ def test_burst_of_writes_holds_once(protocol):
         write(sim, "x", value, 3)
     sim.do({"advance": 300})
     assert held(sim, start) == ["commit"]
+
+
+def test_burst_keeps_one_count_while_more_writes_arrive():
+    sim = elected()
+    for value in range(10):
+        write(sim, "x", value, 8)
+    sim.do({"advance": 300})
+    first, *others = (claims(m) for m in sim.story() if m.kind == "commit")
+    assert "commit.burst" not in first
+    assert [*others[-1]] == ["commit.burst"]
+    assert all("commit.burst" in each for each in others)
+    assert others[-1]["commit.burst"]["count"] == 10
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)
