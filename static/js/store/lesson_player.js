@@ -16,6 +16,9 @@ import { adjacentEvent, nextMark, stepAt } from './queries.js';
  */
 const MAX_STEP_TIME = 20_000;
 
+/** The same in a lesson that skips idle time. A wait for an election then takes about as long as in a sandbox. */
+const MAX_RECORDED_STEP_TIME = 8000;
+
 /** The maximum duration of a single event, ms. */
 export const MAX_EVENT_TIME = 900;
 
@@ -176,7 +179,8 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     pausedAtStep = -1;
     const target = steps()[index];
     const skipsIdle = lessonOf()?.skipsIdle;
-    player.moveTo(target.end, now, { maxDuration: MAX_STEP_TIME, skipsIdle, arrived: () => arrived(index, now) });
+    const maxDuration = skipsIdle ? MAX_RECORDED_STEP_TIME : MAX_STEP_TIME;
+    player.moveTo(target.end, now, { maxDuration, skipsIdle, arrived: () => arrived(index, now) });
   }
 
   /**

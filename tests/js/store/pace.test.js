@@ -49,7 +49,7 @@ test('a video shows the first round, and marks the frames that cross the rest', 
 });
 
 test("a lesson's step skips idle time only if the lesson asks for it", async () => {
-  const { journal, protocol, from } = await record([{ advance: 3000 }, WRITE]);
+  const { journal, protocol, from } = await record([{ crash: 'leader' }, { advance: 3000 }, WRITE]);
   const steps = [
     { start: 1, end: from },
     { start: from + 1, end: journal.last() },
@@ -60,11 +60,15 @@ test("a lesson's step skips idle time only if the lesson asks for it", async () 
     lessonPlayer.go(0);
     lessonPlayer.next(0);
     let now = 0;
-    while (player.moving()) player.tick((now += 100));
-    assert.equal(player.seq(), journal.last());
+    let hasSkipped = false;
+    while (player.moving()) {
+      player.tick((now += 100));
+      hasSkipped ||= Boolean(player.leg()?.isFastForward);
+    }
+    assert.deepEqual([player.seq(), hasSkipped], [journal.last(), Boolean(lesson.skipsIdle)]);
     return now;
   });
-  assert.ok(durations[0] >= 20_000 && durations[1] < 8000, String(durations));
+  assert.ok(durations[0] >= 20_000 && durations[1] < 9000, String(durations));
 });
 
 test("slow motion does not stretch the pause before a second write's command", async () => {
