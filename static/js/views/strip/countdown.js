@@ -12,7 +12,10 @@ import { icon } from '../parts/icons.js';
  */
 export function createCountdown(root, dispatch) {
   // It is about to vanish, so it never takes the focus. From the keyboard, Pause and Play end a hold.
-  const button = createButton([t('hold.skip'), icon('right')], () => dispatch({ type: 'play' }), { tabindex: -1 });
+  const button = createButton([html('span', { text: t('hold.skip') }), icon('end')], () => dispatch({ type: 'play' }), {
+    tabindex: -1,
+    'aria-label': t('hold.skip'),
+  });
   button.addEventListener('mousedown', (event) => event.preventDefault());
   return {
     update(model, previous) {

@@ -1,0 +1,39 @@
+"""The look of a hold. `tests/js/playback` tests the pace itself, on a fake clock."""
+
+from __future__ import annotations
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.layout import LAPTOP, PHONE
+
+
+@pytest.mark.parametrize("viewport", [LAPTOP, PHONE], ids=["laptop", "phone"])
+def test_hold_marks_its_node_and_offers_a_button_that_covers_no_card(open_room, viewport):
+    room = open_room(
+        "/sandbox?nodes=5&seed=7&play=no", viewport=viewport, reduced_motion="no-preference"
+    )
+    room.do("advance: 400")
+    room.page.evaluate(
+        """() => {
+          const { moments, pOf } = raftviz.model();
+          const elected = moments.find(({ kind }) => kind === 'elected');
+          elected.pace.seconds = 600; // The hold must outlast the test.
+          raftviz.seek(pOf(elected.seq) - 1000);
+          raftviz.dispatch({ type: 'rate', value: 1 / 20, narrated: true });
+          raftviz.dispatch({ type: 'play' });
+        }"""
+    )
+    skip = room.page.locator("#countdown button")
+    expect(room.page.locator(".node.held")).to_have_attribute("data-role", "leader")
+    bar = room.page.locator(".countdown-bar")
+    expect(bar).to_have_css("animation-duration", "600s")
+    room.page.emulate_media(reduced_motion="reduce")
+    expect(bar).to_have_css("animation-name", "none")
+    box = skip.bounding_box()
+    for each in room.page.locator(".node:visible, .client:visible").all():
+        other = each.bounding_box()
+        assert other["y"] + other["height"] <= box["y"] or other["x"] + other["width"] <= box["x"]
+    held = room.model("seq")
+    skip.click()
+    room.wait_for(f"model.seq > {held}")
