@@ -33,14 +33,20 @@ def _cpu_seconds(server: LocalServer) -> float:
     return sum(int(each.read_text().split()[0]) for each in threads) / 1e9
 
 
-async def _teach(server: LocalServer, rate: float) -> float:
+def _play_request(version: Version, rate: float) -> dict[str, object]:
+    """Return what the version's page sends. Since 0.8.0, its default speed is Narrated."""
+    narrates = rate == RATES[0] and (version.root / "raftviz/story/pace.py").exists()
+    return {"rate": rate, "narrated": True} if narrates else {"rate": rate}
+
+
+async def _teach(server: LocalServer, play: dict[str, object]) -> float:
     """Play `COMMANDS` to a class, and return the server's CPU usage in percent of a core."""
     (teacher,) = await connect_viewers(server.url, 1, lambda _: asyncio.sleep(0))
     room = await teacher.request("open", {"protocol": 1, **SANDBOX})
     enter = {"protocol": 1, "room": room["room"], "packed": True, "frames": True}
     viewers = await connect_viewers(server.url, VIEWERS, lambda each: each.request("open", enter))
     await teacher.do({"advance": 1000})
-    await teacher.request("play", {"rate": rate})
+    await teacher.request("play", play)
     start_time, spent = time.monotonic(), _cpu_seconds(server)
     for command in COMMANDS:
         await teacher.do(command)
@@ -59,7 +65,7 @@ def playing_class(pair: Pair) -> Iterator[Result]:
         with tempfile.TemporaryDirectory() as data:
             server = LocalServer(data, root=version.root)
             try:
-                return [asyncio.run(_teach(server, rate)) for rate in RATES]
+                return [asyncio.run(_teach(server, _play_request(version, rate))) for rate in RATES]
             finally:
                 server.stop()
 
