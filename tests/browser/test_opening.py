@@ -114,6 +114,7 @@ def test_attaching_a_sandbox_or_a_challenge_changes_no_pixel(
     context: Context, server: Server, path: str, options: dict[str, Any]
 ) -> None:
     page = context(**options).new_page()
+    page.add_init_script("localStorage['raftviz:speed'] = null")  # As on a first visit.
     opening = Opening(page, f"{server.url}/{path}")
     expect(page.locator(CARDS)).not_to_have_count(0)
     first = opening.screenshot()
