@@ -269,6 +269,14 @@ def test_neither_writes_nor_failed_elections_change_what_is_said(protocol, fault
     assert all(each.said == said for each in summaries(sim, WRITE, {"advance": 700}))
 
 
+def test_zab_favorite_that_keeps_winning_the_vote_in_vain_changes_nothing():
+    cuts = [{"cut": {"from": "node2", "to": node}} for node in ("node4", "node5")]
+    sim = led("zab", *cuts, {"crash": "node1"}, {"advance": 700}, timers="auto")
+    said = sim.summary().said
+    assert said[1].key == "waits.cluster.favorite"
+    assert all(each.said == said for each in summaries(sim, {"advance": 1500}))
+
+
 @pytest.mark.parametrize("protocol", LED)
 @pytest.mark.parametrize("stop", ["crash", "pause"])
 def test_summary_names_the_stopped_node_that_costs_the_quorum(protocol, stop):

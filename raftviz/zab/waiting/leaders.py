@@ -131,10 +131,19 @@ class _ZabOverview(Overview):
         for node in self._contenders:
             favorite = self._favorites[node]
             unswayed = {*self._side(node)} - {*self._side(favorite)}
-            is_looking = self._nodes[favorite].phase is Phase.ELECTION
-            if not is_looking or self.is_election_quorum(node, unswayed):
+            if not self._keeps_looking(favorite) or self.is_election_quorum(node, unswayed):
                 return False
         return True
+
+    def _keeps_looking(self, node: NodeId) -> bool:
+        """Return whether a node is looking, and hears too few of its voters to ever stop."""
+        heard = [
+            each
+            for each, favorite in self._favorites.items()
+            if favorite == node and (each, node) not in self._now.cuts
+        ]
+        is_looking = self._nodes[node].phase is Phase.ELECTION
+        return is_looking and not self.is_election_quorum(node, heard)
 
     @cached_property
     def _favorites(self) -> dict[NodeId, NodeId]:
