@@ -115,7 +115,7 @@ def test_strip_follows_steps_and_a_rewind_after_a_reload(
         room.wait_for("model.room && model.situation")
         leaderless = now.text_content() or ""
         room.button("Step forward").click()
-        expect(last).to_contain_text("election")
+        expect(last).to_contain_text("node3")
         room.page.evaluate("raftviz.dispatch({type: 'command', command: {advance: 600}})")
         room.wait_for("model.situation?.leader && !model.playing")
         expect(now).to_contain_text(room.model("situation.leader"))
