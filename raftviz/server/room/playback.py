@@ -85,7 +85,7 @@ class Playback:
 
     @property
     def is_held(self) -> bool:
-        """Whether virtual time stands still for a moment."""
+        """Whether a hold has paused virtual time."""
         return self._hold is not None
 
     def set_pace(

@@ -17,7 +17,7 @@ const MAX_DETAILS_DELAY = 2000;
 /** How long a hold may last, ms. */
 const MAX_HOLD = 3000 + FRAME;
 
-/** How long a playing cursor may stand still without a countdown, ms. */
+/** How long a playing cursor may stall without a countdown, ms. */
 const MAX_STALL = 320;
 
 const NO_DETAILS = 'Why? has no details';
