@@ -7,7 +7,7 @@ import { readStoredValue, writeStoredValue } from '../lib/storage.js';
 /** @import { Session, Speed } from '../types.js' */
 
 /** The storage key for the speed that the user last picked in a sandbox. */
-export const SPEED_KEY = 'raftviz:speed';
+const SPEED_KEY = 'raftviz:speed';
 
 /** The playback rate of a lesson, in virtual seconds per real second. */
 export const LESSON_RATE = 1 / 50;

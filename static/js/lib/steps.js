@@ -30,7 +30,7 @@ export const runOf = ({ event, viewAt, presentation }, protocol) => ({
 });
 
 /** The commands that only advance time. What happens meanwhile has its own steps. */
-const TIME_COMMANDS = ['advance', 'step', 'run_until', 'settle'];
+export const TIME_COMMANDS = ['advance', 'step', 'run_until', 'settle'];
 
 /** @param {WireEvent} event @returns {boolean} Whether it is a command that only advances time. */
 export const advancesTime = ({ kind, data }) =>

@@ -5,6 +5,7 @@ import { differsFromRaft } from '../../lib/changed_rules.js';
 import { html } from '../../lib/dom.js';
 import { failureText } from '../../lib/failure_text.js';
 import { t } from '../../lib/i18n.js';
+import { TIME_COMMANDS } from '../../lib/steps.js';
 import { richText } from './rich_text.js';
 
 /** @import { Model, WireEvent } from '../../types.js' */
@@ -45,8 +46,8 @@ const HEADLINE_KINDS = new Set([
 /** Reasons for a commit index advance that involve counting a majority. */
 const QUORUM_REASONS = new Set(['majority', 'chosen']);
 
-/** Commands that only advance time. They are omitted because the resulting events are listed. */
-const TIME_COMMANDS = new Set(['start', 'step', 'advance', 'run_until', 'settle']);
+/** The commands that are omitted, because the resulting events are listed. */
+const OMITTED_COMMANDS = new Set(['start', ...TIME_COMMANDS]);
 
 /** The command that the page sends by itself in a guided experiment. */
 const GUIDED_COMMAND = 'heartbeat';
@@ -87,7 +88,7 @@ export function isHeadline(event, at = () => undefined) {
   if (kind === 'term_changed') return data.why === 'election';
   // Starting an election is less important than the reason for it.
   if (kind === 'restarted') return at(event.seq - 1)?.kind !== 'disk_restored';
-  if (kind === 'command') return Object.keys(data.command ?? {}).some((name) => !TIME_COMMANDS.has(name));
+  if (kind === 'command') return Object.keys(data.command ?? {}).some((name) => !OMITTED_COMMANDS.has(name));
   return HEADLINE_KINDS.has(kind);
 }
 
