@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+import re
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field
 
 from raftviz.server.core.errors import ErrorCode, RequestError
@@ -50,6 +51,18 @@ class Question:
         for choice in self.votes.values():
             counts[choice] += 1
         return counts
+
+    def names_any(self, nodes: Collection[str]) -> bool:
+        """Return whether the question offers the cluster's nodes, or mentions one of `nodes`."""
+        poll = self.definition
+        if "practice" in poll:  # It has a cluster of its own.
+            return False
+        texts = [] if "preset" in poll else poll["choices"]
+        written = " ".join(texts if poll.get("spoken") else [poll["text"], *texts])
+        # Chinese has no spaces, so only ASCII letters and digits continue a name.
+        return poll.get("kind") == "nodes" or any(
+            re.search(rf"(?<!\w){re.escape(node)}(?!\w)", written, re.ASCII) for node in nodes
+        )
 
     def to_json(self, results: bool) -> Poll:
         """Serialize the question for the browser.

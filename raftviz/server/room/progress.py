@@ -15,7 +15,7 @@ after a restart.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import Literal, NamedTuple, NotRequired, TypedDict
 
 from raftviz.server.room.polls import Question, Questions
@@ -363,8 +363,16 @@ class Progress:
         self._layers.insert(len(self._layers) if keep else 0, "detour")
         self.show_top()
 
+    def close_detour_polls(self, nodes: Collection[str]) -> None:
+        """Close the polls on top of the detour that name its `nodes`. Their votes are kept."""
+        if "detour" in self._layers:
+            above = self._layers[self._layers.index("detour") :]
+            for poll in self._own_polls:
+                if poll.id in above and poll.names_any(nodes):
+                    poll.open = False
+
     def end_detour(self) -> None:
-        """Return to the parked step. A poll or challenge that began on the detour stays on top."""
+        """Return to the parked step. An open poll or a challenge from the detour stays on top."""
         _discard(self._layers, "detour")
         if self._parked:
             self._return_to(self._parked)

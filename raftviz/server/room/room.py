@@ -448,6 +448,7 @@ class Room:
         if number != self.classroom.detours + 1:
             self._release(start.branches)
             return
+        self.classroom.progress.close_detour_polls(self.active.simulation.node_ids)
         if "lesson" in self.session:  # The class returns to its step, not to an experiment.
             self._player.switch_to(next(iter(self.branches)), now)
         session, active = self.session, self.active.id
@@ -466,6 +467,7 @@ class Room:
         waiting, self.waiting = self.waiting, None
         if waiting is None:
             return
+        self.classroom.progress.close_detour_polls(self.active.simulation.node_ids)
         self._release(self._show(waiting.start))
         if self.attempt:
             self.attempt.wrong = waiting.wrong

@@ -8,14 +8,18 @@ from pathlib import Path
 import pytest
 
 from raftviz.server.core.limits import Limits
+from raftviz.server.room.report import class_report
 from raftviz.server.storage.changes import Changes, SavedState
 from raftviz.server.wire.requests import (
+    Ask,
+    Detour,
     Do,
     Drop,
     EndClass,
     EndDetour,
     Fork,
     HistoryPoint,
+    Reply,
 )
 from raftviz.utils.generators import finish
 from tests.campaigns import campaign
@@ -73,6 +77,46 @@ def test_repeated_and_late_requests_do_nothing(stored: StoredRooms) -> None:
         expected = observable_state(room)
         send(stored, room, *stale)
         assert observable_state(room) == expected
+
+
+@pytest.mark.parametrize("exit_to", ["lesson", "detour", "another lesson"])
+def test_leaving_closes_only_the_polls_that_name_its_nodes(
+    stored: StoredRooms, exit_to: str
+) -> None:
+    which = {"text": "Which?", "choices": ["n4", "n5"], "kind": "nodes"}
+    polls = [
+        (which, False),
+        ({"text": "那么node3会当选吗？", "choices": ["a", "b"]}, False),
+        ({"text": "Which?", "choices": ["node2's log", "b"]}, False),
+        ({"text": "Is node33 safe?", "choices": ["a", "b"]}, True),
+        ({"text": "At: node1 wins", "choices": ["a", "b"], "spoken": True}, True),
+    ]
+    room = polling_class(stored)
+    start = detour(1)
+    start = replace(start, request=Detour(1, start.request.sandbox, keep=True))
+    send(stored, room, Ask(which, keep=True), Reply(2, 0, "Ann"), start)
+    for number, (poll, _) in enumerate(polls, 3):
+        send(stored, room, Ask(poll, keep=True), Reply(number, 1, "Ann"))
+    report = class_report(room.classroom)["questions"]
+    exits = {
+        "lesson": EndDetour(1),
+        "detour": detour(2),
+        "another lesson": replace(lesson_change(stored, "election", "partition"), keep=True),
+    }
+    stored = restart(stored)
+    send(stored, stored.load(room.id), exits[exit_to])
+    classroom = restart(stored).load(room.id).classroom
+    assert [each.open for each in classroom.questions] == [True, True, *(on for _, on in polls)]
+    rounds = [each["rounds"] for each in class_report(classroom)["questions"]]
+    assert rounds == [each["rounds"] for each in report]
+    assert len(rounds) == 2 + len(polls)
+
+
+def test_lessons_poll_returns_after_a_poll_about_the_detour(stored: StoredRooms) -> None:
+    room = polling_class(stored)
+    which = {"text": "Which?", "choices": ["node1", "node2"], "kind": "nodes"}
+    send(stored, room, detour(1), Ask(which, keep=True), EndDetour(1))
+    assert room.classroom.to_json(False, 0)["question"]["id"] == 1
 
 
 def test_moving_to_the_waiting_lesson_returns_to_it(stored: StoredRooms) -> None:
