@@ -128,7 +128,7 @@ def test_errors_in_a_challenge_are_reported_together() -> None:
     ):
         text = text.replace(old, new)
     errors = load_error(text).errors
-    assert [each.line for each in errors] == [13, 15, 18, 20, 23, 25]
+    assert [each.line for each in errors] == [14, 16, 19, 21, 24, 26]
     assert errors[1].hint == "did you mean `crash`?"
 
 

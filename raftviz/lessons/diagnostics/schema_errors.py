@@ -31,6 +31,10 @@ def schema_error(problem: Problem, schema: Schema, tree: Tree, file: str) -> Les
     typo = typos.find_in_error(found.message)
     if problem.kind == "few":
         typo = typos.find_in_items(problem.value)
+    if problem.kind == "type" and problem.path[-2:-1] == ("choices",):
+        typo = typo or typos.find_in_choice(problem.value)
+    if problem.kind == "unknown" and " " in problem.value and not problem.likely_key():
+        typo = typo or typos.find_unindented(tree.text, line)
     if problem.path in tree.comments:
         typo = typos.comment_typo(tree.comments[problem.path])
     if typo:

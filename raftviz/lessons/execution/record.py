@@ -21,7 +21,7 @@ from raftviz.lessons.format.document import Expect, LessonDocument, StepDocument
 from raftviz.lessons.format.links import escape_links
 from raftviz.lessons.format.schema_parts import GAP
 from raftviz.lessons.model import Lesson, Translation
-from raftviz.lessons.syntax.yaml_writer import dumping
+from raftviz.lessons.syntax.yaml_writer import Block, dumping
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.command_types import Command
 from raftviz.protocols.description import leading_roles
@@ -315,7 +315,7 @@ class _Recorder:
         written: StepDocument = {"title": step.title}
         narration = self._narration(step)
         if narration and step.do:
-            written["say"] = escape_links(narration)
+            written["say"] = Block(escape_links(narration) + "\n")
         if step.do:
             written["do"] = step.do
         expected = self._expect_changes()

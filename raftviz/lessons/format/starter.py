@@ -96,7 +96,8 @@ cluster:
   timing: {latency: [10, 10]}
 challenge:
   kind: make                       # make, break or node
-  say: node1 is the leader. Get **node2** elected instead.
+  say: |
+    node1 is the leader. Get **node2** elected instead.
   setup:                           # runs before the student's first move
     - timeout: node1
     - settle: true
@@ -125,7 +126,8 @@ cluster:
   timing: {latency: [10, 10]}
 challenge:
   kind: make                       # make、break 或 node
-  say: node1 是领导者。请让 **node2** 当选。
+  say: |
+    node1 是领导者。请让 **node2** 当选。
   setup:                           # 在学生的第一步之前运行
     - timeout: node1
     - settle: true
@@ -146,13 +148,17 @@ challenge:
 _STEPS = {
     "step": """\
 - title: A new step
-  say: Explain what happens in this step.
+  say: |
+    Explain what happens in this step.
 """,
     "question": """\
 - title: Counting votes
   ask:
     question: How many votes does a candidate need in a cluster of three?
-    choices: [one, two, three]
+    choices:
+      - one
+      - two
+      - three
     answer: two
     why: Two of three nodes are a majority.
     wrong:
@@ -163,13 +169,17 @@ _STEPS = {
 _STEPS_ZH = {
     "step": """\
 - title: 新的一步
-  say: 说明这一步发生了什么。
+  say: |
+    说明这一步发生了什么。
 """,
     "question": """\
 - title: 计票
   ask:
     question: 在三个节点的集群中，候选人需要几张选票？
-    choices: [一张, 两张, 三张]
+    choices:
+      - 一张
+      - 两张
+      - 三张
     answer: 两张
     why: 三个节点中的两个就是多数。
     wrong:

@@ -15,6 +15,12 @@ from typing import Any
 from raftviz.errors import LessonError, Part
 from raftviz.lessons.syntax.whitespace import structural_lines
 
+#: Keys whose values are free text or lists of it.
+TEXT_KEYS = frozenset(
+    ("title", "summary", "goal", "recap", "try", "say", "question", "why", "document", "paper", "notes", "sources",
+     "text", "hints", "success")
+)  # fmt: skip
+
 #: Look-alike characters, each with its name (`typed.…` in the catalog) and the intended YAML
 #: character.
 _LOOKALIKES: dict[str, tuple[str, str]] = {
@@ -39,6 +45,10 @@ _KEY = re.compile(r"\s*(?:- +)*([A-Za-z][\w-]*)\s*(：|:(?![\s/]|$))")
 _ITEM = re.compile(r"\s*([－–—•·●▪◦]|\*(?=\s+[\w-]+:\s))\s")
 _GLUED_ITEM = re.compile(r"\s*-([A-Za-z][\w-]*):\s")
 _WELL_FORMED = re.compile(r"\s*(?:- |[^\s#'\"][^:]*:(?:\s|$))")
+
+#: A key with a value on its line, and a line that is YAML or a near miss, rather than a sentence.
+_KEY_WITH_VALUE = re.compile(r"(\s*(?:- +)*)(\w+): +[^\s#\[{]")
+_STRUCTURE = re.compile(r"\s*(?:[-#]|\W*[a-z\d][\w-]*['\"]?\s*(?:[:：\[{|>]|$))")
 
 #: Look-alike characters at the start of a value or inside [ ] or { }. Typographic quotes are a
 #: problem only around YAML syntax, or when paired with an ASCII quote.
@@ -133,6 +143,23 @@ def find_in_text(text: str, first: int, last: int) -> Typo | None:
     return None
 
 
+def find_unindented(text: str, last: int) -> Typo | None:
+    """Detect a line of text that is not indented under its key. Return a Typo or None.
+
+    YAML notices it on that line or the next, which is the 1-based line `last`.
+    """
+    lines = [each for each in structural_lines(text.split("\n")[:last]) if each[1].strip()]
+    key, column = None, 0
+    for index, line in lines:
+        if key and len(line) - len(line.lstrip()) > column:
+            continue
+        if key and (index, line) in lines[-2:] and not _STRUCTURE.match(line):
+            return Typo("typed.indent", {"key": key}, _line(index))
+        found = _KEY_WITH_VALUE.match(line)
+        key, column = (found[2], found.end(1)) if found and found[2] in TEXT_KEYS else (None, 0)
+    return None
+
+
 def find_in_error(message: str) -> Typo | None:
     """Detect a missing space or look-alike character in the input that an error message quotes.
 
@@ -150,6 +177,13 @@ def find_in_items(items: Iterable[object]) -> Typo | None:
     """Detect a Chinese comma that merged several YAML list items. Return a Typo or None."""
     matches = (re.search("[，、]", item) for item in items if isinstance(item, str))
     return next((_lookalike_typo(char[0]) for char in matches if char), None)
+
+
+def find_in_choice(choice: object) -> Typo | None:
+    """Detect a colon that turned a question's choice into a mapping. Return a Typo or None."""
+    if isinstance(choice, dict) and len(choice) == 1:
+        return Typo("typed.choice", {"text": next(iter(choice))})
+    return None
 
 
 def find_in_value(written: str, whole: bool) -> Typo | None:

@@ -9,11 +9,7 @@ from raftviz.errors import LessonError
 from raftviz.lessons.syntax import typos
 from raftviz.lessons.syntax.yaml_tree import Path, Tree, plain_scalar
 
-#: Keys whose values are free text or lists of it. The two sets after this one also allow numbers.
-_TEXT_KEYS = frozenset(
-    ("title", "summary", "goal", "recap", "try", "say", "question", "why", "document", "paper", "notes", "sources",
-     "text", "hints", "success")
-)  # fmt: skip
+#: Keys whose values may be text or numbers.
 _DATA_KEYS = frozenset(("key", "value", "expected"))
 _VALUE_KEYS = frozenset(("choices", "answer", *_DATA_KEYS))
 
@@ -34,7 +30,7 @@ def find_warnings(tree: Tree, file: str) -> tuple[LessonError, ...]:
 
 def _find_typos(tree: Tree) -> Iterator[tuple[Path, typos.Typo]]:
     for path, comment in tree.comments.items():
-        if _key(path) in _TEXT_KEYS | _VALUE_KEYS or path[-2:-1] == ("comments",):
+        if _key(path) in typos.TEXT_KEYS | _VALUE_KEYS or path[-2:-1] == ("comments",):
             yield path, typos.comment_typo(comment)
     for path, written in tree.plain.items():
         if "rules" in path and written.startswith("!"):
@@ -55,7 +51,7 @@ def _find_tables(value: object, path: Path = ()) -> Iterator[Path]:
     if isinstance(value, dict | list):
         for key, item in value.items() if isinstance(value, dict) else enumerate(value):
             yield from _find_tables(item, (*path, key))
-    elif isinstance(value, str) and _key(path) in _TEXT_KEYS and _has_table(value):
+    elif isinstance(value, str) and _key(path) in typos.TEXT_KEYS and _has_table(value):
         yield path
 
 

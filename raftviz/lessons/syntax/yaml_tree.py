@@ -55,6 +55,8 @@ _HINTS = (
     ("expected alphabetic or numeric", "yaml.star"),
     ("cannot start any token", "yaml.start"),
 )
+#: The contexts of errors that PyYAML reports where it gave up, which is past the faulty line.
+_UNFINISHED = ("while scanning a simple key", "while scanning a quoted scalar")
 
 
 @dataclass(frozen=True, slots=True)
@@ -166,9 +168,10 @@ def _from_composer(error: yaml.composer.ComposerError, file: str) -> LessonError
 
 def _from_yaml(error: yaml.MarkedYAMLError, text: str, file: str) -> LessonError:
     line, context_mark = _line_of(error), error.context_mark
-    typo = typos.find_in_text(
-        text, min(context_mark.line + 1, line) if context_mark else line, line
-    )
+    first = min(context_mark.line + 1, line) if context_mark else line
+    if error.context in _UNFINISHED:
+        line = first
+    typo = typos.find_unindented(text, line) or typos.find_in_text(text, first, _line_of(error))
     if typo:
         return typo.error(file, line)
     problem = error.problem or "?"

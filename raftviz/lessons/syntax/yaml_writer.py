@@ -15,6 +15,10 @@ _EVENTS_PER_SLICE = 200
 _MAX_FLOW_TEXT = 60
 
 
+class Block(str):
+    """Text to write as a literal block, in which an author can type any punctuation."""
+
+
 def dumping(document: object, prose: bool = False) -> Generator[None, None, str]:
     """Return JSON-compatible data as YAML without anchors, yielding regularly.
 
@@ -56,7 +60,7 @@ def _events(value: object, dumper: yaml.SafeDumper, prose: bool) -> Iterator[yam
         if isinstance(value, str):
             # Unlike PyYAML, the lesson parser reads 1e3 and 09 as numbers.
             plain = plain and isinstance(plain_scalar(value), str)
-            block = "|" if prose and "\n" in value else None
+            block = "|" if isinstance(value, Block) or (prose and "\n" in value) else None
         yield yaml.ScalarEvent(None, node.tag, (plain, quoted), node.value, style=block)
 
 
