@@ -1,4 +1,4 @@
-/** The Share popover: three links, each with a description and a copy button. */
+/** The Share popover: a way to Export, and three links, each with a description and a copy button. */
 
 import { createButton, hide, html } from '../lib/dom.js';
 import { messageOf } from '../lib/error_text.js';
@@ -44,9 +44,8 @@ export function createShare({ model, ask, draft, openExport, teach }) {
   const run = createCopyRow('run', t('share.run'));
   const file = html('button', { type: 'button', text: t('share.run.file'), hidden: true });
   run.root.append(file);
-  const more = html('button', {
+  const exportButton = html('button', {
     type: 'button',
-    class: 'quiet',
     text: t('share.more'),
     onclick: () => {
       root.hidePopover();
@@ -64,11 +63,14 @@ export function createShare({ model, ask, draft, openExport, teach }) {
   });
   root.append(
     html('h2', { class: 'visually-hidden', id: 'share-title', text: t('header.share') }),
-    html('div', { class: 'share-actions wrap-row' }, [teachButton, ...(draft ? createDraftActions(draft) : [])]),
+    html('div', { class: 'share-actions wrap-row' }, [
+      exportButton,
+      teachButton,
+      ...(draft ? createDraftActions(draft) : []),
+    ]),
     live.root,
     moment.root,
     run.root,
-    more,
   );
   document.body.append(root);
 
@@ -162,7 +164,7 @@ export function createShare({ model, ask, draft, openExport, teach }) {
       void fillMoment(now, target);
       void fillRun(now);
       root.showPopover();
-      /** @type {HTMLElement} */ (root.querySelector('.share-line:not([hidden]) > button') ?? more).focus();
+      /** @type {HTMLElement} */ (root.querySelector('.share-line:not([hidden]) > button') ?? exportButton).focus();
       root.addEventListener(
         'toggle',
         () => {

@@ -51,6 +51,11 @@ export function createHeader(root, dispatch) {
     });
   const teach = dialogButton('teach-button', t('teach.button'), t('teach.button.hint'), { type: 'teach' });
   const share = dialogButton('share-button', t('header.share'), t('header.share.hint'), { type: 'share' });
+  const present = createButton(t('talk.present'), () => dispatch({ type: 'slides' }), {
+    id: 'present-button',
+    class: 'plain wide-only',
+    hidden: true,
+  });
   const inspect = createButton(t('inspect.title'), () => dispatch({ type: 'inspect' }), {
     class: 'plain phone-only inspect-button',
     'aria-controls': 'tabs',
@@ -93,7 +98,7 @@ export function createHeader(root, dispatch) {
     title,
     clusterButton,
     number,
-    html('div', { class: 'header-actions row' }, [isSite() ? null : connection, teach, share, inspect, more]),
+    html('div', { class: 'header-actions row' }, [isSite() ? null : connection, present, teach, share, inspect, more]),
   );
 
   restoreProjectorMode();
@@ -169,6 +174,7 @@ export function createHeader(root, dispatch) {
       hide(inspect, inClass);
       // A site's room opens late, and the button would then shift the header.
       hide(share, !(model.room || (isSite() && model.last > 0)) || recorded || inClass);
+      hide(present, share.hidden || model.role === 'viewer' || sectionOf(model) !== 'sandbox');
       hide(teach, !canTeach(model));
       attr(inspect, 'aria-expanded', String(model.inspect));
       const changed =
