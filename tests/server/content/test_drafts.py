@@ -71,7 +71,7 @@ def test_solution_of_a_draft_challenge_is_checked(server: Server, lang: str) -> 
     assert (result["challenge"], result["warnings"]) == ({"ok": True, "moves": 1}, [])
     result = post_draft(server, text.replace("- timeout: node2", "- timeout: node3")).json()
     assert result["challenge"]["ok"] is False
-    assert [each["line"] for each in result["warnings"]] == [19]
+    assert [each["line"] for each in result["warnings"]] == [20]
 
 
 @pytest.mark.integration
