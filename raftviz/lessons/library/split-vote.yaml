@@ -284,7 +284,8 @@ steps:
       prevent split votes. It makes them rare and resolves them quickly.
 
       The authors measured this. With just 5 ms of randomness, the median time from a crash to a new leader was 287 ms.
-      With 50 ms, the slowest of 1,000 trials took 513 ms.
+      With 50 ms, the slowest of 1,000 trials took 513 ms. These figures depend on how the spread of the timeouts compares
+      with the network's latency: a slower network needs a wider spread.
     sources: ["Raft §5.2, §9.3"]
     do:
       - advance: 24
@@ -298,7 +299,7 @@ steps:
       node4: {state: follower, term: 3, votedFor: 2, leader: node2, log: []}
     notes: |
       The experiment used five nodes and a minimum timeout of 150 ms. The times run from the crash to the next leader's
-      election, so they include the timeout itself.
+      election, so they include the timeout itself. At raftviz's default latency, a spread of 5 ms takes seconds.
     seconds: 35
 
 recap: |
