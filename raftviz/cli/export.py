@@ -10,10 +10,16 @@ from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import add_output
 from raftviz.cli.saved_session import errors_in_file, read_session
-from raftviz.errors import SessionError
+from raftviz.errors import Error, SessionError
 from raftviz.i18n.console import console_text
 from raftviz.i18n.locale import system_language
 from raftviz.utils import files
+
+_MEDIA_EXTENSIONS = (
+    *(".apng", ".avif", ".bmp", ".eps", ".gif", ".heic", ".ico", ".jpeg", ".jpg", ".png", ".svg"),
+    *(".svgz", ".tif", ".tiff", ".webp"),
+    *(".avi", ".flv", ".m4v", ".mkv", ".mov", ".mp4", ".mpeg", ".mpg", ".ogv", ".webm", ".wmv"),
+)
 
 
 def configure(export: argparse.ArgumentParser) -> None:
@@ -57,7 +63,14 @@ def page(source: str, lang: str, step: int | None = None) -> tuple[str, str]:
     return offline.lesson_page(lesson, lang, step), lesson.id
 
 
+def check_page_name(path: str | None) -> None:
+    """Raise Error if the file name for an offline page is that of an image or a video."""
+    if path and path.lower().endswith(_MEDIA_EXTENSIONS):
+        raise Error(kind="export.media", where=path)
+
+
 def _export(arguments: argparse.Namespace) -> int:
+    check_page_name(arguments.output)
     html, name = page(arguments.what, output_language(arguments), arguments.step)
     path = arguments.output or f"{name}.html"
     size = write_page(path, html, arguments.force)

@@ -66,6 +66,7 @@ def _import(arguments: argparse.Namespace) -> int:
 
     lang, names = output_language(arguments), list(dict.fromkeys(arguments.files))
     path, page = arguments.output or _default_output(names), arguments.page
+    export.check_page_name(page)
     _check_outputs(names, [path, page] if page else [path])
     files.check_overwrite(path, arguments.force, _is_imported)
     first_index = None if arguments.first_index is None else int(arguments.first_index)

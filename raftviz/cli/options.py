@@ -15,6 +15,9 @@ Subparsers: TypeAlias = "argparse._SubParsersAction[argparse.ArgumentParser]"
 FORMAT_ALIASES = {"told": "narration", "document": "state-lines"}
 """Older names that `--format` accepts, with the format that each one selects."""
 
+PROSE_FORMATS = ("narration", "story")
+"""The formats for people to read, which follow the system's language and encoding."""
+
 DEFAULT_MAX_EVENTS = 1_000_000
 """Default limit on the events in a replayed session, which `--max-events` overrides."""
 

@@ -6,26 +6,28 @@ import re
 import textwrap
 import unicodedata
 from collections.abc import Iterator, Sequence
+from typing import TYPE_CHECKING
 
 from raftviz import narrate
 from raftviz.cli.side_by_side import ProtocolRun, protocol_name, runs_by_protocol
-from raftviz.diagnosis.answers import WaitAnswer
 from raftviz.engine.core.events import Event
 from raftviz.lessons import Ask, Prediction, Run, StepResult
 from raftviz.lessons.format import template
 from raftviz.narrate.formatting import clip, format_rules
-from raftviz.narrate.waits import describe_advice
 from raftviz.protocols import event_data as ev
 from raftviz.simulation import Simulation
+from raftviz.simulation.wait_text import explain_wait
 from raftviz.variants import Skipped
+
+if TYPE_CHECKING:
+    from raftviz.story import StoryMoment
 
 WIDTH = 88
 
 
 def print_run(run: Run, lang: str) -> None:
     """Print a lesson run as plain text, with each step's explanation, events and state."""
-    lesson = run.lesson
-    print(f"{lesson.title}\n{'=' * display_width(lesson.title)}\n{lesson.summary}")
+    _print_title(run)
     runs = runs_by_protocol(run)
     for protocol_run in runs:
         if len(runs) > 1:
@@ -34,12 +36,52 @@ def print_run(run: Run, lang: str) -> None:
         _print_steps(protocol_run, lang)
 
 
+def _print_title(run: Run) -> None:
+    lesson = run.lesson
+    print(f"{lesson.title}\n{'=' * display_width(lesson.title)}\n{lesson.summary}")
+
+
+def print_lesson_story(run: Run, lang: str) -> None:
+    """Print a lesson's moments under the titles of their steps. Omit the steps that have none."""
+    _print_title(run)
+    _print_changed_rules(run.simulation, lang)
+    teller = run.simulation.teller()
+    for step in run.steps:
+        if moments := teller.read(step.end_seq):
+            _print_step_title(step)
+            _print_moments(moments, lang)
+
+
+def print_story(simulation: Simulation, lang: str) -> None:
+    """Print a run's moments, with virtual times in milliseconds."""
+    _print_changed_rules(simulation, lang)
+    _print_moments(simulation.story(), lang)
+
+
+def _print_moments(moments: Sequence[StoryMoment], lang: str) -> None:
+    for moment in moments:
+        time = _time_column(moment.time)
+        print(_fill(time + moment.localize(lang), WIDTH + 12, "", " " * len(time)))
+
+
+def _time_column(microseconds: int) -> str:
+    return f"{microseconds / 1000:>9.1f} ms  "
+
+
+def _print_step_title(step: StepResult) -> None:
+    print(f"\n{step.index + 1}. {step.title}".rstrip())
+
+
+def _print_changed_rules(simulation: Simulation, lang: str) -> None:
+    if label := changed_rules_label(simulation, lang):
+        print(_wrapped(label))
+
+
 def _print_steps(protocol_run: ProtocolRun, lang: str) -> None:
     run = protocol_run.run
-    if label := changed_rules_label(run.simulation, lang):
-        print(_wrapped(label))
+    _print_changed_rules(run.simulation, lang)
     for step, skipped in zip(run.steps, protocol_run.skipped, strict=True):
-        print(f"\n{step.index + 1}. {step.title}".rstrip())
+        _print_step_title(step)
         _print_markdown(step.say)
         if step.differs:
             _print_markdown(lesson_text("document", lang, text=step.differs.document))
@@ -101,7 +143,7 @@ def narrated_events(
     for event in events[start:end]:
         sentence = narrate.describe_event(event, lambda seq: events[seq - 1])
         if sentence is not None:
-            yield f"{event.time / 1000:>9.1f} ms  ", sentence, event
+            yield _time_column(event.time), sentence, event
 
 
 def still_waiting(run: Run, step: StepResult, lang: str) -> Iterator[str]:
@@ -120,16 +162,6 @@ def _blocked_reasons(simulation: Simulation, seq: int, lang: str) -> Iterator[st
     for answer in simulation.waiting(seq):
         if answer.about[0] in ("client", "members") and not answer.passes:
             yield explain_wait(answer, lang, prefix=simulation.description.phrase_prefix)
-
-
-def explain_wait(answer: WaitAnswer, lang: str, *, prefix: str = "") -> str:
-    """Return text that explains why something is waiting and what would end the wait."""
-    ends = describe_advice(
-        *answer.advice, only_repairs=answer.only_repairs, proposes=answer.proposes, prefix=prefix
-    )
-    why = narrate.describe_wait(answer.reason.said)
-    both = narrate.sentence("help.sentences", a=why, b=ends) if ends else why
-    return narrate.text(both, lang)
 
 
 def _print_questions(step: StepResult, lang: str) -> None:

@@ -9,8 +9,8 @@ from collections.abc import Callable
 from raftviz.cli.data_output import print_document, print_events, print_trace
 from raftviz.cli.exit_codes import FAILED, OK
 from raftviz.cli.language import add_lang, diagnostic_language, output_language
-from raftviz.cli.options import FORMAT_ALIASES, add_max_events
-from raftviz.cli.plain_output import print_narration
+from raftviz.cli.options import FORMAT_ALIASES, PROSE_FORMATS, add_max_events
+from raftviz.cli.plain_output import print_narration, print_story
 from raftviz.cli.saved_session import errors_in_file, open_session
 from raftviz.i18n.console import console_text
 from raftviz.simulation import Simulation
@@ -21,6 +21,7 @@ FORMATS: dict[str, Callable[[Simulation, str], None]] = {
     "state-lines": print_document,
     "events": print_events,
     "trace": print_trace,
+    "story": print_story,
 }
 
 
@@ -46,11 +47,11 @@ def configure(replay: argparse.ArgumentParser) -> None:
 def _replay(arguments: argparse.Namespace) -> int:
     """Replay a saved session, print one branch, and return FAILED if the replay diverged."""
     output_format = FORMAT_ALIASES.get(arguments.format, arguments.format)
-    lang = output_language(arguments, human_readable=output_format == "narration")
+    lang = output_language(arguments, human_readable=output_format in PROSE_FORMATS)
     loaded = open_session(arguments.file, diagnostic_language(arguments), arguments.max_events)
     with errors_in_file(arguments.file):
         line = loaded.line(arguments.branch)
-    if output_format != "narration":
+    if output_format not in PROSE_FORMATS:
         files.use_utf8_stdout()
     FORMATS[output_format](line.simulation, lang)
     for branch in loaded.differs:

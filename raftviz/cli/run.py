@@ -11,13 +11,13 @@ from raftviz.cli import export, plain_output
 from raftviz.cli.data_output import print_events, print_trace
 from raftviz.cli.exit_codes import FAILED, OK
 from raftviz.cli.language import add_lang, diagnostic_language, output_language
-from raftviz.cli.options import FORMAT_ALIASES
+from raftviz.cli.options import FORMAT_ALIASES, PROSE_FORMATS
 from raftviz.cli.side_by_side import other_protocols, protocol_name
 from raftviz.i18n.console import console_text
 from raftviz.lessons import Run
 from raftviz.utils import files
 
-FORMAT_NAMES = ("narration", "state-lines", "events", "states", "trace", "session", "html")
+FORMAT_NAMES = ("narration", "state-lines", "events", "states", "trace", "session", "html", "story")
 
 
 def configure(run: argparse.ArgumentParser) -> None:
@@ -27,11 +27,11 @@ def configure(run: argparse.ArgumentParser) -> None:
         "--format",
         choices=(*FORMAT_NAMES, *FORMAT_ALIASES),
         default="narration",
-        help="narration: a readable account of the run; state-lines: only the node states after "
-        "each step; events, states, trace: JSON Lines (trace uses the action names from "
-        "raft.tla); session: a file for the browser or the replay command; html: a page that "
-        "works offline. told and document are aliases for narration and state-lines (default: "
-        "narration)",
+        help="narration: a readable account of the run; story: only its key moments; "
+        "state-lines: only the node states after each step; events, states, trace: JSON Lines "
+        "(trace uses the action names from raft.tla); session: a file for the browser or the "
+        "replay command; html: a page that works offline. told and document are aliases for "
+        "narration and state-lines (default: narration)",
     )
     add_lang(run)
     run.add_argument(
@@ -43,14 +43,15 @@ def configure(run: argparse.ArgumentParser) -> None:
 
 def _run(arguments: argparse.Namespace) -> int:
     output_format = FORMAT_ALIASES.get(arguments.format, arguments.format)
-    lang = output_language(arguments, human_readable=output_format in ("narration", "html"))
-    if output_format != "narration":
+    lang = output_language(arguments, human_readable=output_format in (*PROSE_FORMATS, "html"))
+    if output_format not in PROSE_FORMATS:
         files.use_utf8_stdout()
     if output_format == "html":
         print(export.page(arguments.lesson, lang)[0])
         return OK
     show = {
         "narration": _print_in_color if _use_color(arguments.color) else plain_output.print_run,
+        "story": plain_output.print_lesson_story,
         "state-lines": _print_state_lines,
         "events": lambda run, lang: print_events(run.simulation, lang),
         "states": _print_states,

@@ -11,11 +11,9 @@ from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import add_max_events
 from raftviz.cli.saved_session import open_session
-from raftviz.diagnosis.answers import WaitAnswer
-from raftviz.engine.changes import View
 from raftviz.errors import Error
-from raftviz.narrate.waits import describe_verdict
 from raftviz.simulation import Simulation
+from raftviz.simulation.wait_text import explain, wait_heading
 
 
 def configure(why: argparse.ArgumentParser) -> None:
@@ -45,7 +43,7 @@ def _why(arguments: argparse.Namespace) -> int:
         view = simulation.view() if seq is None else simulation.view_at(seq)
         for answer in answers:
             if answer.main or (everything and answer.about[0] != "link"):
-                print(_heading(answer, lang))
+                print(wait_heading(answer, lang))
                 plain_output.print_paragraph(
                     explain(simulation, answer, view, lang),
                     narrate.wait_sources(
@@ -53,17 +51,6 @@ def _why(arguments: argparse.Namespace) -> int:
                     ),
                 )
     return OK
-
-
-def explain(simulation: Simulation, answer: WaitAnswer, view: View, lang: str) -> str:
-    """Return the paragraph for a wait in the state `view`, starting with its verdict, if any."""
-    prefix = simulation.description.phrase_prefix
-    reasons = plain_output.explain_wait(answer, lang, prefix=prefix)
-    if answer.verdict is None:
-        return reasons
-    log = view["nodes"][str(answer.about[1])]["log"]
-    verdict = describe_verdict(answer.about, answer.verdict, log, prefix=prefix)
-    return narrate.text(narrate.sentence("help.sentences", a=verdict, b=reasons), lang)
 
 
 def _moments(arguments: argparse.Namespace) -> Iterator[tuple[str, Simulation, int | None]]:
@@ -95,8 +82,3 @@ def _moments(arguments: argparse.Namespace) -> Iterator[tuple[str, Simulation, i
         steps = steps[arguments.step - 1 : arguments.step]
     for step in steps:
         yield f"{step.index + 1}. {step.title}", run.simulation, step.end_seq
-
-
-def _heading(answer: WaitAnswer, lang: str) -> str:
-    topic = narrate.describe_topic(answer.about)
-    return str(answer.about[1]) if topic is None else narrate.text(topic, lang)

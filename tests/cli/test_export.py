@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from raftviz import lessons
+from raftviz import Error, lessons
 from raftviz.cli import main
 from raftviz.server.room.diagnosis import serialize_wait
 from raftviz.session import Moment, SavedBranch, Session, dumps
@@ -147,3 +147,19 @@ def test_invalid_export_is_rejected_without_writing_a_file(
     error = capsys.readouterr().err
     assert expected in error and error.count("\n") == 1
     assert not list(Path().glob("*.html"))
+
+
+@pytest.mark.parametrize("name", ["p.gif", "p.svg", "P.PNG", "p.webm", "p.mp4"])
+@pytest.mark.parametrize("command", [["export", "partition", "-o"], ["import", "x.log", "--page"]])
+def test_a_page_cannot_be_named_like_an_image_or_a_video(
+    command: list[str], name: str, capsys: Capture
+) -> None:
+    assert main([*command, name, "--force"]) == 2
+    assert str(Error(kind="export.media", where=name)) in capsys.readouterr().err
+    assert list(Path().iterdir()) == []
+
+
+def test_a_page_can_have_any_other_extension() -> None:
+    Path("sly.yaml").write_text(LESSON, "utf-8")
+    assert main(["export", "sly.yaml", "-o", "p.png.txt"]) == 0
+    assert recorded(Path("p.png.txt").read_text("utf-8"))

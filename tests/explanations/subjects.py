@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import re
 
-from raftviz.cli.why import explain
 from raftviz.narrate import languages
 from raftviz.simulation import Simulation
+from raftviz.simulation.wait_text import explain
 
 
 def unnamed_verdicts(sim: Simulation) -> list[str]:

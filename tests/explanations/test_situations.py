@@ -9,11 +9,11 @@ from itertools import combinations, groupby
 import pytest
 
 from raftviz import Simulation
-from raftviz.cli.plain_output import explain_wait
 from raftviz.narrate import catalog, describe_resolution, text
 from raftviz.protocols.waits import Reason, phrase
 from raftviz.server.room.diagnosis import serialize_wait
 from raftviz.simulation import PROTOCOLS
+from raftviz.simulation.wait_text import explain_wait
 from tests.diagnosis.waits import SETTLE, run
 from tests.explanations.facts import Facts
 from tests.explanations.oracle import check_resolutions, check_situation

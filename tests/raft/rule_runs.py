@@ -8,7 +8,6 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from raftviz import Simulation, narrate
-from raftviz.cli.plain_output import explain_wait
 from raftviz.drawing import svg
 from raftviz.errors import CommandError, LimitError
 from raftviz.protocols.base import SetTimer
@@ -16,6 +15,7 @@ from raftviz.raft.messages import AppendEntriesReply
 from raftviz.raft.rulebook import COMMON_NAMES, RULES
 from raftviz.raft.types import Role
 from raftviz.server.wire.serialize import encode_event
+from raftviz.simulation.wait_text import explain_wait
 from tests.raft.lab import Lab
 
 EQUIVALENT = {

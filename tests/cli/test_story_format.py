@@ -1,0 +1,54 @@
+"""`--format story` prints a run's moments."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from raftviz import lessons, session
+from raftviz.cli import main
+
+FAILING = """
+id: failing
+title: Failing
+summary: Nobody leads yet.
+level: beginner
+cluster: {nodes: 3}
+steps:
+  - {title: One, do: [{timeout: node1}], expect: {leader: node2}}
+"""
+
+
+@pytest.mark.parametrize("command", ["run", "replay"])
+@pytest.mark.parametrize(
+    ("system", "options", "lang"),
+    [("C", [], "en"), ("C", ["--lang", "zh"], "zh"), ("zh_CN.UTF-8", [], "zh")],
+)
+def test_story_has_each_moment_once_and_in_order(
+    command: str,
+    system: str,
+    options: list[str],
+    lang: str,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    monkeypatch.setenv("LC_ALL", system)
+    simulation = lessons.run(lessons.find("partition")).simulation
+    saved = tmp_path / "saved.json"
+    saved.write_text(session.dumps(session.Session.of(simulation)), "utf-8")
+    source = "partition" if command == "run" else str(saved)
+    assert main([command, source, "--format", "story", *options]) == 0
+    printed = capsys.readouterr().out
+    assert printed.count(" ms  ") == len(simulation.story())
+    rest = "".join(printed.split())
+    for moment in simulation.story():
+        _, found, rest = rest.partition("".join(moment.localize(lang).split()))
+        assert found, moment.text
+
+
+def test_story_of_a_failing_lesson_exits_with_1(tmp_path: Path) -> None:
+    lesson = tmp_path / "failing.yaml"
+    lesson.write_text(FAILING, "utf-8")
+    assert main(["run", str(lesson), "--format", "story"]) == 1
