@@ -11,6 +11,7 @@ from raftviz.lessons.syntax.yaml_tree import Path, Tree
 from raftviz.protocols.command_types import Command
 from raftviz.simulation import DEFAULT_PROTOCOL, Simulation, require_known_protocol
 from raftviz.simulation.inputs import LessonConfig
+from raftviz.simulation.queries import Displayable
 
 
 @dataclass(frozen=True, slots=True)
@@ -196,7 +197,7 @@ class Translation:
 
 
 @dataclass(frozen=True, slots=True)
-class Lesson:
+class Lesson(Displayable):
     """A loaded and validated lesson.
 
     - `cluster`: keyword arguments for `Simulation`.
@@ -357,7 +358,7 @@ class StepResult:
 
 
 @dataclass(frozen=True, slots=True)
-class Run:
+class Run(Displayable):
     """The result of running a lesson to its end or to its first error."""
 
     lesson: Lesson

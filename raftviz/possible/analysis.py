@@ -17,6 +17,7 @@ from raftviz.protocols.base import NodeId
 from raftviz.protocols.given import guess_terms
 from raftviz.raft.reachability import find_strict_impossibility
 from raftviz.simulation import Simulation
+from raftviz.simulation.queries import Displayable
 from raftviz.validation import match_name
 
 MIN_ROWS = 3
@@ -53,7 +54,7 @@ COMPARED = {"raft": (GridSize(5, 3, logs_only=True), GridSize(3, 2)), "paxos": (
 
 
 @dataclass(frozen=True, slots=True)
-class Analysis:
+class Analysis(Displayable):
     """The result of `analyze`. Exactly one of `error` and `simulation` is None."""
 
     given: Given

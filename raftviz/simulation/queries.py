@@ -48,6 +48,47 @@ _SLOT = integer(1)
 __all__ = ["Outlook", "SimulationQueries"]
 
 
+class Displayable:
+    """A result that IPython shows as a short narration, which is only written on demand."""
+
+    __slots__ = ()
+
+    def _repr_mimebundle_(self, **_options: object) -> dict[str, str]:
+        from raftviz.notebook.displays import display
+
+        return display(self)
+
+    def _repr_pretty_(self, printer: Any, _is_cycle: bool) -> None:
+        """Print the text display. IPython ignores the one in the bundle for a list or a tuple."""
+        printer.text(self._repr_mimebundle_()["text/plain"])
+
+
+class CausedEvents(Displayable, list[Event]):
+    """The events of one command. Copies and pickles are plain lists, without the simulation."""
+
+    __slots__ = ("simulation",)
+    simulation: SimulationQueries
+
+    def __reduce__(self) -> tuple[object, ...]:
+        return list, (list(self),)
+
+
+class Story(Displayable, list["StoryMoment"]):
+    """A run's moments."""
+
+    __slots__ = ()
+
+
+class Waits(Displayable, tuple[WaitAnswer, ...]):
+    """The waits after event `seq`. Copies and pickles are plain tuples, without the simulation."""
+
+    simulation: SimulationQueries
+    seq: int
+
+    def __reduce__(self) -> tuple[object, ...]:
+        return tuple, (tuple(self),)
+
+
 class SimulationQueries:
     """The read-only methods of `Simulation`. Times are in microseconds of virtual time."""
 
@@ -114,7 +155,7 @@ class SimulationQueries:
 
     def story(self) -> list[StoryMoment]:
         """Return the run's moments: the points at which a teacher would speak, with their text."""
-        return self.teller().read(len(self._events))
+        return Story(self.teller().read(len(self._events)))
 
     def teller(self, start: int = 0) -> Teller:
         """Return a reader of the moments after event `start`. It is not a public interface."""
@@ -295,7 +336,9 @@ class SimulationQueries:
         Each diagnosis states what is blocked, why, and what would unblock it. Raise CommandError if
         there is no such event.
         """
-        return tuple(self.iter_waiting(at))
+        waits = Waits(self.iter_waiting(at))
+        waits.simulation, waits.seq = self, len(self._events) if at is None else at
+        return waits
 
     def iter_waiting(self, at: int | None = None) -> Iterator[WaitAnswer]:
         """Yield explanations of what is blocked after event `at`, as `waiting` returns them.

@@ -43,7 +43,7 @@ from raftviz.protocols.description import Description, Timing
 from raftviz.protocols.rules import Rules
 from raftviz.raft.reachability import OMITTED_VOTES
 from raftviz.simulation.inputs import ClusterConfig
-from raftviz.simulation.queries import SimulationQueries
+from raftviz.simulation.queries import CausedEvents, SimulationQueries
 from raftviz.simulation.supported import PROTOCOLS, require_known_protocol
 from raftviz.utils.coerce import to_builtin
 from raftviz.utils.generators import finish, yielding
@@ -329,7 +329,12 @@ class Simulation(SimulationQueries):
 
         Raise `raftviz.Error` if the command fails. The simulation is then unchanged.
         """
-        return finish(self.doing(command, stop))
+        return self._displayable(finish(self.doing(command, stop)))
+
+    def _displayable(self, events: list[Event]) -> CausedEvents:
+        caused = CausedEvents(events)
+        caused.simulation = self
+        return caused
 
     def doing(
         self, command: Mapping[str, object] | str, stop: int | None = None
@@ -394,7 +399,7 @@ class Simulation(SimulationQueries):
         Raise LimitError if this would cause more than `max_events` events. The simulation is then
         unchanged.
         """
-        return finish(self.running_to(time_us, max_events, stop))
+        return self._displayable(finish(self.running_to(time_us, max_events, stop)))
 
     def running_to(
         self, time_us: int, max_events: int | None = None, stop: int | None = None
