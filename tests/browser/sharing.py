@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 from playwright.sync_api import Locator, Page, expect
@@ -28,6 +29,24 @@ def save(sheet: Locator, kind: str, folder: Path) -> Path:
     download.value.save_as(file)
     expect(sheet.get_by_role("status")).to_contain_text(file.name)
     return file
+
+
+def handout_dialog(page: Page) -> Locator:
+    """Return the Handout dialog once its pages are drawn."""
+    found = page.get_by_role("dialog", name="Handout")
+    expect(found.get_by_role("button", name="Print or save as PDF")).to_be_enabled()
+    return found
+
+
+def open_handout(room: Room) -> Locator:
+    dialog(room).get_by_role("button", name="Handout").click()
+    return handout_dialog(room.page)
+
+
+def printed_pages(page: Page, paper: str) -> list[tuple[float, float]]:
+    """Print to a PDF, and return the width and height of each of its pages."""
+    boxes = re.findall(rb"/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]", page.pdf(format=paper))
+    return [(float(width), float(height)) for width, height in boxes]
 
 
 SAMPLES = ROOT / "tests" / "fixtures" / "links"

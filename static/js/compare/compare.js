@@ -8,9 +8,8 @@ import { t } from '../lib/i18n.js';
 import { hasLog } from '../lib/protocol.js';
 import { wallNow } from '../store/clock.js';
 import { createDifferences, turningPoints } from '../store/differences.js';
-import { violationAt } from '../store/violations.js';
-import { modelAt } from '../export/model_at.js';
 import { createChooser } from './chooser.js';
+import { modelOfOtherRun } from './other_model.js';
 import { changesUpTo, createAligner, fetchMore, fetchOtherRun, hasPendingEvents, isBehind } from './other_run.js';
 import { RETRY_DELAY, createPollThrottle } from './pace.js';
 import {
@@ -218,26 +217,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
   function otherModel(now) {
     if (!other) return now;
     if (cachedModel?.of === now && cachedModel.other === other) return cachedModel.there;
-    const spot = aligner(journal(), other, now).toB(now);
-    const { events, first, last, event, roles } = other.journal;
-    const protocol = parseProtocolTarget(other.what) ?? now.protocol;
-    // Each stage hides what its own protocol lacks.
-    const hidden = [...now.screen.hidden.filter((each) => !now.protocol.lacks.includes(each)), ...protocol.lacks];
-    const there = {
-      ...modelAt(now, other.journal, spot.p, spot.seq),
-      protocol,
-      screen: hidden.join() === now.screen.hidden.join() ? now.screen : { ...now.screen, hidden },
-      events,
-      first,
-      last: last(),
-      event,
-      roles,
-      violation: violationAt(other.journal, spot.seq),
-      lesson: null,
-      step: -1,
-      besideStep: now.lesson?.steps[now.step],
-      playing: now.playing,
-    };
+    const there = modelOfOtherRun(now, other, aligner(journal(), other, now).toB(now));
     cachedModel = { of: now, other, there };
     return there;
   }

@@ -13,6 +13,7 @@ import { lazyParts } from '../lib/idle.js';
  * @property {() => import('../store/journal.js').Journal} journal Returns the journal of the displayed branch.
  * @property {() => string[]} lines Returns the cluster state as lines of text.
  * @property {(name: 'save'|'record'|'detour'|'variant'|'resync'|'earlier', request: Record<string, any>) => Promise<any>} ask
+ * @property {() => Promise<void>} loadNarration Resolves once the model can put events into words.
  * @property {import('../store/model.js').UiState} uiState
  * @property {string} [draft] The source of the draft or published lesson from which the page opened its room.
  * @property {() => void} changed Requests a redraw.
@@ -27,14 +28,15 @@ import { lazyParts } from '../lib/idle.js';
  */
 export function createDialogs(source, dispatch, store) {
   const { uiState, changed } = source;
-  const lazy = lazyParts(errorReporter(uiState, changed));
+  const report = errorReporter(uiState, changed);
+  const lazy = lazyParts(report);
 
   /** Returns the other run of the comparison, for export and printing. */
   const comparedRun = () => comparison.get()?.comparedRun() ?? null;
 
   const exportDialog = lazy(
     () => import('../export/dialog.js'),
-    ({ createExportDialog }) => createExportDialog({ ...source, print, comparedRun }),
+    ({ createExportDialog }) => createExportDialog({ ...source, print, handout, comparedRun }),
   );
   const sharePanel = lazy(
     () => Promise.all([import('../export/share.js'), import('../publish/linked_lesson.js')]),
@@ -60,8 +62,10 @@ export function createDialogs(source, dispatch, store) {
   );
   const printer = lazy(
     () => import('../export/print.js'),
-    ({ createPrint }) => createPrint({ ...source, comparedRun }),
+    ({ createPrint }) => createPrint({ ...source, comparedRun, handoutSheet: () => handoutDialog?.sheet() ?? null }),
   );
+  /** Few pages need it, so it is not prefetched. @type {import('../handout/dialog.js').Handout|undefined} */
+  let handoutDialog;
 
   /** The latest request made while a preview was shown without its room. @type {(() => void)|null} */
   let deferred = null;
@@ -85,6 +89,15 @@ export function createDialogs(source, dispatch, store) {
     inRoom(() => printer.use((part) => part.print()));
   }
 
+  function handout() {
+    // The printer also serves the browser's own print command.
+    const show = async (/** @type {{print: () => void}} */ { print: printPage }) => {
+      const { createHandout } = await import('../handout/dialog.js');
+      (handoutDialog ??= createHandout({ ...source, print: printPage })).show();
+    };
+    inRoom(() => printer.use((part) => void show(part).catch(report)));
+  }
+
   function tour() {
     tourCard.use((card) => card.show(store.lesson() ? 'lesson' : 'sandbox'));
   }
@@ -104,6 +117,7 @@ export function createDialogs(source, dispatch, store) {
 
   return {
     compareWith,
+    handout,
     /** @param {string|null|undefined} target See `comparisonToRestore`. */
     beginComparing(target) {
       if (target !== undefined) lessonComparison.begin(target);

@@ -5,9 +5,7 @@
 
 import { messageOf } from '../lib/error_text.js';
 import { t } from '../lib/i18n.js';
-
-/** The maximum number of events fetched automatically for one seek. The "Earlier" button goes further back. */
-const MAX_FETCHED_EVENTS = 200_000;
+import { MAX_FETCHED_EVENTS } from '../store/journal.js';
 
 /**
  * Seeks to the state after an event, fetching earlier events if necessary. Stops if the user navigates in the meantime.

@@ -8,15 +8,16 @@ import { language, t } from '../lib/i18n.js';
 import { fastForwardLegs } from '../store/pace.js';
 import { revealLimit } from '../views/parts/reveal_limit.js';
 import { bothRuns } from './compared_run.js';
-import { createFigureRenderer, describeFigure, drawSideBySide } from './figure.js';
+import { createFigureRenderer, describeFigure, drawFigure, drawSideBySide } from './figure.js';
 import { FRAMES_PER_SECOND, LAST_FRAME_DURATION, MAX_FRAMES, encodeGif, frameCount, frameAt } from './video.js';
 import { videoRate } from './video_speed.js';
 import { actionSpan } from './action_span.js';
-import { freezeRun, videoWindow, modelAt, toPresentationTime, stepSpan, trimEmptyEnd } from './model_at.js';
+import { freezeRun, videoWindow, modelAt, toPresentationTime, stepSpan, trimEmptyEnd, wholeSpan } from './model_at.js';
 import { CLIP_SECONDS, chosen, isFigure, isVideo } from './options.js';
 import { pngOf } from './raster.js';
 import { sessionFile } from './session_file.js';
 import { encodeWebm } from './webm.js';
+import { withStart } from './whole_run.js';
 
 /** @import { Model, RequestWatcher } from '../types.js' */
 /** @import { Journal } from '../store/journal.js' */
@@ -26,8 +27,9 @@ import { encodeWebm } from './webm.js';
  * @typedef {object} Source The page state and callbacks that the dialog needs.
  * @property {() => Model} model
  * @property {() => Journal} journal
- * @property {(name: 'save'|'record'|'detour', request: Record<string, any>, watcher?: RequestWatcher) => Promise<any>} ask
+ * @property {(name: 'save'|'record'|'detour'|'earlier', request: Record<string, any>, watcher?: RequestWatcher) => Promise<any>} ask
  * @property {() => void} print
+ * @property {() => void} handout
  * @property {() => import('./compared_run.js').ComparedRun|null} comparedRun
  */
 
@@ -43,7 +45,9 @@ import { encodeWebm } from './webm.js';
  *   it is invalid.
  */
 export function createExportContent(source, opened, typedRange) {
-  const { model, journal } = freezeRun(opened, source.journal());
+  let { model, journal } = freezeRun(opened, source.journal());
+  /** @type {Promise<void>|null} */
+  let loading = null;
   const comparedRun = source.comparedRun();
 
   /** @param {Span|null} span The video's time window; null if the video has a fixed duration. */
@@ -88,8 +92,7 @@ export function createExportContent(source, opened, typedRange) {
     if (kind === 'between') return rangeBetween();
     if (kind === 'action') return rangeOfAction();
     if (kind === 'here') return rangeFromHere();
-    if (kind === 'whole')
-      return { span: { p0: model.span[0], p1: Math.max(model.span[0] + 1, model.span[1]) }, seen: model.last };
+    if (kind === 'whole') return { span: wholeSpan(model), seen: model.last };
     const seen = revealLimit(model);
     return { span: trimEmptyEnd(model, journal, model.timeWindow, seen), seen };
   }
@@ -99,6 +102,8 @@ export function createExportContent(source, opened, typedRange) {
     what: /** @type {any} */ (chosen.what),
     theme: /** @type {'light'|'dark'} */ (chosen.theme === 'screen' ? model.theme : chosen.theme),
     legend: chosen.legend,
+    arrangement: /** @type {'ring'|'rows'} */ (chosen.layout),
+    isStory: !isVideo() && chosen.span === 'whole',
     span: isVideo() ? videoWindow(span) : span,
     seen,
   });
@@ -151,12 +156,7 @@ export function createExportContent(source, opened, typedRange) {
   function figureOf(range, moment) {
     const sheet = sheetOf(range);
     if (comparedRun && !isVideo()) return drawSideBySide(bothRuns({ model: moment, journal, sheet }, comparedRun));
-    const maker = createFigureRenderer(journal, sheet);
-    try {
-      return maker.draw(moment);
-    } finally {
-      maker.close();
-    }
+    return drawFigure({ model: moment, journal, sheet });
   }
 
   /**
@@ -174,6 +174,19 @@ export function createExportContent(source, opened, typedRange) {
 
   return {
     recordLesson,
+    /** Fetches the start of the run if the selected output shows it, and the page lacks it. Returns null otherwise. */
+    loadStart() {
+      const isNeeded = isFigure() && !isVideo() && chosen.what !== 'stage' && chosen.span === 'whole';
+      if (!isNeeded || journal.first === 1 || comparedRun) return null;
+      loading ??= withStart({ model, journal }, source.ask).then(
+        (run) => void ({ model, journal } = run),
+        (error) => {
+          loading = null;
+          throw error;
+        },
+      );
+      return loading;
+    },
     range,
     hasStep: () => stepSpan(model, journal) !== null,
     /** @param {Range} range @returns {string} An error message if the video would be too long, otherwise empty. */
@@ -217,6 +230,7 @@ export function createExportContent(source, opened, typedRange) {
       if (chosen.as === 'lesson') {
         return new Blob([await recordLesson(signal, progress)], { type: 'application/yaml' });
       }
+      await loading;
       const exportRange = range();
       if (typeof exportRange === 'string') throw new Error(exportRange);
       if (isVideo()) return encodeVideo(exportRange, signal, progress);

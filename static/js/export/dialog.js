@@ -7,9 +7,10 @@ import { archiveDraft, storeDraft } from '../lib/draft.js';
 import { urlOf } from '../lib/urls.js';
 import { messageOf } from '../lib/error_text.js';
 import { t } from '../lib/i18n.js';
-import { openPage } from '../lib/teaching.js';
+import { mayMakeHandout, openPage } from '../lib/teaching.js';
 import { icon } from '../views/parts/icons.js';
 import { createExportContent } from './content.js';
+import { shownArrangement } from './offscreen_stage.js';
 import { chosen, createOptions, isFigure } from './options.js';
 import { fontStyle } from './raster.js';
 import { createSessionPicker, download, fileName } from './session_file.js';
@@ -59,15 +60,16 @@ export function createExportDialog(source) {
     { class: 'takeaway-form', method: 'dialog', onsubmit: (/** @type {Event} */ event) => event.preventDefault() },
     [...options.fields, html('div', { class: 'takeaway-foot' }, [saveButton, busy, done, errorMessage])],
   );
-  const print = html('button', {
-    type: 'button',
-    class: 'quiet',
-    text: t('takeaway.print'),
-    onclick() {
+  /** Creates a button that leaves the dialog. @param {string} label @param {() => void} action */
+  function leavingButton(label, action) {
+    const leave = () => {
       dialog.close();
-      source.print();
-    },
-  });
+      action();
+    };
+    return createButton(label, leave, { class: 'quiet' });
+  }
+  const handout = leavingButton(t('handout.button'), source.handout);
+  const print = leavingButton(t('takeaway.print'), source.print);
   const close = html(
     'button',
     { type: 'button', class: 'icon quiet', 'aria-label': t('takeaway.close'), onclick: () => dialog.close() },
@@ -76,6 +78,7 @@ export function createExportDialog(source) {
   const dialog = html('dialog', { class: 'takeaway', 'aria-labelledby': 'takeaway-title' }, [
     html('header', { class: 'takeaway-head' }, [
       html('h2', { id: 'takeaway-title', text: t('takeaway.title') }),
+      handout,
       editButton,
       print,
       close,
@@ -108,6 +111,12 @@ export function createExportDialog(source) {
       const session = () => t('takeaway.session.words', { count: model.branches.length, events: model.last });
       text(noPreview, chosen.as === 'lesson' ? t('takeaway.lesson.words') : session());
       return;
+    }
+    const loading = content.loadStart();
+    if (loading) {
+      const failure = await loading.then(() => '', messageOf);
+      if (previewId !== previewCount) return;
+      if (failure) return showError(failure);
     }
     const range = content.range();
     const problem = typeof range === 'string' ? range : content.tooLong(range);
@@ -193,6 +202,8 @@ export function createExportDialog(source) {
       if (dialog.open) return;
       model = source.model();
       editButton.hidden = Boolean(model.session.program);
+      handout.hidden = !mayMakeHandout(model);
+      chosen.layout = shownArrangement(model);
       // Opening a file would leave the class behind.
       opener.hidden = model.role === 'presenter' && model.classroom.taught;
       content = createExportContent(source, model, options.typedRange);

@@ -1,21 +1,20 @@
 /** Draws a figure: title, stage, space-time diagram and legend in one SVG. */
 
-import { toX } from '../geometry/time_scale.js';
 import { changedRulesLabel } from '../lib/changed_rules.js';
 import { milliseconds } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { shownStep } from '../lib/shown_step.js';
-import { drawDiagram, rowY } from '../views/parts/diagram.js';
-import { nodesWithLines } from '../views/parts/reveal_limit.js';
 import { describeNode } from '../views/stage/node_description.js';
 import { readColors } from './colors.js';
+import { NAMES_WIDTH, drawWindow, isNonlinear } from './figure_diagram.js';
 import { legend, symbolsInDiagram, symbolsOnStage } from './legend.js';
-import { toPresentationTime } from './model_at.js';
 import { createOffscreenStage } from './offscreen_stage.js';
 import { withFixedWidths } from './portable_text.js';
 import { copyStage } from './stage_copy.js';
-import { createSvgCanvas } from './svg_canvas.js';
-import { FONT_FAMILIES, shorten, svgElement, toXml, widthOf } from './svg_markup.js';
+import { storyWindows } from './story_axis.js';
+import { drawStoryRow } from './story_diagram.js';
+import { storyLabels } from './story_labels.js';
+import { FONT_FAMILIES, shorten, svgElement, svgText, toXml, widthOf } from './svg_markup.js';
 
 /** @import { Model } from '../types.js' */
 /** @import { Journal } from '../store/journal.js' */
@@ -30,10 +29,15 @@ import { FONT_FAMILIES, shorten, svgElement, toXml, widthOf } from './svg_markup
  * @property {boolean} legend
  * @property {Span} span The diagram's time window, µs of presentation time.
  * @property {number} seen The last event in the diagram.
+ * @property {boolean} [isStory] Whether the diagram folds idle stretches and labels what happened.
+ * @property {'ring'|'rows'} [arrangement] The layout of the cards; the model's by default.
+ * @property {{width: number, stageHeight: number}} [inset] The size of a figure within a text, px. It has no heading.
  * @property {string} [name] The name that distinguishes the run in a side-by-side figure.
  */
 
 /** @typedef {{svg: string, width: number, height: number}} Figure SVG markup and its size, px. */
+
+/** @typedef {{parts: Part[], height: number}} Block SVG elements, relative to their top left corner. */
 
 /**
  * @typedef {{parts: Part[], height: number, title: string, description: string}} Contents A figure without its legend.
@@ -47,104 +51,6 @@ const MARGIN = 28;
 
 /** The height of the stage, px. A ring of five full cards fits. */
 const STAGE_HEIGHT = 640;
-
-/** The height of a node's lane in the diagram, px. */
-const LANE_HEIGHT = 46;
-
-/** The width of the node names to the left of the diagram, px. */
-const NAMES_WIDTH = 84;
-
-/** The height of the axis below the diagram, px. */
-const AXIS_HEIGHT = 30;
-
-/** The font size of the axis, px. */
-const AXIS_FONT_SIZE = 11;
-
-/** The minimum gap between two axis labels, px. */
-const MIN_LABEL_GAP = 12;
-
-/** The minimum average spacing of axis labels, px. */
-const MIN_TICK_SPACING = 56;
-
-/**
- * @typedef {{x: number, label: string, anchor: 'start'|'middle'|'end', from: number, to: number}} Tick An axis tick and
- *   the horizontal extent of its label, px.
- */
-
-/**
- * @param {number} at The minimum value.
- * @returns {Generator<number>} The numbers of the series 1, 2, 5, 10, 20, 50, … starting at the minimum.
- */
-function* roundNumbers(at) {
-  for (let power = 10 ** Math.floor(Math.log10(at)); ; power *= 10) {
-    for (const each of [1, 2, 5]) {
-      if (each * power >= at) yield each * power;
-    }
-  }
-}
-
-/**
- * Returns a time axis tick at `x`, with its label, text anchor and horizontal extent.
- * @param {number} x
- * @param {number} time
- * @param {number} width
- * @returns {Tick}
- */
-function tick(x, time, width) {
-  const label = milliseconds(time);
-  const labelWidth = widthOf(label, AXIS_FONT_SIZE);
-  const anchor = x < 24 ? 'start' : x > width - 24 ? 'end' : 'middle';
-  const from = x - { start: 0, middle: labelWidth / 2, end: labelWidth }[anchor];
-  return { x, label, anchor, from, to: from + labelWidth };
-}
-
-/**
- * Returns axis ticks at round virtual times, as dense as their labels allow. The spacing may be uneven, because
- * presentation time includes pauses.
- * @param {Journal} journal
- * @param {Span} span
- * @param {number} width The width of the diagram, px.
- * @returns {Tick[]}
- */
-export function axisTicks(journal, span, width) {
-  const first = journal.timeAt(span.p0);
-  const last = journal.timeAt(span.p1);
-  /** @type {Tick[]} */
-  let found = [];
-  for (const step of roundNumbers(Math.max(1000, (last - first) / (width / MIN_TICK_SPACING)))) {
-    found = [];
-    for (let time = Math.ceil(first / step) * step; time <= last; time += step) {
-      const x = toX(span, Math.max(span.p0, toPresentationTime(journal, time)), width);
-      if (x <= width) found.push(tick(x, time, width));
-    }
-    if (found.every((each, i) => i === 0 || each.from - found[i - 1].to >= MIN_LABEL_GAP)) break;
-  }
-  return found;
-}
-
-/** The ratio of presentation time to virtual time above which the legend notes that the axis is stretched. */
-const NONLINEAR_THRESHOLD = 1.02;
-
-/**
- * @param {Journal} journal
- * @param {Span} span
- * @returns {boolean} Whether the time axis is noticeably nonlinear within the window.
- */
-export function isNonlinear(journal, { p0, p1 }) {
-  const end = Math.min(p1, journal.end());
-  return end - p0 > (journal.timeAt(end) - journal.timeAt(p0)) * NONLINEAR_THRESHOLD;
-}
-
-/**
- * @param {string} content
- * @param {number} x
- * @param {number} y
- * @param {number} size
- * @param {string} fill
- * @param {Record<string, any>} [more]
- */
-const text = (content, x, y, size, fill, more = {}) =>
-  svgElement('text', { x, y, 'font-size': size, fill, ...more }, [content]);
 
 /**
  * @param {Model} model
@@ -185,64 +91,10 @@ function drawHeading({ title, where, when }, colors) {
   const right = WIDTH - MARGIN;
   const available = right - MARGIN - widthOf(when, 13) - 40;
   return [
-    text(shorten(title, right - MARGIN, 19), MARGIN, 40, 19, colors.ink, { 'font-weight': 650 }),
-    text(shorten(where, available, 13.5), MARGIN, 62, 13.5, colors['ink-2']),
-    text(when, right, 62, 13, colors['ink-3'], { 'text-anchor': 'end' }),
+    svgText(shorten(title, right - MARGIN, 19), MARGIN, 40, 19, colors.ink, { 'font-weight': 650 }),
+    svgText(shorten(where, available, 13.5), MARGIN, 62, 13.5, colors['ink-2']),
+    svgText(when, right, 62, 13, colors['ink-3'], { 'text-anchor': 'end' }),
   ];
-}
-
-/**
- * Draws the space-time diagram for an exported figure.
- * @param {Model} model
- * @param {Journal} journal
- * @param {FigureOptions} sheet
- * @param {Colors} colors
- * @returns {{parts: Part[], height: number}} Its SVG elements, relative to its top left corner, and its height.
- */
-function diagram(model, journal, sheet, colors) {
-  const ids = nodesWithLines(model, sheet.seen);
-  const size = { width: WIDTH - 2 * MARGIN - NAMES_WIDTH, height: 40 + ids.length * LANE_HEIGHT, scale: 1, dense: 1 };
-  const canvas = createSvgCanvas();
-  const last = Math.max(sheet.seen, model.seq);
-  const known = Math.max(model.p, journal.pOf(sheet.seen));
-  drawDiagram(canvas.context, { ...model, reveal: last }, sheet.span, size, colors, sheet.seen, known);
-  const names = ids.map((id, i) =>
-    text(id, NAMES_WIDTH - 12, rowY(i, ids.length, size) + 4.5, 13, colors.ink, {
-      'text-anchor': 'end',
-      'font-weight': 620,
-    }),
-  );
-  const bottom = size.height + 4;
-  const clip = `window-${ids.length}`; // Two diagrams of as many nodes have the same one.
-  const axis = axisTicks(journal, sheet.span, size.width).flatMap(({ x, label, anchor }) => [
-    svgElement('path', { d: `M${Math.round(x)} ${bottom}v5`, stroke: colors['ink-3'], 'stroke-width': 1 }),
-    text(label, x, bottom + 18, AXIS_FONT_SIZE, colors['ink-3'], { 'text-anchor': anchor }),
-  ]);
-  const x = toX(sheet.span, model.p, size.width);
-  const here =
-    x >= -1 && x <= size.width + 1
-      ? [
-          svgElement('path', { d: `M${x.toFixed(1)} 20V${bottom}`, stroke: colors.ink, 'stroke-width': 1.4 }),
-          svgElement('path', { d: `M${(x - 5).toFixed(1)} 13h10l-5 7z`, fill: colors.ink }),
-        ]
-      : [];
-  return {
-    parts: [
-      ...names,
-      svgElement('defs', {}, [
-        svgElement('clipPath', { id: clip }, [
-          svgElement('rect', { x: -4, y: 0, width: size.width + 8, height: size.height }),
-        ]),
-      ]),
-      svgElement('g', { transform: `translate(${NAMES_WIDTH} 0)` }, [
-        svgElement('g', { 'clip-path': `url(#${clip})` }, canvas.parts()),
-        svgElement('path', { d: `M0 ${bottom}H${size.width}`, stroke: colors.line, 'stroke-width': 1 }),
-        ...axis,
-        ...here,
-      ]),
-    ],
-    height: size.height + AXIS_HEIGHT,
-  };
 }
 
 /**
@@ -307,58 +159,103 @@ function assembleSvg({ parts, height: high, title, description }, width, symbols
  * @param {FigureOptions} sheet
  * @returns {{
  *   draw: (model: Model, symbols?: Set<string>) => Figure,
+ *   drawRows: (model: Model) => Figure[],
  *   contents: (model: Model) => Contents,
  *   colors: Colors,
  *   symbolsOf: (model: Model) => Set<string>,
- *   size: (model: Model) => {width: number, height: number},
  *   close: () => void,
  * }}
  *   `draw` renders the figure for one moment. If `symbols` is given, the legend lists exactly those symbols, so that
- *   all frames of a video share one legend.
+ *   all frames of a video share one legend. `drawRows` renders each row of the diagram as a figure.
  */
 export function createFigureRenderer(journal, sheet) {
   const stage = createOffscreenStage(sheet.theme);
   const colors = readColors(stage.root);
   const hasStage = sheet.what !== 'diagram';
+  const { width, stageHeight } = sheet.inset ?? { width: WIDTH, stageHeight: STAGE_HEIGHT };
+  const lineWidth = width - 2 * MARGIN - NAMES_WIDTH;
 
   /** @param {Model} model */
   function symbolsOf(model) {
+    const isStretched = sheet.isStory || isNonlinear(journal, sheet.span);
     return new Set([
       ...(hasStage ? symbolsOnStage(model) : []),
       ...(sheet.what !== 'stage' ? symbolsInDiagram(model, sheet.span, sheet.seen) : []),
-      ...(sheet.what !== 'stage' && isNonlinear(journal, sheet.span) ? ['stretched'] : []),
+      ...(sheet.what !== 'stage' && isStretched ? ['stretched'] : []),
     ]);
   }
 
-  /** @param {Model} model @returns {Contents} */
-  function contents(model) {
-    const heading = headlineOf(model, sheet.name);
-    const parts = drawHeading(heading, colors);
-    let y = 76;
-    if (hasStage) {
-      stage.draw(model, { width: WIDTH - 2 * MARGIN, height: STAGE_HEIGHT });
-      parts.push(svgElement('g', { transform: `translate(${MARGIN} ${y})` }, copyStage(stage)));
-      y += STAGE_HEIGHT + 12;
-    }
-    if (sheet.what !== 'stage') {
-      const made = diagram(model, journal, sheet, colors);
-      parts.push(svgElement('g', { transform: `translate(${MARGIN} ${y})` }, made.parts));
-      y += made.height + 12;
+  /** @param {Model} model @returns {Block} */
+  function drawStage(model) {
+    const screen = sheet.arrangement ? { ...model.screen, arrangement: sheet.arrangement } : model.screen;
+    stage.draw({ ...model, screen }, { width: width - 2 * MARGIN, height: stageHeight });
+    return { parts: copyStage(stage), height: stageHeight };
+  }
+
+  /** @param {Model} model @returns {Block[]} */
+  function drawDiagramRows(model) {
+    if (sheet.what === 'stage') return [];
+    if (!sheet.isStory) return [drawWindow(model, journal, sheet, lineWidth, colors)];
+    const all = storyLabels(model, journal, sheet.seen);
+    const windows = storyWindows(journal, model.protocol, sheet.span, lineWidth);
+    /** An action at a row's end begins the next row, with its messages. An outcome ends its row. */
+    const rowOf = (/** @type {import('./story_labels.js').Label} */ { kind, seq }) =>
+      windows.findLast(({ p0 }) => (kind === 'action' ? p0 <= journal.pOf(seq) : p0 < journal.pOf(seq))) ?? windows[0];
+    return windows.map((window) => {
+      const labels = all.filter((label) => rowOf(label) === window);
+      return drawStoryRow(model, journal, { window, labels, seen: sheet.seen, width: lineWidth }, colors);
+    });
+  }
+
+  /** Stacks blocks below the heading. @param {Model} model @param {Block[]} blocks @returns {Contents} */
+  function stack(model, blocks) {
+    // A diagram of the whole run is not about the cursor's step or time.
+    const whole = { ...model, lesson: null, seq: sheet.seen, time: journal.timeAt(sheet.span.p1) };
+    const heading = headlineOf(sheet.isStory && !hasStage ? whole : model, sheet.name);
+    const parts = sheet.inset ? [] : drawHeading(heading, colors);
+    let y = sheet.inset ? 4 : 76;
+    for (const block of blocks) {
+      parts.push(svgElement('g', { transform: `translate(${MARGIN} ${y})` }, block.parts));
+      y += block.height + 12;
     }
     const title = `${heading.title}: ${heading.where}, ${heading.when}`;
     return { parts, height: y, title, description: describeFigure(model, sheet) };
   }
 
-  /**
-   * @param {Model} model
-   * @param {Set<string>} [shown]
-   * @returns {Figure}
-   */
-  const draw = (model, shown = symbolsOf(model)) =>
-    assembleSvg(contents(model), WIDTH, sheet.legend ? shown : null, colors, model.protocol);
+  /** @param {Model} model */
+  const contents = (model) => stack(model, [...(hasStage ? [drawStage(model)] : []), ...drawDiagramRows(model)]);
 
-  return { draw, contents, colors, symbolsOf, size: (model) => draw(model), close: stage.close };
+  /** @param {Model} model @param {Contents} drawn @param {Set<string>} [shown] */
+  const finish = (model, drawn, shown = symbolsOf(model)) =>
+    assembleSvg(drawn, width, sheet.legend ? shown : null, colors, model.protocol);
+
+  return {
+    draw: (model, shown) => finish(model, contents(model), shown),
+    drawRows: (model) => drawDiagramRows(model).map((row) => finish(model, stack(model, [row]))),
+    contents,
+    colors,
+    symbolsOf,
+    close: stage.close,
+  };
 }
+
+/**
+ * Draws one figure.
+ * @param {import('./compared_run.js').Run} run
+ * @returns {Figure}
+ */
+export function drawFigure({ model, journal, sheet }) {
+  const renderer = createFigureRenderer(journal, sheet);
+  try {
+    return renderer.draw(model);
+  } finally {
+    renderer.close();
+  }
+}
+
+/** Returns a figure as an element of the page. @param {Figure} figure */
+export const toElement = ({ svg }) =>
+  document.importNode(new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement, true);
 
 /**
  * @param {Array<{model: Model, journal: Journal, sheet: FigureOptions}>} runs

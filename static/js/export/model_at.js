@@ -16,12 +16,19 @@ import { arrowEndTime } from '../views/parts/diagram.js';
 export function freezeRun(model, live) {
   const journal = live.fork(model.last);
   journal.append([], live.now());
-  const { events, marks, roles, pOf, timeAt, presentation, story } = journal;
+  return { model: withJournal(model, journal), journal };
+}
+
+/**
+ * Returns a model that reads its lists from another journal of the same branch.
+ * @param {Model} model
+ * @param {Journal} journal
+ * @returns {Model}
+ */
+export function withJournal(model, journal) {
+  const { first, events, event, marks, roles, pOf, timeAt, presentation, story } = journal;
   const { moments, actions } = story;
-  return {
-    model: { ...model, events, marks, moments, actions, roles, pOf, timeAt, arrows: presentation.arrows },
-    journal,
-  };
+  return { ...model, first, events, event, marks, moments, actions, roles, pOf, timeAt, arrows: presentation.arrows };
 }
 
 /**
@@ -72,6 +79,9 @@ export function toPresentationTime(journal, time) {
 }
 
 /** @typedef {{p0: number, p1: number}} Span A range of presentation time, µs. */
+
+/** Returns the span of a whole run, which is never empty. @param {Model} model @returns {Span} */
+export const wholeSpan = ({ span: [p0, p1] }) => ({ p0, p1: Math.max(p0 + 1, p1) });
 
 /**
  * @param {Model} model

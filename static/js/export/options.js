@@ -20,6 +20,7 @@ export const chosen = {
   as: 'svg',
   theme: 'screen',
   legend: true,
+  layout: 'ring',
   png: '2',
   videoScale: '1',
   span: 'screen',
@@ -39,6 +40,30 @@ export const isFigure = () => chosen.as !== 'session' && chosen.as !== 'lesson';
 const choiceOf = (radio) => /** @type {Choice} */ (radio.name.replace('takeaway-', ''));
 
 /**
+ * Creates a row of radio buttons.
+ * @param {string} name
+ * @param {string} title
+ * @param {Option[]} options
+ * @param {(value: string) => void} choose
+ */
+export function radioGroup(name, title, options, choose) {
+  const labels = options.map(([value, label]) => {
+    const input = html('input', { type: 'radio', name, value, onchange: () => choose(value) });
+    return html('label', {}, [input, html('span', { text: label })]);
+  });
+  return html('fieldset', { class: 'choices' }, [
+    html('legend', { text: title }),
+    html('div', { class: 'segments' }, labels),
+  ]);
+}
+
+/** @returns {Option[]} */
+export const layoutOptions = () => [
+  ['ring', t('arrange.ring')],
+  ['rows', t('arrange.rows')],
+];
+
+/**
  * Creates the export dialog's controls for content, file format and format settings.
  * @param {() => void} changed Called when the user changes an option.
  */
@@ -49,22 +74,9 @@ export function createOptions(changed) {
     changed();
   }
 
-  /**
-   * @param {Choice} name
-   * @param {string} title
-   * @param {Option[]} options
-   */
-  function choices(name, title, options) {
-    const labels = options.map(([value, label]) => {
-      const onchange = () => choose(name, value);
-      const input = html('input', { type: 'radio', name: `takeaway-${name}`, value, onchange });
-      return html('label', {}, [input, html('span', { text: label })]);
-    });
-    return html('fieldset', { class: 'choices', 'data-choice': name }, [
-      html('legend', { text: title }),
-      html('div', { class: 'segments' }, labels),
-    ]);
-  }
+  /** @param {Choice} name @param {string} title @param {Option[]} options */
+  const choices = (name, title, options) =>
+    radioGroup(`takeaway-${name}`, title, options, (value) => choose(name, value));
 
   /** @param {string[]} scales @returns {Option[]} */
   const scaleOptions = (scales) => scales.map((each) => [each, `${each}×`]);
@@ -82,6 +94,7 @@ export function createOptions(changed) {
     ['diagram', t('takeaway.what.diagram')],
     ['both', t('takeaway.what.both')],
   ]);
+  const layout = choices('layout', t('arrange.title'), layoutOptions());
   const span = choices('span', t('takeaway.span'), [
     ['screen', t('takeaway.span.screen')],
     ['step', t('takeaway.span.step')],
@@ -136,7 +149,7 @@ export function createOptions(changed) {
   });
   const legend = html('label', { class: 'tick' }, [withLegend, html('span', { text: t('takeaway.legend') })]);
 
-  const fields = [as, what, span, take, between, pace, pngScale, videoScale, theme, legend];
+  const fields = [as, what, layout, span, take, between, pace, pngScale, videoScale, theme, legend];
   const radios = () =>
     /** @type {HTMLInputElement[]} */ (fields.flatMap((each) => [...each.querySelectorAll('input[type=radio]')]));
 
@@ -161,6 +174,7 @@ export function createOptions(changed) {
       withLegend.checked = chosen.legend;
       what.hidden = theme.hidden = legend.hidden = !isFigure();
       span.hidden = !isFigure() || isVideo() || chosen.what === 'stage';
+      layout.hidden = !isFigure() || chosen.what === 'diagram';
       take.hidden = !isVideo();
       between.hidden = !((!span.hidden && chosen.span === 'between') || (!take.hidden && chosen.take === 'between'));
       pngScale.hidden = chosen.as !== 'png';
@@ -187,7 +201,7 @@ export function createOptions(changed) {
     showLength: (message) => text(length, message),
     /** @param {boolean} disabled */
     disable(disabled) {
-      for (const each of [as, what, span, take, pngScale, videoScale, theme]) each.disabled = disabled;
+      for (const each of [as, what, layout, span, take, pngScale, videoScale, theme]) each.disabled = disabled;
       rate.disabled = disabled;
     },
     focus: () =>

@@ -3,6 +3,7 @@
  * The figure is the same as in the export dialog. In a comparison, both runs are printed, one below the other.
  */
 
+import { choiceOrder } from '../lib/choice_order.js';
 import { html } from '../lib/dom.js';
 import { sharedPageUrl } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
@@ -11,8 +12,10 @@ import { notationLines, lineText } from '../views/notation.js';
 import { revealLimit } from '../views/parts/reveal_limit.js';
 import { richText } from '../views/parts/rich_text.js';
 import { bothRuns } from './compared_run.js';
-import { createFigureRenderer, headline } from './figure.js';
+import { drawFigure, headline, toElement } from './figure.js';
 import { modelAt, trimEmptyEnd } from './model_at.js';
+import { shownArrangement } from './offscreen_stage.js';
+import { printedQuestion } from './printed_question.js';
 
 /** @import { Model } from '../types.js' */
 
@@ -22,6 +25,7 @@ import { modelAt, trimEmptyEnd } from './model_at.js';
  * @property {() => import('../store/journal.js').Journal} journal
  * @property {() => string[]} lines Returns the cluster state as lines of text.
  * @property {() => import('./compared_run.js').ComparedRun|null} comparedRun
+ * @property {() => HTMLElement|null} handoutSheet Returns the open handout, which is printed instead of the view.
  */
 
 /**
@@ -34,6 +38,8 @@ function narration(model) {
   if (step && !model.partway) {
     richText(root, step.html);
     root.prepend(html('h2', { text: step.title }));
+    const question = step.ask ?? step.predict;
+    if (question) root.append(printedQuestion(question, choiceOrder(question, model.room, step.index), false));
     if (step.sources.length > 0) root.append(html('p', { class: 'print-sources', text: step.sources.join(' · ') }));
     return root;
   }
@@ -41,17 +47,6 @@ function narration(model) {
   const sentence = event && model.explain(event)?.text;
   if (sentence) root.append(html('p', { text: sentence }));
   return root;
-}
-
-/**
- * Renders a run's figure as an SVG element for printing.
- * @param {import('./compared_run.js').Run} run
- */
-function figureOf({ model, journal, sheet }) {
-  const renderer = createFigureRenderer(journal, sheet);
-  const { svg } = renderer.draw(model);
-  renderer.close();
-  return document.importNode(new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement, true);
 }
 
 /** @param {Model} model @returns {string[]} */
@@ -68,12 +63,13 @@ function sheetOf(source) {
   const seen = revealLimit(model);
   /** @type {import('./compared_run.js').Run} */
   const run = {
-    model: { ...modelAt(model, journal, model.p, model.seq), flights: model.flights },
+    model: { ...modelAt(model, journal, model.p, model.seq), flights: model.flights, step: model.step },
     journal,
     sheet: {
       what: 'both',
       theme: 'light',
       legend: true,
+      arrangement: shownArrangement(model),
       span: trimEmptyEnd(model, journal, model.timeWindow, seen),
       seen,
     },
@@ -84,7 +80,7 @@ function sheetOf(source) {
     html('h1', { text: title }),
     narration(model),
     ...(comparedRun ? bothRuns(run, comparedRun) : [run]).flatMap((each) => [
-      html('div', { class: 'print-figure' }, [figureOf(each)]),
+      html('div', { class: 'print-figure' }, [toElement(drawFigure(each))]),
       html('section', { class: 'print-state' }, [
         html('h2', { text: t('state.title') }),
         ...(each.journal === journal ? source.lines() : linesOf(each.model)).map((line) =>
@@ -107,7 +103,7 @@ export function createPrint(source) {
 
   function attachSheet() {
     sheet?.remove();
-    sheet = sheetOf(source);
+    sheet = source.handoutSheet() ?? sheetOf(source);
     document.body.prepend(sheet); // print.css hides everything after it.
   }
 

@@ -20,6 +20,18 @@ export function svgElement(name, attributes = {}, children = []) {
 }
 
 /**
+ * Returns a text element whose baseline starts at (x, y).
+ * @param {string} content
+ * @param {number} x
+ * @param {number} y
+ * @param {number} size
+ * @param {string} fill
+ * @param {Part['attributes']} [more]
+ */
+export const svgText = (content, x, y, size, fill, more = {}) =>
+  svgElement('text', { x, y, 'font-size': size, fill, ...more }, [content]);
+
+/**
  * Characters that XML forbids: most control characters, unpaired surrogates, and two noncharacters.
  */
 const FORBIDDEN =

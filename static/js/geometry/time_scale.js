@@ -3,7 +3,10 @@
 /** The least distance between two labels on the scrub bar, px. */
 const LABEL_GAP = 4;
 
-/** @typedef {{p0: number, p1: number}} Window A range of presentation time, µs. */
+/**
+ * @typedef {{p0: number, p1: number, position?: (p: number) => number}} Window A range of presentation time, µs. If
+ *   its axis is not linear, `position` returns the fraction of the width at a time.
+ */
 
 /**
  * @param {Window} window
@@ -12,7 +15,7 @@ const LABEL_GAP = 4;
  * @returns {number} The position of the time p, px from the left.
  */
 export function toX(window, p, width) {
-  return ((p - window.p0) / (window.p1 - window.p0 || 1)) * width;
+  return (window.position?.(p) ?? (p - window.p0) / (window.p1 - window.p0 || 1)) * width;
 }
 
 /**

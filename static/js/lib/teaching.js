@@ -6,6 +6,9 @@
 export const isTeaching = ({ role, classroom, connection }) =>
   role === 'presenter' && classroom.taught && connection !== 'gone';
 
+/** Returns whether the page offers a handout, which shows later steps. A student of a class gets none. @param {Model} model */
+export const mayMakeHandout = ({ role, classroom }) => (classroom.taught ? role !== 'viewer' : classroom.from === null);
+
 /**
  * Opens another page. While this one leads a class, the other opens in a new tab.
  * @param {string} url

@@ -115,7 +115,7 @@ const draftCheck = createDraftCheck({
       updatePreview();
       if (cursorStep() !== previousStep) previewCursorStep();
     }
-    for (const id of ['present', 'to-class', 'publish', 'download']) {
+    for (const id of ['present', 'handout', 'to-class', 'publish', 'download']) {
       /** @type {HTMLButtonElement} */ (byId(id)).disabled =
         outcome.state === 'empty' || (id !== 'download' && !outcome.run);
     }
@@ -286,10 +286,10 @@ byId('download').addEventListener('click', () => {
   const id = draftId(code.text()) ?? 'lesson';
   download(new Blob([code.text()], { type: 'application/yaml' }), `${id}.yaml`);
 });
-for (const id of ['present', 'try']) {
+for (const [id, query] of Object.entries({ present: '?screen=projector', handout: '?screen=handout', try: '' })) {
   byId(id).addEventListener('click', () => {
     save(code.text()); // Another tab may have saved a different draft.
-    open(urlOf(id === 'present' ? '/draft?screen=projector' : '/draft'), '_blank', 'noopener');
+    open(urlOf(`/draft${query}`), '_blank', 'noopener');
   });
 }
 const offerClasses = () => (byId('to-class').hidden = isSite() || runningClasses().length === 0);

@@ -156,12 +156,15 @@ let explain = createPhrases({});
 /** A lesson's opening shows no narration, so the catalog need not compete with the first picture for bandwidth. */
 let isNarrationDeferred = page.kind === 'lesson' && !page.step && !before;
 
-async function loadNarration() {
-  // Without the catalog, events are labeled by their kind.
-  const catalog = (await fetchOptionalJson(urlOf(`/api/phrases/${language()}.json`))) ?? {};
-  explain = createPhrases(catalog, () => protocol().citedPrefix);
-  changed();
-}
+/** @type {Promise<void>|undefined} */
+let narration;
+
+const loadNarration = () =>
+  (narration ??= fetchOptionalJson(urlOf(`/api/phrases/${language()}.json`)).then((catalog) => {
+    // Without the catalog, events are labeled by their kind.
+    explain = createPhrases(catalog ?? {}, () => protocol().citedPrefix);
+    changed();
+  }));
 
 /** @returns {Model} */
 const model = () => createModel(store, player, lessonPlayer, uiState, explain);
@@ -291,6 +294,7 @@ const { room, preview, createActions, advance } = wireRoom(
       follow.opened(answer, again);
       classroom.opened(answer, again, Boolean(page.event || page.branch), classParam('class'));
       if (queryParam('screen') === 'projector') showProjector();
+      if (!again && queryParam('screen') === 'handout') dialogs.handout();
       if (!again) detours.arrive();
       lastPicture.release();
     },
@@ -347,6 +351,7 @@ const dialogs = createDialogs(
     model,
     journal: () => player.journal(),
     lines: stateLines,
+    loadNarration,
     ask: autosave.ask,
     draft,
     uiState,

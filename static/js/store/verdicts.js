@@ -20,8 +20,16 @@ export function withholdsVerdicts(lesson, lessonPlayer, { classroom, round, ever
   if (classroom.poll?.open) return true;
   if (round && !(round.turn?.mark && seq >= round.turn.to)) return true;
   if (!step) return false;
-  if (step.hides?.includes('verdicts') && !everything) return true;
   // A class sees the answer when the teacher reveals it, including the students who did not vote.
   const isRevealed = classroom.progress?.questions[step.index]?.state === 'revealed';
-  return lessonPlayer.hasOpenQuestion(step.index) && !isRevealed;
+  return stepWithholdsVerdicts(step, lessonPlayer.hasOpenQuestion(step.index) && !isRevealed, everything);
 }
+
+/**
+ * Returns whether a step asks for the verdicts to wait.
+ * @param {LessonInfo['steps'][number]} step
+ * @param {boolean} isOpen Whether its question awaits an answer.
+ * @param {boolean} [everything] Whether the reader shows the features that the lesson hides.
+ */
+export const stepWithholdsVerdicts = ({ shows, hides }, isOpen, everything = false) =>
+  !shows?.includes('verdicts') && (isOpen || Boolean(hides?.includes('verdicts') && !everything));

@@ -30,7 +30,7 @@ import {
 import { modelAt, toPresentationTime, stepSpan } from '../../../static/js/export/model_at.js';
 import { createSvgCanvas } from '../../../static/js/export/svg_canvas.js';
 import { legend, symbolsInDiagram, symbolsOnStage } from '../../../static/js/export/legend.js';
-import { isNonlinear, axisTicks } from '../../../static/js/export/figure.js';
+import { isNonlinear, axisTicks } from '../../../static/js/export/figure_diagram.js';
 import { withHalo, withFixedWidths } from '../../../static/js/export/portable_text.js';
 import { VIDEO_RATES, videoRate } from '../../../static/js/export/video_speed.js';
 import { isQuiet } from '../../../static/js/geometry/message_weight.js';

@@ -1,0 +1,191 @@
+/** The Handout dialog, which previews a lesson or a run as notes or slides, and prints it. */
+
+import { freezeRun } from '../export/model_at.js';
+import { shownArrangement } from '../export/offscreen_stage.js';
+import { layoutOptions, radioGroup } from '../export/options.js';
+import { withStart } from '../export/whole_run.js';
+import { isWithheld } from '../lib/choice_verdict.js';
+import { createButton, html, style, text } from '../lib/dom.js';
+import { messageOf } from '../lib/error_text.js';
+import { t } from '../lib/i18n.js';
+import { mayMakeHandout } from '../lib/teaching.js';
+import { urlOf } from '../lib/urls.js';
+import { iconButton } from '../views/parts/icons.js';
+import { createMomentPicker } from './moment_picker.js';
+import { closingPages, fitSlide, sectionPages, titlePage } from './pages.js';
+import { fetchRunsBeside, lessonSections, momentSections } from './sections.js';
+
+/** @import { Section } from './sections.js' */
+/** @import { FrozenRun } from '../export/whole_run.js' */
+/** @import { Arrangement } from '../store/lesson_screen.js' */
+
+/**
+ * @typedef {object} Handout
+ * @property {() => void} show
+ * @property {() => HTMLElement|null} sheet Returns a copy of the pages for printing; null if the dialog is closed.
+ */
+
+/** The page state that would put the reader's own activity into the figures. */
+const UNTOUCHED = Object.freeze({
+  observer: null,
+  pointed: null,
+  aside: null,
+  guess: null,
+  trying: false,
+  partway: false,
+});
+
+/** Lets the browser draw and handle input. */
+const nextTask = () => new Promise((resolve) => void setTimeout(resolve));
+
+/**
+ * Creates the Handout dialog.
+ * @param {import('../controllers/dialogs.js').Source & {print: () => void}} source
+ * @returns {Handout}
+ */
+export function createHandout(source) {
+  /** @type {import('./pages.js').Options & {arrangement: Arrangement}} */
+  const options = { format: 'notes', answers: false, arrangement: 'ring' };
+  /** @type {{run: FrozenRun, sections: () => Section[]}|null} */
+  let content = null;
+  /** Counts the openings and the changes, so that outdated work stops. */
+  let version = 0;
+
+  /** @param {string} name @param {string} title @param {Parameters<typeof radioGroup>[2]} choices */
+  const option = (name, title, choices) =>
+    radioGroup(`handout-${name}`, title, choices, (value) => change({ [name]: value }));
+  const format = option('format', t('handout.format'), [
+    ['notes', t('handout.format.notes')],
+    ['slides', t('handout.format.slides')],
+  ]);
+  const layout = option('arrangement', t('arrange.title'), layoutOptions());
+  const answersBox = html('input', { type: 'checkbox', onchange: () => change({ answers: answersBox.checked }) });
+  const answers = html('label', { class: 'tick' }, [answersBox, html('span', { text: t('handout.answers') })]);
+  const signIn = html('a', { text: t('handout.answers.key') });
+  const printButton = createButton(t('handout.print'), source.print, { class: 'primary' });
+  const status = html('p', { class: 'hint', role: 'status' });
+  const errorMessage = html('p', { class: 'complaint', role: 'alert' });
+  const pickerSlot = html('div');
+  const pages = html('article', { class: 'handout-pages', 'data-scheme': 'light' });
+  const preview = html(
+    'div',
+    { class: 'handout-preview', tabindex: 0, role: 'group', 'aria-label': t('edit.preview') },
+    [pages],
+  );
+  /** @type {HTMLDialogElement} */
+  const dialog = html('dialog', { class: 'takeaway handout', 'aria-labelledby': 'handout-title' }, [
+    html('header', { class: 'takeaway-head' }, [
+      html('h2', { id: 'handout-title', text: t('handout.button') }),
+      printButton,
+      iconButton(t('takeaway.close'), 'close', () => dialog.close(), { class: 'icon quiet' }),
+    ]),
+    html('div', { class: 'handout-body' }, [
+      html('div', { class: 'takeaway-form' }, [format, layout, answers, signIn, status, errorMessage, pickerSlot]),
+      preview,
+    ]),
+  ]);
+  dialog.addEventListener('close', () => {
+    if (dialog.open) return; // The event is late, and the dialog has been opened again.
+    version += 1;
+    content = null;
+    pages.replaceChildren();
+    const url = new URL(location.href);
+    if (url.searchParams.get('screen') === 'handout') url.searchParams.delete('screen');
+    history.replaceState(history.state, '', url);
+  });
+  document.body.append(dialog);
+
+  /** Scales the pages, which have the paper's size, to the preview's width. */
+  function zoomToFit() {
+    style(pages, 'zoom', 1);
+    style(pages, 'zoom', Math.min(1, preview.clientWidth / pages.offsetWidth));
+  }
+  new ResizeObserver(zoomToFit).observe(preview);
+
+  /** Runs a task that fills the preview, and shows its failure. @param {(isOutdated: () => boolean) => Promise<void>} task */
+  async function whileBusy(task) {
+    const own = (version += 1);
+    printButton.disabled = true;
+    text(status, t('handout.making'));
+    text(errorMessage, '');
+    const failure = await task(() => own !== version).then(() => '', messageOf);
+    if (own !== version) return;
+    printButton.disabled = failure !== '';
+    text(status, '');
+    text(errorMessage, failure && t('handout.failed', { why: failure }));
+  }
+
+  /** @param {() => boolean} isOutdated */
+  async function draw(isOutdated) {
+    if (!content) return;
+    const { run, sections } = content;
+    const made = [titlePage(run.model)];
+    const explained = new Set();
+    for (const section of sections()) {
+      await nextTask();
+      if (isOutdated()) return;
+      made.push(...sectionPages(section, options, explained));
+    }
+    made.push(...closingPages(run, options));
+    const { scrollTop } = preview;
+    pages.dataset.format = options.format;
+    pages.replaceChildren(...made);
+    style(pages, 'zoom', 1);
+    if (options.format === 'slides') made.forEach(fitSlide);
+    zoomToFit();
+    preview.scrollTop = scrollTop;
+  }
+
+  /** @param {Partial<typeof options>} [changes] */
+  function change(changes) {
+    Object.assign(options, changes);
+    if (content) void whileBusy(draw);
+  }
+
+  /** Takes the run as it is now, and fetches what the page lacks of it. @param {() => boolean} isOutdated */
+  async function load(isOutdated) {
+    await source.loadNarration();
+    const run = await withStart(freezeRun({ ...source.model(), ...UNTOUCHED }, source.journal()), source.ask);
+    const runsBeside = await fetchRunsBeside(run, source.ask);
+    if (isOutdated()) return;
+    const { lesson } = run.model;
+    if (lesson) {
+      content = { run, sections: () => lessonSections(run, lesson, options.arrangement, runsBeside) };
+    } else {
+      const picker = createMomentPicker(run, change);
+      pickerSlot.append(picker.root);
+      content = { run, sections: () => momentSections(run, picker.checked(), options.arrangement) };
+    }
+    await draw(isOutdated);
+  }
+
+  return {
+    show() {
+      const model = source.model();
+      if (dialog.open || !mayMakeHandout(model)) return;
+      const steps = model.lesson?.steps ?? [];
+      // The dialog may be on a projector, so it never opens with the answers.
+      Object.assign(options, { answers: false, arrangement: shownArrangement(model) });
+      for (const radio of dialog.querySelectorAll('input[type=radio]'))
+        Object.assign(radio, {
+          checked: [options.format, options.arrangement].some((each) => each === radio.getAttribute('value')),
+        });
+      answers.hidden = !steps.some(({ ask, predict }) => ask ?? predict);
+      answersBox.checked = false;
+      answersBox.disabled = steps.some(isWithheld);
+      signIn.hidden = !answersBox.disabled;
+      signIn.href = urlOf('/teacher');
+      pickerSlot.replaceChildren();
+      dialog.showModal();
+      format.querySelector('input')?.focus();
+      void whileBusy(load);
+    },
+    sheet() {
+      if (!dialog.open) return null;
+      const copy = /** @type {HTMLElement} */ (pages.cloneNode(true));
+      copy.classList.add('print-sheet');
+      copy.style.removeProperty('zoom');
+      return copy;
+    },
+  };
+}

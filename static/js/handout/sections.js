@@ -1,0 +1,114 @@
+/** Lists what a handout shows: a section for each step of a lesson, or for each chosen moment of a run. */
+
+import { modelOfOtherRun } from '../compare/other_model.js';
+import { createAligner, fetchOtherRun } from '../compare/other_run.js';
+import { protocolName, protocolTarget } from '../compare/texts.js';
+import { modelAt } from '../export/model_at.js';
+import { momentText } from '../lib/moments.js';
+import { findStep, isAction, runOf } from '../lib/steps.js';
+import { createScreenCache } from '../store/lesson_screen.js';
+import { stepWithholdsVerdicts } from '../store/verdicts.js';
+import { violationAt } from '../store/violations.js';
+
+/** @import { LessonInfo, LessonStep, Model, StoryMoment } from '../types.js' */
+/** @import { FrozenRun } from '../export/whole_run.js' */
+/** @import { Arrangement } from '../store/lesson_screen.js' */
+
+/**
+ * @typedef {object} Section
+ * @property {string} title
+ * @property {Array<FrozenRun & {name?: string}>} pictures Two if a step compares protocols.
+ * @property {LessonStep} [step]
+ * @property {string[]} lines The state lines, if the step shows them.
+ */
+
+/** The most moments in a run's handout. */
+export const MAX_MOMENTS = 40;
+
+/** The kinds of moment that tell what came of an action. */
+const OUTCOMES = ['elected', 'commit', 'step_down', 'lost', 'replaced', 'read', 'redirect', 'violation'];
+
+/** How far the messages of a moment have flown in its figure, as a fraction of the shortest flight. */
+const FLOWN = 0.6;
+
+/**
+ * Returns the moments that a run's handout starts with: the first actions and their outcomes.
+ * @param {FrozenRun} run
+ * @param {StoryMoment[]} moments
+ * @returns {StoryMoment[]}
+ */
+export function defaultMoments({ model, journal }, moments) {
+  const run = runOf(journal, model.protocol);
+  const isOfAction = (/** @type {StoryMoment} */ { seq }) => {
+    const first = journal.event(findStep(run, seq, -1)?.start ?? 0);
+    return first !== undefined && isAction(first);
+  };
+  return moments.filter((moment) => OUTCOMES.includes(moment.kind) || isOfAction(moment)).slice(0, MAX_MOMENTS);
+}
+
+/**
+ * Returns a section for each moment.
+ * @param {FrozenRun} run
+ * @param {StoryMoment[]} moments
+ * @param {Arrangement} arrangement
+ * @returns {Section[]}
+ */
+export function momentSections({ model, journal }, moments, arrangement) {
+  const screen = { ...model.screen, arrangement, marked: [] };
+  return moments.map(({ seq, say }) => {
+    // At the moment itself, its messages would still be hidden behind their sender.
+    const p = Math.min(journal.end(), journal.pOf(seq) + model.session.timing.latency[0] * FLOWN);
+    const violation = violationAt(journal, seq, [], model.session);
+    const shown = { ...modelAt(model, journal, p, seq), screen, violation };
+    return { title: momentText(model, say), pictures: [{ model: shown, journal }], lines: [] };
+  });
+}
+
+/**
+ * Fetches the runs that a lesson's steps show beside their own.
+ * @param {FrozenRun} run
+ * @param {import('../compare/other_run.js').Ask} ask
+ * @returns {Promise<Map<string, import('../compare/other_run.js').OtherRun>>} The runs by protocol.
+ */
+export async function fetchRunsBeside({ model, journal }, ask) {
+  const runs = new Map();
+  for (const name of new Set(model.lesson?.steps.flatMap(({ beside }) => beside ?? [])))
+    runs.set(name, await fetchOtherRun(ask, model, journal, protocolTarget(name)));
+  return runs;
+}
+
+/**
+ * Returns a section for each step, pictured as it is before its question is answered.
+ * @param {FrozenRun} run
+ * @param {LessonInfo} lesson
+ * @param {Arrangement} arrangement For the steps that do not ask for one.
+ * @param {Awaited<ReturnType<typeof fetchRunsBeside>>} runsBeside
+ * @returns {Section[]}
+ */
+export function lessonSections({ model, journal }, lesson, arrangement, runsBeside) {
+  const [screenOf, align] = [createScreenCache(), createAligner()];
+  return lesson.steps.map((step) => {
+    const withholds = stepWithholdsVerdicts(step, Boolean(step.ask ?? step.predict));
+    const override = step.layout || step.focus === 'logs' ? null : { step: -1, arrangement };
+    const reader = { phone: false, everything: false, override };
+    const screen = screenOf(lesson, step.index, reader, { lacks: model.protocol.lacks, withholds });
+    /** @type {Model} */
+    const here = {
+      ...modelAt(model, journal, journal.pOf(step.end), step.end),
+      step: step.index,
+      screen,
+      violation: withholds
+        ? null
+        : violationAt(journal, step.end, lesson.steps.slice(0, step.index + 1), model.session),
+    };
+    /** @type {Section['pictures']} */
+    const pictures = [{ model: here, journal }];
+    const other = runsBeside.get(step.beside ?? '');
+    if (other) {
+      const there = modelOfOtherRun(here, other, align(journal, other, here).toB(here));
+      pictures[0].name = protocolName(here);
+      pictures.push({ model: { ...there, lesson }, journal: other.journal, name: protocolName(there) });
+    }
+    return { title: `${step.index + 1}. ${step.title}`, pictures, step, lines: screen.pinned ? step.lines : [] };
+  });
+}

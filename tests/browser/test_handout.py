@@ -1,0 +1,104 @@
+"""Handouts and printouts: what is on their pages, and who gets the answers."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.classroom import close_dialog, join, start_class
+from tests.browser.room import Room, elected
+from tests.browser.sharing import choose, dialog, handout_dialog, open_handout, printed_pages
+
+CARD_COLUMNS = """(figure) => new Set([...figure.querySelectorAll('text')]
+  .filter((each) => each.textContent === 'Follower')
+  .map((each) => Math.round(each.getBoundingClientRect().x / 40))).size"""
+
+
+def questions_of(room):
+    return room.model("lesson.steps.flatMap((step) => step.ask ?? step.predict ?? [])")
+
+
+def test_lesson_prints_one_slide_per_step_and_answers_only_on_request(open_room):
+    room = open_room("/lesson/election")
+    questions, steps = questions_of(room), room.model("lesson.steps.length")
+    sheet = open_handout(room)
+    expect(sheet.locator(".print-question > p")).to_have_text([q["question"] for q in questions])
+    expect(sheet.locator("[data-mark]")).to_have_count(0)
+    ends = sheet.locator(".handout-page:has(.print-question)").evaluate_all(
+        "(pages) => pages.map((each) => getComputedStyle(each).breakAfter)"
+    )
+    assert set(ends) == {"page"}
+
+    choose(sheet, "Format", "Slides")
+    sheet.get_by_label("Include answers").check()
+    handout_dialog(room.page)
+    right = sheet.locator("[data-mark=right]")
+    expect(right).to_contain_text([each["answer"] for each in questions])
+    slides = sheet.locator(".handout-page").count()
+    assert slides >= 1 + steps + len(questions) + 2  # With the title, the recap and the diagram.
+    for paper in ("A4", "Letter"):
+        sizes = printed_pages(room.page, paper)
+        assert len(sizes) == slides and all(width > height for width, height in sizes)
+
+
+def test_sandbox_handout_follows_the_checked_moments_and_the_layout_on_screen(open_room):
+    room = elected(open_room, "/sandbox?nodes=5&seed=7", viewport={"width": 1024, "height": 768})
+    room.do("write: {key: 'x', value: '<b>1</b>'}", "advance: 600")
+    room.page.keyboard.press("f")  # A projector has rows, although the model asks for a ring.
+    expect(room.page.locator("#stage .stage-picture")).to_have_attribute("data-arrangement", "rows")
+    expect(dialog(room).get_by_role("radio", name="Rows")).to_be_checked()
+    room.page.keyboard.press("Escape")
+    sheet = open_handout(room)
+    figures, checked = sheet.locator("figure"), sheet.get_by_role("checkbox", checked=True)
+    expect(checked).to_have_count(3)
+    expect(figures).to_have_count(4)
+    assert figures.nth(2).evaluate(CARD_COLUMNS) == 1
+    expect(figures.last).to_contain_text("x=<b>1</b>")
+    checked.first.uncheck()
+    expect(figures).to_have_count(3)
+
+
+@pytest.mark.slow
+def test_step_that_compares_protocols_has_both_figures(open_room):
+    room = open_room("/lesson/two-phase-commit?screen=handout")
+    compared = room.model("lesson.steps.filter((step) => step.beside).length")
+    expect(handout_dialog(room.page).locator("figcaption")).to_have_count(2 * compared)
+
+
+@pytest.mark.slow
+def test_editor_opens_the_handout_of_its_draft(context, server):
+    page = context().new_page()
+    page.goto(f"{server.url}/edit")
+    with page.context.expect_page() as opened:
+        page.get_by_role("button", name="Handout").click()
+    expect(handout_dialog(opened.value).locator("figure").first).to_be_visible()
+
+
+@pytest.mark.slow
+def test_answers_need_the_teacher_key_and_students_get_no_handout(context, start_server):
+    server = start_server(RAFTVIZ_TEACHER_KEY="open sesame")
+    visitor = Room(context().new_page())
+    visitor.page.goto(f"{server.url}/lesson/election")
+    visitor.wait_until_open()
+    expect(open_handout(visitor).get_by_label("Include answers")).to_be_disabled()
+
+    teachers = context()
+    teachers.request.post(f"{server.url}/teacher", form={"key": "open sesame"})
+    teacher, code = start_class(teachers, server, "/lesson/election")
+    close_dialog(teacher)
+    expect(open_handout(teacher).get_by_label("Include answers")).to_be_enabled()
+    student = join(context().new_page(), server, code)
+    expect(dialog(student).get_by_role("button", name="Handout")).to_be_hidden()
+
+
+def test_printout_of_a_question_has_its_choices_and_its_step(open_room):
+    room = open_room("/lesson/partition?step=6")
+    room.expect_step(6)
+    question = room.model("lesson.steps[5].predict")
+    room.page.evaluate("window.print = () => {}")
+    dialog(room).get_by_role("button", name="Print").click()
+    sheet = room.page.locator(".print-sheet")
+    expect(sheet.locator(".print-question li")).to_have_text(question["choices"])
+    expect(sheet.locator("svg")).to_contain_text(re.compile(r"\b6 of \d+"))

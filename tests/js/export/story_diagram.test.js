@@ -1,0 +1,127 @@
+/** Tests the diagram of a whole run: its folds, the room for its messages, and its labels. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { wholeSpan } from '../../../static/js/export/model_at.js';
+import { storyWindows } from '../../../static/js/export/story_axis.js';
+import { placeLabels, storyLabels } from '../../../static/js/export/story_labels.js';
+import { withStart } from '../../../static/js/export/whole_run.js';
+import { toX } from '../../../static/js/geometry/time_scale.js';
+import { createJournal } from '../../../static/js/store/journal.js';
+import { openRoom } from '../room_page.js';
+import { frozen, playSplitBrain } from '../split_brain.js';
+
+const WIDTH = 980;
+
+const windowsOf = ({ model, journal }) => storyWindows(journal, model.protocol, wholeSpan(model), WIDTH);
+const labelsOf = ({ model, journal }) => storyLabels(model, journal, model.last);
+const foldsOf = (windows) => windows.flatMap(({ pieces }) => pieces.filter(({ kind }) => kind === 'fold'));
+
+test('the split-brain demo fits one row with readable arrows, however long the pauses', async () => {
+  for (const idle of [700, 6000]) {
+    const run = frozen(await playSplitBrain(idle));
+    const [window, ...more] = windowsOf(run);
+    assert.deepEqual([more.length, foldsOf([window]).length], [0, 6]);
+    const causes = run.model.moments.filter(({ kind }) => ['elected', 'commit', 'step_down', 'lost'].includes(kind));
+    for (const { seq, kind } of causes) {
+      const { p0, p1 } = run.model.arrows.find((arrow) => arrow.p1 === run.journal.pOf(seq));
+      assert.ok(toX(window, p1, WIDTH) - toX(window, p0, WIDTH) > 15, kind);
+    }
+    const labels = labelsOf(run);
+    assert.equal(
+      labels.map(({ kind }) => kind).join(' '),
+      'leader action commit action leader action action step_down action lost commit',
+    );
+    const named = (kind) => labels.flatMap((each) => (each.kind === kind && each.text.match(/\w=\d/)) || []);
+    assert.deepEqual(
+      [named('action'), named('commit')],
+      [
+        ['x=1', 'y=2', 'z=3'],
+        ['x=1', 'z=3'],
+      ],
+    );
+    const hidden = labels.filter(({ seq }) => {
+      const p = run.journal.pOf(seq);
+      return foldsOf([window]).some(({ p0, p1 }) => p0 < p && p < p1);
+    });
+    assert.deepEqual(hidden, []);
+  }
+});
+
+test('a node that keeps campaigning alone takes no more room as time passes', async () => {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  await room.run({ timeout: 'node1' }, { advance: 100 }, { isolate: 'node2' }, { advance: 3000 });
+  const before = foldsOf(windowsOf(frozen(room))).length;
+  await room.run({ advance: 9000 });
+  assert.equal(foldsOf(windowsOf(frozen(room))).length, before);
+});
+
+test('a busy run wraps into rows that cover it without gaps', async () => {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  await room.run({ run_until: { leader: true } });
+  for (let value = 0; value < 30; value += 1) await room.run({ write: { key: 'x', value } }, { advance: 100 });
+  const run = frozen(room);
+  const windows = windowsOf(run);
+  assert.ok(windows.length > 1);
+  assert.deepEqual(
+    [...windows.map(({ p0 }) => p0), run.model.span[1]],
+    [run.model.span[0], ...windows.map(({ p1 }) => p1)],
+  );
+  assert.equal(labelsOf(run).filter(({ kind }) => kind === 'commit').length, 30);
+});
+
+test('a run without messages has an axis', async () => {
+  const [window] = windowsOf(frozen(await openRoom({ sandbox: { nodes: 3, seed: 1 } })));
+  assert.deepEqual([window.position(window.p0), window.position(window.p1)], [0, 1]);
+});
+
+test('an entry that a new leader commits again is labeled once', async () => {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  await room.run({ run_until: { leader: true } }, { advance: 50 }, { write: { key: 'x', value: 1 } }, { advance: 42 });
+  await room.run({ crash: 'leader' }, { advance: 1500 }, { write: { key: 'y', value: 2 } }, { advance: 200 });
+  const run = frozen(room);
+  const commits = run.model.marks
+    .filter(({ kind }) => kind === 'commit')
+    .map(({ from }) => run.journal.event(from).data);
+  assert.deepEqual(
+    commits.map(({ from, to }) => [from, to]),
+    [
+      [0, 1],
+      [0, 2],
+    ],
+  );
+  const labels = labelsOf(run).filter(({ kind }) => kind === 'commit');
+  assert.deepEqual(
+    labels.map(({ text }) => text.match(/\w=\d/g)),
+    [['x=1'], ['y=2']],
+  );
+});
+
+test('labels never overlap or leave the diagram, however close they are', () => {
+  for (const spacing of [0, 3, 40, 150]) {
+    const labels = Array.from({ length: 40 }, (_, seq) => ({
+      kind: 'action',
+      seq,
+      text: 'w'.repeat(5 + ((seq * 7) % 60)),
+    }));
+    const placed = placeLabels(labels, ({ seq }) => Math.min(WIDTH, seq * spacing), WIDTH);
+    assert.ok(placed.length >= 6);
+    for (const a of placed) {
+      assert.ok(a.left >= 0 && a.left + a.width <= WIDTH + 1e-9);
+      const others = placed.filter((b) => b !== a && b.lane === a.lane);
+      assert.ok(others.every((b) => a.left + a.width <= b.left || b.left + b.width <= a.left));
+    }
+  }
+});
+
+test('a page that has only the end of a run fetches its start', async () => {
+  const whole = frozen(await playSplitBrain(700));
+  const cut = whole.model.last - 300;
+  const journal = createJournal(whole.journal.viewAt(cut));
+  journal.append(whole.journal.events.slice(cut), whole.journal.now());
+  const model = { ...whole.model, p: journal.pOf(whole.model.seq), span: [0, journal.end()] };
+  const ask = async (_, { before }) => ({ events: whole.journal.events.slice(0, before - 1) });
+  const run = await withStart({ model, journal }, ask);
+  assert.deepEqual([run.model.span, run.model.p], [whole.model.span, whole.journal.pOf(whole.model.seq)]);
+  assert.deepEqual(labelsOf(run), labelsOf(whole));
+});

@@ -1,0 +1,56 @@
+/** Tests what a handout shows of a lesson or a run, and who may make one. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { createMomentPicker } from '../../../static/js/handout/moment_picker.js';
+import { MAX_MOMENTS, lessonSections } from '../../../static/js/handout/sections.js';
+import { mayMakeHandout } from '../../../static/js/lib/teaching.js';
+import { openRoom } from '../room_page.js';
+import { frozen, playSplitBrain } from '../split_brain.js';
+
+test('a run starts with its actions and their outcomes checked', async () => {
+  const picker = createMomentPicker(frozen(await playSplitBrain(700)), () => {});
+  assert.equal(
+    picker
+      .checked()
+      .map(({ kind }) => kind)
+      .join(' '),
+    'elected append commit cut elected append heal step_down append lost commit',
+  );
+});
+
+test('no more moments can be checked than the limit', async () => {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  await room.run({ run_until: { leader: true } });
+  for (let value = 0; value < MAX_MOMENTS; value += 1) await room.run({ write: { key: 'x', value } }, { advance: 60 });
+  const { root, checked } = createMomentPicker(frozen(room), () => {});
+  const boxes = [...root.querySelectorAll('input')];
+  const offered = () => boxes.filter((box) => !box.checked && !box.disabled);
+  assert.deepEqual([checked().length, offered().length], [MAX_MOMENTS, 0]);
+  boxes.find((box) => box.checked).click();
+  offered().at(-1).click();
+  assert.deepEqual([checked().length, offered().length], [MAX_MOMENTS, 0]);
+});
+
+test("a question's figure shows its step's end, without verdicts unless the step asks for them", async () => {
+  const seen = new Set();
+  for (const lesson of ['partition', 'figure-8', 'lying-node']) {
+    const run = frozen(await openRoom({ lesson }));
+    for (const { step, pictures } of lessonSections(run, run.model.lesson, 'ring', new Map())) {
+      const { seq, screen, violation } = pictures[0].model;
+      assert.equal(seq, step.end);
+      if (!step.ask && !step.predict) continue;
+      const isShown = Boolean(step.shows?.includes('verdicts'));
+      assert.equal(screen.hidden.includes('verdicts'), !isShown, `${lesson} ${step.title}`);
+      assert.ok(isShown || violation === null);
+      seen.add(isShown);
+    }
+  }
+  assert.equal(seen.size, 2);
+});
+
+test('in a class, only the teacher gets a handout', () => {
+  const may = (role, taught, from = null) => mayMakeHandout({ role, classroom: { taught, from } });
+  assert.deepEqual([may('presenter', true), may('presenter', false), may('viewer', false)], [true, true, true]);
+  assert.deepEqual([may('viewer', true), may('presenter', false, 'class')], [false, false]);
+});
