@@ -16,8 +16,8 @@ from raftviz.i18n.locale import system_language
 from raftviz.utils import files
 
 _MEDIA_EXTENSIONS = (
-    *(".apng", ".avif", ".bmp", ".eps", ".gif", ".heic", ".ico", ".jpeg", ".jpg", ".png", ".svg"),
-    *(".svgz", ".tif", ".tiff", ".webp"),
+    *(".apng", ".avif", ".bmp", ".eps", ".gif", ".heic", ".ico", ".jpeg", ".jpg", ".pdf", ".png"),
+    *(".svg", ".svgz", ".tif", ".tiff", ".webp"),
     *(".avi", ".flv", ".m4v", ".mkv", ".mov", ".mp4", ".mpeg", ".mpg", ".ogv", ".webm", ".wmv"),
 )
 

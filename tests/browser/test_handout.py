@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 
 from tests.browser.classroom import close_dialog, join, start_class
 from tests.browser.room import Room, elected
-from tests.browser.sharing import choose, dialog, handout_dialog, open_handout, printed_pages
+from tests.browser.sharing import dialog, handout_dialog, open_handout, printed_pages
 
 CARD_COLUMNS = """(figure) => new Set([...figure.querySelectorAll('text')]
   .filter((each) => each.textContent === 'Follower')
@@ -31,7 +31,13 @@ def test_lesson_prints_one_slide_per_step_and_answers_only_on_request(open_room)
     )
     assert set(ends) == {"page"}
 
-    choose(sheet, "Format", "Slides")
+    # The browser's print command does not wait for the figures.
+    printed = room.page.evaluate("""() => {
+      document.querySelector('[name=handout-format][value=slides]').click();
+      dispatchEvent(new Event('beforeprint'));
+      return document.querySelector('.print-sheet').dataset.format;
+    }""")
+    assert printed == "slides"
     sheet.get_by_label("Include answers").check()
     handout_dialog(room.page)
     right = sheet.locator("[data-mark=right]")

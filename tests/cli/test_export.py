@@ -149,7 +149,7 @@ def test_invalid_export_is_rejected_without_writing_a_file(
     assert not list(Path().glob("*.html"))
 
 
-@pytest.mark.parametrize("name", ["p.gif", "p.svg", "P.PNG", "p.webm", "p.mp4"])
+@pytest.mark.parametrize("name", ["p.gif", "p.svg", "P.PNG", "p.webm", "p.mp4", "p.pdf"])
 @pytest.mark.parametrize("command", [["export", "partition", "-o"], ["import", "x.log", "--page"]])
 def test_a_page_cannot_be_named_like_an_image_or_a_video(
     command: list[str], name: str, capsys: Capture

@@ -19,7 +19,7 @@ from raftviz.lessons.chapters import ORDER
 from raftviz.site.build import build_site
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
 from tests.browser.room import POLL, Room
-from tests.browser.sharing import dialog, save
+from tests.browser.sharing import dialog, handout_dialog, save
 from tests.site_tests.hosting import BASE, HostedSite, host
 
 SHORT_CASE = "test_why_waits_for_a_retry_while_the_lesson_goes_on"
@@ -171,6 +171,11 @@ def test_exports_need_no_engine(visit: Visit, tmp_path: Path) -> None:
     sheet.get_by_role("radio", name="Session", exact=True).check()
     saved = session.loads(save(sheet, "Session", tmp_path).read_text("utf-8"))
     assert saved.moment == session.Moment("main", room.model("seq"))
+    sheet.get_by_role("button", name="Handout").click()
+    handout = handout_dialog(room.page)
+    handout.get_by_label("Include answers").check()
+    expect(handout.locator("[data-mark=right]").first).to_be_visible()
+    expect(handout.locator("figure")).to_have_count(room.model("lesson.steps.length") + 1)
 
 
 def test_embed_takes_its_options_and_grades_its_question(visit: Visit) -> None:

@@ -182,6 +182,7 @@ export function createFigureRenderer(journal, sheet) {
       ...(hasStage ? symbolsOnStage(model) : []),
       ...(sheet.what !== 'stage' ? symbolsInDiagram(model, sheet.span, sheet.seen) : []),
       ...(sheet.what !== 'stage' && isStretched ? ['stretched'] : []),
+      ...(sheet.what !== 'stage' && sheet.isStory ? ['action', 'outcome'] : []),
     ]);
   }
 

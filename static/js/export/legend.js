@@ -16,7 +16,17 @@ import { svgElement, widthOf } from './svg_markup.js';
 
 const CELL_SYMBOLS = /** @type {const} */ (['solid', 'dashed', 'color']);
 const ROLE_SYMBOLS = /** @type {const} */ ([...ROLE_NAMES, 'crashed']);
-const MESSAGE_SYMBOLS = /** @type {const} */ (['request', 'reply', 'heartbeat', 'lost', 'open', 'cut', 'stretched']);
+const MESSAGE_SYMBOLS = /** @type {const} */ ([
+  'request',
+  'reply',
+  'heartbeat',
+  'lost',
+  'open',
+  'cut',
+  'action',
+  'outcome',
+  'stretched',
+]);
 
 /** @param {Protocol} protocol @returns {Array<[symbol: string, label: string]>} All symbols, in legend order. */
 const labeledSymbols = (protocol) =>
@@ -131,6 +141,9 @@ function drawSymbol(symbol, colors) {
       ];
     case 'stretched':
       return [path('M-11 3H11M-11 3V-4M-7 3V-4M4 3V-4M11 3V-4', colors['ink-3'], 1.2)];
+    case 'action':
+    case 'outcome':
+      return [svgElement('circle', { r: 4, fill: symbol === 'action' ? colors.card : colors.ink, stroke: colors.ink })];
     case 'cut':
       return [path('M-11 0H11', colors.danger, 3, { 'stroke-linecap': 'round' })];
     default:

@@ -20,12 +20,12 @@ import { runOf } from '../lib/steps.js';
  */
 
 /** A message that is sent within this many flights of a moment or an action belongs to it. */
-const NEAR = 5;
+const NEAR = 3;
 
 /** A delayed message gets room only for this many flights at each end. */
 const MAX_FLIGHT = 2;
 
-const FOLD_WIDTH = 0.7;
+const FOLD_WIDTH = 0.8;
 
 /** How much a wait is shortened, and its maximum width. */
 const WAIT = Object.freeze({ factor: 0.3, width: 0.8 });

@@ -1,7 +1,7 @@
 /** Draws one row of a whole run's diagram, with the actions above it and their outcomes below. */
 
 import { firstAtLeast, toX } from '../geometry/time_scale.js';
-import { milliseconds } from '../lib/format.js';
+import { milliseconds, withThousands } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { AXIS_FONT_SIZE, NAMES_WIDTH, areApart, drawAxis, drawLanes, tick } from './figure_diagram.js';
 import { LABEL_FONT_SIZE, placeLabels } from './story_labels.js';
@@ -39,7 +39,8 @@ function drawFold({ left, right, top, bottom }, duration, colors) {
   const edge = (x) => teeth.map((i) => `${decimals(x + (i % 2) * TOOTH.depth)} ${top + i * TOOTH.height}`);
   const edges = [edge(left), edge(right - TOOTH.depth).reverse()];
   const turned = `translate(${decimals((left + right) / 2 + 4)} ${(top + bottom) / 2}) rotate(-90)`;
-  const label = t('takeaway.label.fold', { time: milliseconds(Math.round(duration / 1000) * 1000) });
+  const time = duration < 10e6 ? milliseconds(duration) : `${withThousands(Math.round(duration / 1e6))} s`;
+  const label = t('takeaway.label.fold', { time });
   return svgElement('g', {}, [
     svgElement('path', { d: `M${edges.flat().join('L')}Z`, fill: colors.card }),
     svgElement('path', {
@@ -70,8 +71,11 @@ function drawLabel({ kind, text, x, left, width }, y, marks, end, colors) {
       ...marks.map((cy) => svgElement('circle', { cx: x, cy, r: 4, fill, stroke: color, 'stroke-width': 1.5 })),
     ],
     text: [
-      svgElement('rect', { x: left + 2, y: y - 14, width: width - 8, height: 18, fill: colors.card }),
-      svgText(text, left + 4, y, LABEL_FONT_SIZE, color, { 'font-weight': kind === 'commit' ? null : 600 }),
+      svgElement('rect', { x: left + 3, y: y - 14, width: width - 6, height: 18, fill: colors.card }),
+      svgText(text, x + (left < x ? -4 : 4), y, LABEL_FONT_SIZE, color, {
+        'text-anchor': left < x ? 'end' : null,
+        'font-weight': kind === 'commit' ? null : 600,
+      }),
     ],
   };
 }

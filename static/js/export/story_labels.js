@@ -33,6 +33,9 @@ const GAP = 10;
 /** The most lanes of labels on each side of the diagram. */
 const MAX_LANES = 6;
 
+/** How many of them are used to keep stems in view. */
+const STAGGERED_LANES = 3;
+
 /** A commit of more entries than this gives their number. */
 const MAX_NAMED_ENTRIES = 3;
 
@@ -112,7 +115,9 @@ export function storyLabels(model, journal, seen) {
   const moments = momentsAt({ moments: journal.story.moments, seq: seen, screen: model.screen });
   /** @type {Label[]} */
   const losses = moments.flatMap(({ seq, loss, nodes }) =>
-    loss && seq >= journal.first ? { kind: 'lost', seq, text: momentText(model, loss), nodes: nodes.slice(0, 1) } : [],
+    loss && seq >= journal.first
+      ? { kind: 'lost', seq, text: momentText(model, loss).replace(/[.。]$/, ''), nodes: nodes.slice(0, 1) }
+      : [],
   );
   /** @type {Label[]} */
   const violations = journal.marks.flatMap(({ kind, seq, label }) =>
@@ -127,25 +132,33 @@ export function storyLabels(model, journal, seen) {
 }
 
 /**
- * Places labels in lanes so that none overlap. Each starts at its event, and takes the nearest free lane. Later labels
- * choose first, so that a stem seldom passes behind a text.
+ * Places labels in lanes so that none overlap. A label starts at its event, or ends there near the right edge. If
+ * possible, it lies beyond the labels whose stems it would hide.
  * @param {Label[]} labels In order.
  * @param {(label: Label) => number} xOf
  * @param {number} width The width of the diagram, px.
  * @returns {PlacedLabel[]} The labels that fit.
  */
 export function placeLabels(labels, xOf, width) {
-  /** @type {PlacedLabel[]} */
-  const placed = [];
-  // If there are too many, those of writes give way to the rarer ones.
-  const isCommon = (/** @type {Label} */ { kind }) => Number(kind === 'commit' && labels.length > 4 * MAX_LANES);
-  for (const label of [...labels].reverse().sort((a, b) => isCommon(a) - isCommon(b))) {
+  /** @type {Record<'ending'|'starting', Omit<PlacedLabel, 'lane'>[]>} */
+  const { ending, starting } = { ending: [], starting: [] };
+  for (const label of [...labels].reverse()) {
     const text = shorten(label.text, MAX_WIDTH, LABEL_FONT_SIZE);
     const [x, own] = [xOf(label), widthOf(text, LABEL_FONT_SIZE) + GAP];
-    const left = Math.min(x, width - own);
-    const taken = placed.filter((each) => each.left < left + own && left < each.left + each.width);
-    const lane = [...Array(MAX_LANES).keys()].find((each) => taken.every((other) => other.lane !== each));
-    if (lane !== undefined) placed.push({ ...label, text, x, left, width: own, lane });
+    const isCovered = starting.length === 0 && ending[0]?.left < x && x >= own;
+    if (x + own > width || isCovered) ending.unshift({ ...label, text, x, left: x - own, width: own });
+    else starting.push({ ...label, text, x, left: x, width: own });
+  }
+  /** @type {PlacedLabel[]} */
+  const placed = [];
+  const lanes = [...Array(MAX_LANES).keys()];
+  for (const label of [...ending, ...starting]) {
+    const right = label.left + label.width;
+    const near = placed.filter((each) => each.left < right && label.left < each.left + each.width);
+    const free = lanes.filter((lane) => near.every((each) => each.lane !== lane));
+    const beyond = Math.max(-1, ...near.filter(({ x }) => label.left < x && x < right).map(({ lane }) => lane));
+    const lane = free.find((each) => each > beyond && each < STAGGERED_LANES) ?? free[0];
+    if (lane !== undefined) placed.push({ ...label, lane });
   }
   return placed;
 }

@@ -48,6 +48,8 @@ export function createHandout(source) {
   const options = { format: 'notes', answers: false, arrangement: 'ring' };
   /** @type {{run: FrozenRun, sections: () => Section[]}|null} */
   let content = null;
+  /** The latest drawing of the pages, which may be under way. @type {Generator<void>|null} */
+  let drawing = null;
   /** Counts the openings and the changes, so that outdated work stops. */
   let version = 0;
 
@@ -87,7 +89,7 @@ export function createHandout(source) {
   dialog.addEventListener('close', () => {
     if (dialog.open) return; // The event is late, and the dialog has been opened again.
     version += 1;
-    content = null;
+    content = drawing = null;
     pages.replaceChildren();
     const url = new URL(location.href);
     if (url.searchParams.get('screen') === 'handout') url.searchParams.delete('screen');
@@ -115,15 +117,12 @@ export function createHandout(source) {
     text(errorMessage, failure && t('handout.failed', { why: failure }));
   }
 
-  /** @param {() => boolean} isOutdated */
-  async function draw(isOutdated) {
-    if (!content) return;
-    const { run, sections } = content;
+  /** Draws the pages, and yields after each section. @param {NonNullable<typeof content>} shown */
+  function* drawPages({ run, sections }) {
     const made = [titlePage(run.model)];
     const explained = new Set();
     for (const section of sections()) {
-      await nextTask();
-      if (isOutdated()) return;
+      yield;
       made.push(...sectionPages(section, options, explained));
     }
     made.push(...closingPages(run, options));
@@ -134,6 +133,12 @@ export function createHandout(source) {
     if (options.format === 'slides') made.forEach(fitSlide);
     zoomToFit();
     preview.scrollTop = scrollTop;
+  }
+
+  /** @param {() => boolean} isOutdated */
+  async function draw(isOutdated) {
+    const own = (drawing = content && drawPages(content));
+    while (!isOutdated() && own?.next().done === false) await nextTask();
   }
 
   /** @param {Partial<typeof options>} [changes] */
@@ -182,6 +187,9 @@ export function createHandout(source) {
     },
     sheet() {
       if (!dialog.open) return null;
+      // The browser's own print command does not wait.
+      if (!drawing) return html('p', { class: 'print-sheet', text: errorMessage.textContent || t('handout.making') });
+      while (!drawing.next().done);
       const copy = /** @type {HTMLElement} */ (pages.cloneNode(true));
       copy.classList.add('print-sheet');
       copy.style.removeProperty('zoom');

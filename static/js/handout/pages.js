@@ -1,5 +1,6 @@
 /** Lays out a handout as notes or as slides. */
 
+import { protocolName } from '../compare/texts.js';
 import { createFigureRenderer, drawFigure, headline, toElement } from '../export/figure.js';
 import { symbolsOnStage } from '../export/legend.js';
 import { wholeSpan } from '../export/model_at.js';
@@ -20,7 +21,7 @@ import { richText } from '../views/parts/rich_text.js';
 const SIZES = Object.freeze({
   notes: { width: 960, ring: [350, 470, 570] },
   wide: { width: 1040, ring: [560, 600, 680] },
-  besideText: { width: 760, ring: [560, 620, 680] },
+  besideText: { width: 880, ring: [540, 620, 680] },
   pair: { width: 640, ring: [400, 440, 680] },
 });
 
@@ -30,8 +31,8 @@ const DIAGRAM_WIDTHS = Object.freeze({ notes: 960, slides: 1120 });
 /** The height of a stage in rows, px: for the clients and partitions, and for each node. */
 const ROWS = Object.freeze({ base: 130, each: 62 });
 
-/** The smallest size of a slide's text, as a fraction of its usual size, and the step by which it shrinks. */
-const TEXT_SCALE = Object.freeze({ min: 0.55, step: 0.05 });
+/** The sizes of a slide's text, as fractions: the smallest, the step by which it shrinks, and that over several pages. */
+const TEXT_SCALE = Object.freeze({ min: 0.55, step: 0.05, continued: 0.8 });
 
 /**
  * Draws one of a section's pictures.
@@ -47,8 +48,10 @@ function drawPicture({ model, journal, name }, { width, ring }, legend) {
   const range = { span: { p0: model.p, p1: model.p }, seen: model.seq };
   /** @type {import('../export/figure.js').FigureOptions} */
   const sheet = { what: 'stage', theme: 'light', legend, inset: { width, stageHeight }, ...range };
+  const figure = toElement(drawFigure({ model, journal, sheet }));
+  if (name) figure.setAttribute('preserveAspectRatio', 'xMidYMin');
   const caption = name ? [html('figcaption', { text: name })] : [];
-  return html('figure', {}, [...caption, toElement(drawFigure({ model, journal, sheet }))]);
+  return html('figure', {}, [...caption, figure]);
 }
 
 /** Returns lesson text as an element. @param {string} markup */
@@ -132,9 +135,11 @@ export function closingPages({ model, journal }, { format }) {
   });
   const rows = renderer.drawRows(model);
   renderer.close();
+  const isCompared = model.lesson?.steps.some(({ beside }) => beside);
+  const caption = () => (isCompared ? [html('figcaption', { text: protocolName(model) })] : []);
   const diagrams = rows.map((row, i) =>
     page(rows.length > 1 ? t('handout.diagram.part', { number: i + 1, of: rows.length }) : t('handout.diagram'), {
-      figures: [html('figure', {}, [toElement(row)])],
+      figures: [html('figure', {}, [...caption(), toElement(row)])],
     }),
   );
   const recap = model.lesson?.recap;
@@ -142,11 +147,13 @@ export function closingPages({ model, journal }, { format }) {
 }
 
 /**
- * Shrinks a slide's text until it fits. If even the smallest size does not, the slide grows instead of losing text.
+ * Shrinks a slide's text until it fits. If even the smallest size does not, it continues on further pages.
  * @param {HTMLElement} slide It must be displayed.
  */
 export function fitSlide(slide) {
   const overflows = () => slide.scrollHeight > slide.clientHeight;
   for (let scale = 1; overflows() && scale > TEXT_SCALE.min;) style(slide, '--text-scale', (scale -= TEXT_SCALE.step));
-  slide.toggleAttribute('data-overflows', overflows());
+  if (!overflows()) return;
+  slide.toggleAttribute('data-overflows', true);
+  style(slide, '--text-scale', TEXT_SCALE.continued);
 }

@@ -81,7 +81,7 @@ export async function fetchRunsBeside({ model, journal }, ask) {
  * Returns a section for each step, pictured as it is before its question is answered.
  * @param {FrozenRun} run
  * @param {LessonInfo} lesson
- * @param {Arrangement} arrangement For the steps that do not ask for one.
+ * @param {Arrangement} arrangement For the steps that do not ask for rows.
  * @param {Awaited<ReturnType<typeof fetchRunsBeside>>} runsBeside
  * @returns {Section[]}
  */
@@ -89,7 +89,8 @@ export function lessonSections({ model, journal }, lesson, arrangement, runsBesi
   const [screenOf, align] = [createScreenCache(), createAligner()];
   return lesson.steps.map((step) => {
     const withholds = stepWithholdsVerdicts(step, Boolean(step.ask ?? step.predict));
-    const override = step.layout || step.focus === 'logs' ? null : { step: -1, arrangement };
+    // A step that is about the logs keeps its rows.
+    const override = step.layout === 'rows' || step.focus === 'logs' ? null : { step: -1, arrangement };
     const reader = { phone: false, everything: false, override };
     const screen = screenOf(lesson, step.index, reader, { lacks: model.protocol.lacks, withholds });
     /** @type {Model} */

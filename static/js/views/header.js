@@ -174,7 +174,7 @@ export function createHeader(root, dispatch) {
       hide(inspect, inClass);
       // A site's room opens late, and the button would then shift the header.
       hide(share, !(model.room || (isSite() && model.last > 0)) || recorded || inClass);
-      hide(present, share.hidden || model.role === 'viewer' || sectionOf(model) !== 'sandbox');
+      hide(present, Boolean(share.hidden) || model.role === 'viewer' || sectionOf(model) !== 'sandbox');
       hide(teach, !canTeach(model));
       attr(inspect, 'aria-expanded', String(model.inspect));
       const changed =

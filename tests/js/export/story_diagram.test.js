@@ -114,6 +114,15 @@ test('labels never overlap or leave the diagram, however close they are', () => 
   }
 });
 
+test('labels at the right edge hide no stem', () => {
+  const xs = [780, 905, 930];
+  const labels = xs.map((_, seq) => ({ kind: 'commit', seq, text: 'node1 commits z=3' }));
+  const placed = placeLabels(labels, ({ seq }) => xs[seq], WIDTH);
+  for (const a of placed) {
+    assert.ok(placed.every((b) => b.lane <= a.lane || b.x <= a.left || b.x >= a.left + a.width));
+  }
+});
+
 test('a page that has only the end of a run fetches its start', async () => {
   const whole = frozen(await playSplitBrain(700));
   const cut = whole.model.last - 300;

@@ -49,6 +49,12 @@ test("a question's figure shows its step's end, without verdicts unless the step
   assert.equal(seen.size, 2);
 });
 
+test('a lesson whose steps ask for a ring can be printed in rows', async () => {
+  const run = frozen(await openRoom({ lesson: 'partition' }));
+  const sections = lessonSections(run, run.model.lesson, 'rows', new Map());
+  assert.ok(sections.every(({ pictures }) => pictures[0].model.screen.arrangement === 'rows'));
+});
+
 test('in a class, only the teacher gets a handout', () => {
   const may = (role, taught, from = null) => mayMakeHandout({ role, classroom: { taught, from } });
   assert.deepEqual([may('presenter', true), may('presenter', false), may('viewer', false)], [true, true, true]);
