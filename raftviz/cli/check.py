@@ -68,8 +68,9 @@ def _check_file(file: str, lang: str) -> int:
     problems = challenges.check(lesson) if lesson.challenge and not error else []
     if problems:
         print(*run.failures, *(problem.localize(lang) for problem in problems), sep="\n")
-        if (earlier := as_written(lesson)) is not lesson:
-            _print_legacy_hint(earlier.cluster["options"]["bugs"], file, lang)
+        options = as_written(lesson).cluster.get("options", {})
+        if options != lesson.cluster.get("options", {}):  # No option restores an earlier check.
+            _print_legacy_hint(options["bugs"], file, lang)
         code = FAILED
     elif run.ok and not error:
         _print_success(run, file, lang)

@@ -17,7 +17,7 @@ from raftviz.protocols.description import (
     RoleKind,
     Rulebook,
 )
-from raftviz.raft import bugs, rulebook, types, wire
+from raftviz.raft import bugs, events, rulebook, types, wire
 from raftviz.raft.node import ADMIN_COMMANDS
 from raftviz.raft.options import READ_MODES, SPECS, Options, Timing
 from raftviz.raft.protocol import RaftRules
@@ -79,6 +79,7 @@ RAFT = Description(
     disk=DISK,
     bugs=bugs.BUGS,
     fixed_bugs=bugs.FIXED_BUGS,
+    added_checks=(events.RESTORED_ENTRIES,),
     explains_waits=True,
     implied_verdicts=True,
     has_quorums=True,

@@ -5,7 +5,8 @@ fixed after the save would produce a different run. Format 2 therefore lists the
 in `cluster.corrected`; format 1 includes none. For each missing fix, the old behavior is restored
 through the `bugs` option. The exceptions are `REQUEST_QUEUE`, `OPTION_SWITCH`, `LEGAL_VARIATIONS` and
 `NEGATIVE_NEXT_INDEX`, which fixed the simulator itself. A violation is a numbered event, so the list
-also names the checks that were added later. A run that does not list a check replays without it.
+also names the checks that were added or corrected later.
+A run that does not list a check replays without it.
 
 Format 3 adds recordings and traces (see `raftviz.session.recordings`) and changes nothing else, so
 format 2 needs no conversion.
@@ -29,8 +30,15 @@ CLIENT_ZXID = "ignore-client-zxid"
 """The fixed ZAB bug that served a client from a state older than it had seen."""
 NEGATIVE_INDEX = "stop-at-negative-index"
 """The fixed Raft bug that stopped a node whose changed rule gave a negative index."""
+RESTORED_ENTRIES = "restored-entries"
+"""The fixed Raft check that reported deleted entries even if the same message restored them."""
 
-SCOPES = {OPTION_SWITCH: {"option"}, CLIENT_ZXID: {"read", "sync"}, NEGATIVE_INDEX: {"rules"}}
+SCOPES = {
+    OPTION_SWITCH: {"option"},
+    CLIENT_ZXID: {"read", "sync"},
+    NEGATIVE_INDEX: {"rules"},
+    RESTORED_ENTRIES: {"bugs", "rules", "option"},
+}
 """The commands and options through which a fix can change a run. Other fixes can change any run."""
 
 # These three describe released files, so a new fix never belongs in them.

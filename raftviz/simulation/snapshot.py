@@ -91,7 +91,7 @@ def _codec(simulation: Simulation) -> Codec:
     """Return the codec for all simulations that have this one's initial configuration."""
     start = _event_log(simulation).journal.keyframes[0].cluster
     assert start is not None
-    suite = CHECK_SUITES[start.protocol.check_suite]
+    suite = CHECK_SUITES[start.protocol.check_suite].without(start.without_fixes)
     goals = [goal for pending in suite.pursued.values() for goal in pending]
     records, constants = _allowlist(*start.protocol.state_modules)
     rules = type(start.rules)

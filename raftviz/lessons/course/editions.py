@@ -1,6 +1,7 @@
 """Earlier editions of built-in lessons, which older saved runs and links to events still need.
 
-An edition is the current lesson with some steps replaced by those in `earlier/<edition id>.yaml`.
+An edition is the current lesson with some steps replaced by those in `earlier/<edition id>.yaml`,
+or without a fix that renumbered its events.
 """
 
 from __future__ import annotations
@@ -9,8 +10,10 @@ from dataclasses import replace
 from functools import cache
 from typing import Final, NamedTuple, TypeVar
 
+from raftviz.lessons.execution.legacy_rules import without_fixes
 from raftviz.lessons.loader import find, load_builtin
 from raftviz.lessons.model import Lesson
+from raftviz.session.migrations import RESTORED_ENTRIES
 
 T = TypeVar("T")
 
@@ -22,12 +25,15 @@ class Edition(NamedTuple):
     steps: tuple[int, ...]
     has_own_cluster: bool = False
     """Whether the file also has the edition's cluster, and the closing exercises that go with it."""
+    missing_fixes: tuple[str, ...] = ()
+    """The fixes that it runs without. An edition that differs only in these has no file."""
 
 
 EDITIONS: Final = {
     "breaking-zab-1": Edition("breaking-zab", (6,)),
     "election-1": Edition("election", (2, 7, 8), has_own_cluster=True),
     "own-write-1": Edition("own-write", (8,)),
+    "reordered-appends-1": Edition("reordered-appends", (), missing_fixes=(RESTORED_ENTRIES,)),
 }
 
 
@@ -43,7 +49,10 @@ def earlier_editions(lesson: Lesson) -> list[Lesson]:
 @cache
 def _load(name: str) -> Lesson:
     edition = EDITIONS[name]
-    lesson, earlier = find(edition.lesson), load_builtin("earlier", name)
+    lesson = without_fixes(find(edition.lesson), edition.missing_fixes)
+    if not edition.steps:
+        return replace(lesson, id=name)
+    earlier = load_builtin("earlier", name)
     setup = earlier if edition.has_own_cluster else lesson
 
     def spliced(steps: tuple[T, ...], replacements: tuple[T, ...]) -> tuple[T, ...]:

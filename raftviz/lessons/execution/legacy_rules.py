@@ -10,7 +10,13 @@ from itertools import chain
 from raftviz.errors import LessonError
 from raftviz.lessons.execution.runner import run_until_error
 from raftviz.lessons.model import Lesson
-from raftviz.session.migrations import applicable, can_affect, enable_bugs, listed_fixes
+from raftviz.session.migrations import (
+    RESTORED_ENTRIES,
+    applicable,
+    can_affect,
+    enable_bugs,
+    listed_fixes,
+)
 from raftviz.simulation import CORRECTED
 
 
@@ -53,6 +59,15 @@ def without_fixes(lesson: Lesson, fixes: Collection[str]) -> Lesson:
 
 
 def earlier_versions(lesson: Lesson) -> Iterator[Lesson]:
+    """Yield a lesson with the fixed bugs, and then also the check, that it may be written for."""
+    yield from _with_earlier_bugs(lesson)
+    # Trying a version is slow, and only `truncate-always` and the rule `truncate` reach the check.
+    if RESTORED_ENTRIES in relevant_fixes(lesson) and "truncate" in lesson.tree.text.lower():
+        earlier = without_fixes(lesson, [RESTORED_ENTRIES])
+        yield from (earlier, *_with_earlier_bugs(earlier))
+
+
+def _with_earlier_bugs(lesson: Lesson) -> Iterator[Lesson]:
     """Yield a lesson with more and more of its relevant fixed bugs, starting from the latest."""
     bugs = [fix for fix in relevant_fixes(lesson) if fix in CORRECTED[lesson.protocol]]
     return (with_bugs(lesson, bugs[first:]) for first in reversed(range(len(bugs))))
@@ -64,7 +79,7 @@ def required_legacy_bugs(lesson: Lesson) -> Sequence[str]:
     Return an empty sequence if the lesson fails with those bugs as well.
     """
     every_bug = applicable(CORRECTED[lesson.protocol], lesson.cluster.get("options", {}))
-    for legacy in (*earlier_versions(lesson), with_bugs(lesson, every_bug)):
+    for legacy in (*_with_earlier_bugs(lesson), with_bugs(lesson, every_bug)):
         try:
             run, error = run_until_error(legacy)
         except LessonError:  # The oldest bugs cannot be combined with changed rules.

@@ -94,6 +94,14 @@ class Answered(NamedTuple):
     value: ev.Value | None
 
 
+class Deletion(NamedTuple):
+    """The entries that event `seq` deleted from index `first` on, as their prefix ids."""
+
+    seq: int
+    first: int
+    prefixes: tuple[int, ...]
+
+
 class NodeHistory(NodeRecord):
     """The checker's record of one node. Each `*_seq` field is the event that set a value.
 
@@ -119,6 +127,8 @@ class NodeHistory(NodeRecord):
     last_index: int = 0
     """The index of the last log entry, or 0 if the log is empty."""
     log_seq: int = 1
+    deletion: Deletion | None = None
+    """An unsaved deletion that the node may yet undo (see `deletions`)."""
     commit_index: int = 0
     commit_seq: int = 1
     last_applied: int = 0
@@ -181,6 +191,7 @@ class NodeHistory(NodeRecord):
         self.commit_index, self.commit_seq = self.base, seq
         self.last_applied, self.applied_seq = self.base, seq
         self.diverged = False
+        self.deletion = None
         self.lease_seq = 0
         self.reported = {}
 

@@ -7,12 +7,14 @@ from raftviz.checks.common.rule import COMMIT_INDEX, RecorderTable
 from raftviz.engine.core.events import Event, on
 from raftviz.protocols import event_data as ev
 from raftviz.raft.checks.clients import carries_result
+from raftviz.raft.checks.deletions import may_be_undone
 from raftviz.raft.checks.durability import RaftMessage
 from raftviz.raft.checks.figure3 import stays_leader
 from raftviz.raft.checks.history import (
     Answered,
     Applied,
     Committed,
+    Deletion,
     Durable,
     Elected,
     History,
@@ -93,7 +95,11 @@ def _log_appended(history: History, event: Event, data: ev.LogAppended) -> None:
 
 
 def _log_truncated(history: History, event: Event, data: ev.LogTruncated) -> None:
-    history.node_of(event).truncate(data["from"] - 1, event.seq)
+    node, first = history.node_of(event), data["from"]
+    if may_be_undone(data) and first <= node.last_index:
+        deleted = (history.prefix(node, index) for index in range(first, node.last_index + 1))
+        node.deletion = Deletion(event.seq, first, tuple(deleted))
+    node.truncate(first - 1, event.seq)
 
 
 def _snapshot_taken(history: History, event: Event, data: ev.SnapshotTaken) -> None:
@@ -194,7 +200,7 @@ def _persisted(history: History, event: Event, data: ev.Disk) -> None:
     if last and history.prefixes.term(prefix) != last_term:  # The disk differs from memory.
         prefix, safe = history.snapshot_prefix(last, last_term), 0
     node.durable = Durable(event.seq, term, voted_for, last, prefix, data["snapshotIndex"])
-    node.safe = safe
+    node.safe, node.deletion = safe, None
     record_saved_vote(history, event, node)
 
 

@@ -7,16 +7,19 @@ index.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from raftviz.checks.common.base import Property, Violation
 from raftviz.checks.common.rule import RuleTable
 from raftviz.checks.common.suite import CheckSuite
 from raftviz.engine.core.events import Event, InFlightMessage
-from raftviz.raft.checks import clients, durability, figure3, membership, node_invariants
+from raftviz.protocols import event_data as ev
+from raftviz.raft.checks import clients, deletions, durability, figure3, membership, node_invariants
 from raftviz.raft.checks.durability import RaftMessage, is_plainly_durable, persists_before_sending
 from raftviz.raft.checks.goals import GOALS, GOALS_BY_SUBJECT
 from raftviz.raft.checks.history import History
 from raftviz.raft.checks.recorders import RECORDERS, message_sent
+from raftviz.raft.events import RESTORED_ENTRIES
 
 _MODULES = (figure3, node_invariants, durability, membership, clients)
 
@@ -47,7 +50,7 @@ def _sent(history: History, event: Event, flight: InFlightMessage) -> Violation 
     return found
 
 
-RAFT = CheckSuite(
+_JUDGING_AT_ONCE = CheckSuite(
     promises=PROPERTIES,
     goals=GOALS,
     steps={
@@ -57,4 +60,21 @@ RAFT = CheckSuite(
     pursued=GOALS_BY_SUBJECT,
     sent=_sent,
     history=History,
+)
+"""The suite of version 0.7.0, which reported even a deletion that the same message undid."""
+
+RAFT = replace(
+    _JUDGING_AT_ONCE,
+    steps={
+        **_JUDGING_AT_ONCE.steps,
+        ev.LOG_TRUNCATED: (
+            tuple(map(deletions.if_final, RULES[ev.LOG_TRUNCATED])),
+            RECORDERS[ev.LOG_TRUNCATED],
+        ),
+        ev.PERSISTED: (
+            (*RULES[ev.PERSISTED], deletions.committed_entries_are_restored),
+            RECORDERS[ev.PERSISTED],
+        ),
+    },
+    before={RESTORED_ENTRIES: _JUDGING_AT_ONCE},
 )

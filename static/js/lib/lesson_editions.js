@@ -9,6 +9,7 @@
 export const CURRENT_EDITIONS = new Map([
   ['breaking-zab', '2'],
   ['election', '2'],
+  ['reordered-appends', '2'],
 ]);
 
 /** @param {string} id The id of an earlier edition, such as "election-1". */
