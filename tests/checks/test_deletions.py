@@ -7,6 +7,7 @@ import random
 import pytest
 
 from raftviz import Simulation, lessons
+from raftviz.engine import journal
 from raftviz.errors import Error
 from raftviz.simulation import snapshot
 
@@ -80,8 +81,17 @@ def test_deletion_that_a_crash_undoes_is_not_reported():
     assert not sim.violations
 
 
+def test_unsaved_deletion_is_not_blamed_for_a_wiped_disk():
+    sim = overtaken(ALWAYS, STALL, {"advance": 88}, {"crash": "node2"})
+    sim.do({"wipe": "node2"})
+    sim.do({"restart": "node2"})
+    assert not deletions(sim.do({"timeout": "node2"}))
+
+
 @pytest.mark.parametrize("missing", [[], ["restored-entries"]])
-def test_snapshot_keeps_the_check_and_an_unsaved_deletion(missing):
+def test_snapshot_keeps_the_check_and_an_unsaved_deletion(missing, monkeypatch):
+    monkeypatch.setattr(journal, "KEYFRAME_EVENTS", 1)
+    monkeypatch.setattr(journal, "EXTRA_KEYFRAME_EVENTS", 1)
     sim = overtaken(ALWAYS, STALL, {"advance": 88}, without_fixes=missing)
     start = Simulation(options=ALWAYS, timing={"latency": [12, 12]}, without_fixes=missing)
     loaded = snapshot.load(list(snapshot.dump(sim)), start)
