@@ -75,7 +75,7 @@ def test_loss_is_reported_when_a_stalled_disk_saves_it():
 
 def test_deletion_that_a_crash_undoes_is_not_reported():
     sim = overtaken(ALWAYS, STALL, {"advance": 88}, {"crash": "node2"})
-    for command in ({"restart": "node2"}, {"timeout": "node2"}):
+    for command in ({"restart": "node2"}, RESUME, {"timeout": "node2"}):
         sim.do(command)
     assert len(sim.state("node2")["log"]) == 2
     assert not sim.violations
@@ -85,7 +85,9 @@ def test_unsaved_deletion_is_not_blamed_for_a_wiped_disk():
     sim = overtaken(ALWAYS, STALL, {"advance": 88}, {"crash": "node2"})
     sim.do({"wipe": "node2"})
     sim.do({"restart": "node2"})
-    assert not deletions(sim.do({"timeout": "node2"}))
+    for command in (RESUME, {"timeout": "node2"}):
+        sim.do(command)
+    assert not deletions(sim.events)
 
 
 @pytest.mark.parametrize("missing", [[], ["restored-entries"]])
