@@ -15,7 +15,7 @@ from raftviz.diagnosis.faults import describe_faults, mentions
 from raftviz.diagnosis.instability import Instability, find_instability
 from raftviz.diagnosis.overview import MAX_SENTENCES
 from raftviz.diagnosis.situation import CommitLookup, situation
-from raftviz.diagnosis.summary import ClusterWait
+from raftviz.diagnosis.summary import ClusterWait, with_blame
 from raftviz.diagnosis.trials import Forecast, Trials
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.commands import TIMER_COMMANDS, commands_where
@@ -96,7 +96,7 @@ def _diagnose(
     trouble: Instability | None,
 ) -> Iterator[WaitAnswer]:
     can_commit = False
-    for wait in cluster.rules.waits(now):
+    for wait in cluster.rules.waits(with_blame(cluster.rules, now)):
         is_cluster = wait.about == ("cluster",)
         if isinstance(wait, ClusterWait):
             can_commit = wait.summary.outlook == "commits"
@@ -188,9 +188,8 @@ def _explain_instability(
     headline, *details = present.said
     said = (headline, trouble.said, *(cause.said for cause in trouble.causes))
     repairs = tuple(cause.repair for cause in trouble.causes)
-    is_timing = any("heal" not in repair for repair in repairs)
-    if trouble.symptom == "changing" or is_timing:
-        return Reason(said), () if is_timing else repairs
+    if trouble.symptom == "changing" or any("heal" not in repair for repair in repairs):
+        return Reason(said), trouble.remedy
     if outlook != "unsure":  # Some elections fail, but that does not hold back the quorum.
         return present, helps
     new = (each for each in details if not mentions(said, each))

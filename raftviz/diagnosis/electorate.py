@@ -7,15 +7,24 @@ one election, so they stay the same while elections keep failing.
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from functools import cached_property
+from typing import Literal
 
 from raftviz.diagnosis.connections import Connections
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.node import HEARTBEAT
+from raftviz.protocols.waits import Link
 
 DELIVERY_US = 25_000
 """How long a heartbeat is assumed to take to reach a follower."""
+
+
+MAX_DISTRACTIONS = 2
+"""With more hopeless candidates to vote for, a node may not time out for minutes."""
+
+Protection = Literal["pre_vote", "stickiness", "following"]
+"""Why candidates cannot disturb the nodes that hear from a leader. In ZAB, no follower votes."""
 
 
 class Electorate(ABC):
@@ -56,6 +65,14 @@ class Electorate(ABC):
     def is_loyal(self, node: NodeId) -> bool:
         """Return whether a node ignores candidates while it is a leader or hears from one."""
         return False
+
+    def protection(self, leader: NodeId) -> Protection | None:
+        """Return what keeps a node that has lost touch with a leader from deposing it, if anything."""
+        return None
+
+    def outsiders(self) -> list[NodeId]:
+        """Return the working nodes that were removed from the cluster, but may start elections."""
+        return []
 
     def _side(self, node: NodeId) -> list[NodeId]:
         """Return a node and the working voters that it can exchange messages with."""
@@ -129,13 +146,73 @@ class Electorate(ABC):
         return {node for leader in lasting for node in (leader, *self._held_by(leader))}
 
     @cached_property
-    def _electors(self) -> list[NodeId]:
-        """The largest side with a node that will time out and could then collect the votes."""
-        if not self._obeys_quorums:
-            return []
+    def _winners(self) -> list[NodeId]:
+        """The nodes that will time out and could then collect the votes, best connected first."""
         loyal = set(filter(self.is_loyal, self._held))
         free = (node for node in self._contenders if node not in self._held)
-        return next((self._side(node) for node in free if self._can_win(node, loyal)), [])
+        return [node for node in free if self._obeys_quorums and self._can_win(node, loyal)]
+
+    @property
+    def _electors(self) -> list[NodeId]:
+        """The largest side with a node that will time out and could then collect the votes."""
+        return self._side(self._winners[0]) if self._winners else []
+
+    def _is_distracted(self, node: NodeId) -> bool:
+        """Return whether a node's votes for hopeless candidates keep resetting its election timer."""
+        if self.protection(node) in ("pre_vote", "following"):
+            return False
+        hopeless = (n for n in self._working if n not in self._winners and n not in self._held)
+        return (
+            sum(
+                self.is_election_quorum(each, self._now.states)
+                and self._links.can_reach(each, node)
+                and self.would_vote(node, each)
+                for each in hopeless
+            )
+            > MAX_DISTRACTIONS
+        )
+
+    def _is_challenged(self, leader: NodeId, suspects: Collection[NodeId] | None = None) -> bool:
+        """Return whether a node will time out, and news of its election can get to a leader.
+
+        With `suspects`, only those nodes time out.
+        """
+        links, followers = self._links, self.followers(leader)
+        others = [each for each in self._leaders if each != leader and self._lasts(each)]
+        calm = {leader, *others, *(node for each in others for node in self._held_by(each))}
+        calm.update(
+            node
+            for node in followers
+            if links.can_reach(leader, node)
+            and (leader, node) not in self._now.lossy
+            and not self._rejects(node, leader)
+        )
+        unsettled = [node for node in self._working if node not in calm]
+        if suspects is not None:
+            unsettled = [node for node in unsettled if node in suspects]
+        for node in unsettled:
+            if not self.is_election_quorum(node, self._now.states):
+                continue  # It may not campaign.
+            voters = (each for each in self._working if each in self.voters(node))
+            reached = [each for each in voters if links.can_reach(node, each)]
+            if any(
+                each == leader or (each in followers and links.are_linked(leader, each))
+                for each in reached
+            ):
+                return True
+            unsettled += [each for each in reached if each not in unsettled]
+        return False
+
+    def _is_protected(self, leader: NodeId) -> bool:
+        """Return whether a leader stays, whichever nodes lose touch with it."""
+        protection = self.protection(leader)
+        if protection == "stickiness":  # A candidate's reply to a heartbeat still has its term.
+            lossy = (target for source, target in self._in_use(self._now.lossy) if source == leader)
+            return not any(self._links.are_linked(leader, node) for node in lossy)
+        return protection is not None
+
+    def _in_use(self, links: Iterable[Link]) -> list[Link]:
+        return [link for link in links if all(map(self._links.can_act, link))]
 
     def _is_hold_firm(self, leader: NodeId) -> bool:
         """Return whether a leader's followers will neither time out nor be taken by a candidate."""

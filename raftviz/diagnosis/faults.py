@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import combinations, product
+from typing import Any
 
 from raftviz.diagnosis.connections import peers_phrase
 from raftviz.protocols.base import NodeId
@@ -30,6 +33,60 @@ def describe_faults(situation: Situation, center: NodeId | None = None) -> Itera
 def mentions(said: Sequence[WaitPhrase], fault: WaitPhrase) -> bool:
     """Return whether any phrase is about the same kind of fault as `fault`."""
     return fault.cause is not None and any(each.cause == fault.cause for each in said)
+
+
+def describe_single_cuts(situation: Situation) -> Iterator[WaitPhrase]:
+    """Yield a phrase for each cut link within a side. A phrase for several may name only some."""
+    for side in _components(situation) if situation.cuts else ():
+        for a, b in combinations(side, 2):
+            if cuts := [link for link in ((a, b), (b, a)) if link in situation.cuts]:
+                yield _describe_links(cuts, (a, b), is_whole=False)
+
+
+def without(situation: Situation, fault: WaitPhrase) -> Situation:
+    """Return a situation without the fault that a phrase names, and with the same node states."""
+    params: Any = fault.params
+    match fault.cause:
+        case "cut":
+            links = _named_links(situation, fault)
+            return replace(situation, cuts=[c for c in situation.cuts if {*c} not in links])
+        case "loss":
+            return replace(situation, lossy=())
+        case "slow":
+            return replace(situation, slow=())
+        case "clock":
+            return replace(situation, clock_rates={})
+        case "removed":
+            stopped = dict.fromkeys(params["peers"], ("down",))
+            return replace(situation, stalled={**situation.stalled, **stopped})
+    stalled = {
+        node: rest
+        for node, reasons in situation.stalled.items()
+        if (rest := [why for why in reasons if why != fault.cause or node not in params["peers"]])
+    }
+    blocked = [node for node in situation.blocked if "disk" in stalled.get(node, ())]
+    return replace(situation, stalled=stalled, blocked=blocked)
+
+
+def _named_links(situation: Situation, fault: WaitPhrase) -> list[set[NodeId]]:
+    """Return the pairs of nodes whose links a phrase about cuts refers to."""
+    params: Any = fault.params
+    nodes, peers = list(situation.states), params.get("peers", ())
+    ends: list[tuple[Sequence[NodeId], Sequence[NodeId]]]
+    match fault.key.split(".")[3]:
+        case "sides":
+            ends = list(combinations(params["sides"], 2))
+        case "off":
+            ends = [(peers, [node for node in nodes if node not in peers])]
+        case "link" | "links":
+            ends = [([params["a"]], [params["b"]])]
+        case "one_way":
+            ends = [(params["sources"], params["targets"])]
+        case "node":
+            ends = [([params["node"]], peers)]
+        case _:
+            ends = [(peers or nodes, nodes)]
+    return [{*pair} for some, others in ends for pair in product(some, others)]
 
 
 def _describe_cuts(situation: Situation, center: NodeId | None) -> Iterator[WaitPhrase]:

@@ -15,7 +15,8 @@ from typing import Literal
 
 from raftviz.diagnosis.connections import format_ms
 from raftviz.diagnosis.faults import describe_faults
-from raftviz.diagnosis.situation import NARROW_RANGE, CommitLookup, situation
+from raftviz.diagnosis.situation import MIN_DRIFT, NARROW_RANGE, CommitLookup, situation
+from raftviz.diagnosis.summary import find_outsiders
 from raftviz.engine.actions import ACTIONS
 from raftviz.engine.core import loop
 from raftviz.engine.core.cluster import Cluster
@@ -29,7 +30,7 @@ from raftviz.protocols.command_types import Command
 from raftviz.protocols.description import MAX_TIMING_MS, leading_roles
 from raftviz.protocols.node import ELECTION, HEARTBEAT
 from raftviz.protocols.quorums import Quorums
-from raftviz.protocols.waits import WaitPhrase, phrase
+from raftviz.protocols.waits import CommandSequence, WaitPhrase, phrase
 
 WINDOW = 12
 """How far to look back and ahead, in election timeouts."""
@@ -57,6 +58,8 @@ class Cause:
     repair: Command
     span_us: int = 0
     """How long a trial must run at least, if the repair lengthens the election timeouts."""
+    is_timing: bool = False
+    """Whether its sentence says what is wrong with the timing, and the repair is only an example."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,6 +70,12 @@ class Instability:
     said: WaitPhrase
     suspects: tuple[Cause, ...]
     causes: tuple[Cause, ...]
+
+    @property
+    def remedy(self) -> CommandSequence:
+        """The commands that remove the causes, or none if one of them is the cluster's timing."""
+        is_timing = any(cause.is_timing for cause in self.causes)
+        return () if is_timing else tuple(cause.repair for cause in self.causes)
 
 
 class _Activity:
@@ -79,6 +88,8 @@ class _Activity:
         """The latest election timer to expire on each node."""
         self.failures = Counter[NodeId]()
         """The number of timeouts on each node since the last win."""
+        self.challengers: list[NodeId] = []
+        """The first node to time out after each win."""
         self.heartbeat_us = 0
         """The heartbeat interval, or 0 if no leader has set that timer."""
         for event in events:
@@ -88,6 +99,8 @@ class _Activity:
                     self.heartbeat_us = timer.low_us
             elif event.kind == ev.TIMER_FIRED:
                 if event.node and isinstance(timer, Timer) and timer.name == ELECTION:
+                    if self.wins and not self.failures:
+                        self.challengers.append(event.node)
                     self.timers[event.node] = timer
                     self.failures[event.node] += 1
             elif _is_win(event, end):
@@ -149,7 +162,7 @@ def find_instability(
     is_late = [win.time > cluster.now_us + span_us / 4 for win in future.wins]
     symptom: Symptom
     if len(past.wins) >= REPEATS and len(is_late) > 1 and is_late[-1]:
-        symptom, said = "changing", _describe_changes(past.wins, cluster)
+        symptom, said = "changing", _describe_changes(past, future, cluster)
     elif past.is_failing and (any(is_late) or future.is_failing):
         kind = "ballots" if cluster.protocol.single_decree else "failing"
         symptom, said = "failing", phrase(f"waits.unstable.{kind}")
@@ -161,7 +174,9 @@ def find_instability(
         # Heartbeats matter only once there is a leader to send them.
         *(_rare_heartbeats(cluster, future) if symptom == "changing" else ()),
         *_slow_links(cluster, future),
+        *_fast_clocks(cluster, future),
         *_cuts(cluster, known),
+        *_outsiders(cluster, known),
     )
     is_same = before and (before.symptom, before.suspects) == (symptom, suspects)
     causes = before.causes if before and is_same else ()
@@ -174,7 +189,12 @@ def _events_since(time_us: int, events: Sequence[Event], last_seq: int) -> Seque
     return recent[bisect_left(recent, time_us, key=lambda event: event.time) :]
 
 
-def _describe_changes(wins: Sequence[Event], cluster: Cluster) -> WaitPhrase:
+def _describe_changes(past: _Activity, future: _Activity, cluster: Cluster) -> WaitPhrase:
+    """Name the node that deposes every leader or, if there is no such node, the leaders."""
+    recent = past.challengers[1 - REPEATS :]
+    if len(recent) == REPEATS - 1 and len({*recent, *future.challengers}) == 1:
+        return phrase("waits.unstable.disrupted", node=recent[0])
+    wins = past.wins
     leaders = [node for node in cluster.node_ids if any(win.node == node for win in wins)]
     key = "waits.unstable.changing" if len(leaders) > 1 else "waits.unstable.deposed"
     return phrase(key, nodes=leaders, count=len(wins), ms=format_ms(wins[0].time))
@@ -236,7 +256,7 @@ def _identical_timeouts(cluster: Cluster, future: _Activity) -> Iterator[Cause]:
             said = phrase(key, nodes=nodes, ms=format_ms(low_us), most=format_ms(high_us))
             spread = {node: [low_us / 1000, 2 * low_us / 1000] for node in nodes}
             timeouts = {**cluster.rules.options().get(TIMEOUTS, {}), **spread}
-            yield Cause(said, {"option": {TIMEOUTS: timeouts}})
+            yield Cause(said, {"option": {TIMEOUTS: timeouts}}, is_timing=True)
 
 
 def _message_loss(cluster: Cluster) -> Iterator[Cause]:
@@ -258,7 +278,9 @@ def _rare_heartbeats(cluster: Cluster, future: _Activity) -> Iterator[Cause]:
         # No command changes the interval, so the repair lengthens the timeouts.
         longer = [min(times * interval_us / 1000, MAX_TIMING_MS) for times in (2, 4)]
         timeouts = dict.fromkeys(cluster.node_ids, longer)
-        yield Cause(said, {"option": {TIMEOUTS: timeouts}}, WINDOW * 4 * interval_us)
+        yield Cause(
+            said, {"option": {TIMEOUTS: timeouts}}, WINDOW * 4 * interval_us, is_timing=True
+        )
 
 
 def _slow_links(cluster: Cluster, future: _Activity) -> Iterator[Cause]:
@@ -273,7 +295,22 @@ def _slow_links(cluster: Cluster, future: _Activity) -> Iterator[Cause]:
         said = phrase(
             "waits.unstable.latency", trip=format_ms(max(trips)), ms=format_ms(timeout_us)
         )
-        yield Cause(said, {"network": {"latency": [timeout_us / 20_000, timeout_us / 10_000]}})
+        latency = [timeout_us / 20_000, timeout_us / 10_000]
+        yield Cause(said, {"network": {"latency": latency}}, is_timing=True)
+
+
+def _fast_clocks(cluster: Cluster, future: _Activity) -> Iterator[Cause]:
+    """Yield each fast clock of a node that keeps timing out."""
+    for node in future.timers:
+        if cluster.clocks.get(node, 1) >= MIN_DRIFT:
+            said = phrase("waits.unstable.clock", node=node)
+            yield Cause(said, {"clock": {"node": node, "rate": 1}})
+
+
+def _outsiders(cluster: Cluster, known: CommitLookup) -> Iterator[Cause]:
+    """Yield each removed node that may still start elections."""
+    for node in find_outsiders(cluster.rules, situation(cluster, known)):
+        yield Cause(phrase("waits.unstable.removed", node=node), {"crash": node})
 
 
 def _cuts(cluster: Cluster, known: CommitLookup) -> list[Cause]:

@@ -18,7 +18,6 @@ from raftviz.protocols.base import NodeId
 from raftviz.protocols.waits import (
     CommandSequence,
     LastRequest,
-    Link,
     Reason,
     Situation,
     Wait,
@@ -33,7 +32,7 @@ NO_WINNER = phrase("waits.cluster.no_winner")
 _VACANT = phrase("waits.cluster.vacant")
 _REJECTED = "waits.cluster.leads.rejected"
 _STOPPED = ("down", "paused", "disk")
-_BY_CHANCE = ("loss", "slow", "clock")
+_BY_CHANCE = ("loss", "slow", "clock", "removed")
 
 
 class Overview(Electorate):
@@ -61,16 +60,15 @@ class Overview(Electorate):
             # The headline says who can elect a leader, so the timer that they wait for matters most.
             details.sort(key=lambda each: each.cause != "timer")
         reason = replace(election.reason, said=self._elaborate(summary, details))
-        return ClusterWait(
-            election.about, reason, election.over, main=True, is_election=True, summary=summary
-        )
+        wait = self._wait(reason, election.over, summary)
+        return replace(wait, about=election.about, is_election=True)
 
     def with_leader(
         self, leader: NodeId, last_index: int, unblock: CommandSequence, busy: str | None = None
     ) -> Wait:
         """Return the wait of a cluster whose leader's log ends at `last_index`.
 
-        `unblock` lets the leader commit again. `busy` is the key that says why it takes no requests.
+        `unblock` lets the leader commit again. `busy` is the key that says why it may take no write.
         """
         write = (*unblock, self._links.write_command())
         fixes: tuple[CommandSequence, ...] = ((*unblock, heartbeat_command(leader)), write)
@@ -93,7 +91,14 @@ class Overview(Electorate):
             if repairs := self._links.heal_all_commands():
                 fixes, over = (repairs,), lambda later: not (later.cuts or later.stalled)
         reason = Reason(self._elaborate(summary, details, own), fixes)
-        return ClusterWait(("cluster",), reason, over, main=True, summary=summary)
+        return self._wait(reason, over, summary)
+
+    def _wait(
+        self, reason: Reason, over: Callable[[Situation], bool], summary: Summary
+    ) -> ClusterWait:
+        faults = tuple(self._describe_faults(summary.leader, summary.side))
+        wait = ClusterWait(("cluster",), reason, over, main=True, summary=summary, faults=faults)
+        return replace(wait, outsiders=tuple(self.outsiders()))
 
     def _summarize(
         self,
@@ -128,7 +133,10 @@ class Overview(Electorate):
         if doubt:
             return self._summarize("unsure", doubt, leader=leader, side=side)
         headline = self.describe_leader(leader, "idle")
-        if self._now.cuts or self._now.stalled:
+        if self._is_challenged(leader):
+            key = f"waits.cluster.commits.{self.protection(leader)}"
+            headline = phrase(key, node=leader, nodes=side)
+        elif self._now.cuts or self._now.stalled:
             headline = phrase("waits.cluster.commits", node=leader, nodes=side)
         return self._summarize("commits", headline, leader=leader, side=side)
 
@@ -146,15 +154,11 @@ class Overview(Electorate):
             return phrase("waits.cluster.leads", node=leader)
         if self._rejecting(leader):
             return phrase(_REJECTED, node=leader)
-        # A node that loses touch with the leader, but is still heard, may depose it.
-        outside = [
-            node
-            for node in self._working
-            if not self._links.are_linked(leader, node) or (leader, node) in now.lossy
-        ]
-        if any(self._links.can_reach(node, each) for node in outside for each in side):
-            return phrase("waits.cluster.leads.cut", node=leader)
-        return None
+        if not self._is_challenged(leader) or self._is_protected(leader):
+            return None
+        has_faulty_link = any(leader in link for link in (*now.cuts, *now.lossy))
+        is_outsider = self._is_challenged(leader, self.outsiders()) or not has_faulty_link
+        return phrase(f"waits.cluster.leads.{'removed' if is_outsider else 'cut'}", node=leader)
 
     def _summarize_vacancy(self, vacancy: WaitPhrase) -> Summary:
         """Say who can elect a leader, or what prevents that. `vacancy` is the protocol's headline."""
@@ -176,7 +180,7 @@ class Overview(Electorate):
         if not (self._leaders or self._describe_faults(None, ())):
             outlook: Prospect = "unsure" if self._is_chancy() or not self._electors else "electing"
             return self._summarize(outlook, vacancy, side=self._electors)
-        if self._is_chancy():
+        if self._is_chancy() or (self._winners and all(map(self._is_distracted, self._winners))):
             return self._summarize("unsure", _VACANT, side=self._electors)
         if self._electors:
             leaderless = phrase("waits.cluster.leaderless", nodes=self._electors)
@@ -200,9 +204,6 @@ class Overview(Electorate):
         """Return whether luck or timing decides if an election takes place and succeeds."""
         now = self._now
         return bool(self._in_use((*now.lossy, *now.slow)) or self._drifting() or now.is_mistimed)
-
-    def _in_use(self, links: Iterable[Link]) -> list[Link]:
-        return [link for link in links if all(map(self._links.can_act, link))]
 
     def _drifting(self, leader: NodeId | None = None) -> list[NodeId]:
         """Return the running nodes whose clocks can cause timeouts. A slow one must be a leader's."""
@@ -234,11 +235,15 @@ class Overview(Electorate):
         faults = list(describe_faults(self._now, leader or next(iter(side), None)))
         if drifting := self._drifting(leader):
             faults.append(phrase("waits.cluster.clock", peers=drifting))
-        if leader or not self._lacks_quorum:
-            return faults
-        if not any(self.is_commit_quorum(node, self._working) for node in self._working):
-            faults.sort(key=lambda each: each.cause == "cut")  # Healing would not be enough.
-        return [each for each in faults if each.cause not in _BY_CHANCE] or faults
+        if outsiders := self.outsiders():
+            count = "many" if outsiders[1:] else "one"
+            faults.append(phrase(f"waits.cluster.removed.{count}", peers=outsiders))
+        if not leader and self._lacks_quorum:
+            if not any(self.is_commit_quorum(node, self._working) for node in self._working):
+                faults.sort(key=lambda each: each.cause == "cut")  # Healing would not be enough.
+            faults = [each for each in faults if each.cause not in _BY_CHANCE] or faults
+        blamed = self._now.blamed
+        return [blamed, *(each for each in faults if each != blamed)] if blamed else faults
 
     def _describe_stale(self, stale: Sequence[NodeId]) -> Iterator[WaitPhrase]:
         """Yield a phrase for the nodes that act as a leader without a quorum, if there are any."""

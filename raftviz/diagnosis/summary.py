@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from typing import Literal
 
+from raftviz.diagnosis.faults import describe_single_cuts, without
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.rules import Rules
 from raftviz.protocols.waits import Situation, Wait, WaitPhrase
@@ -45,15 +47,55 @@ class ClusterWait(Wait):
     """The wait of a whole cluster in which a leader commits with a quorum."""
 
     summary: Summary = field(kw_only=True)
+    faults: tuple[WaitPhrase, ...] = field(default=(), kw_only=True)
+    """The faults that the summary could name."""
+    outsiders: tuple[NodeId, ...] = field(default=(), kw_only=True)
 
 
 def summarize(rules: Rules, situation: Situation) -> Summary | None:
     """Return the summary of a situation, or None if the protocol says nothing about the cluster."""
-    waits = rules.waits(replace(situation, headline_only=True))
-    wait = next((each for each in waits if each.about == ("cluster",)), None)
-    if wait is None or not wait.reason.said:
+    wait = _cluster_wait(rules, situation)
+    if blamed := _find_blame(rules, situation, wait):
+        wait = _cluster_wait(rules, replace(situation, blamed=blamed))
+    if wait is None:
         return None
     headline = wait.reason.said[0]  # The protocol may have reworded it for its options.
     if isinstance(wait, ClusterWait):
         return replace(wait.summary, said=(headline, *wait.summary.said[1:]))
     return Summary((headline,))
+
+
+def with_blame(rules: Rules, situation: Situation) -> Situation:
+    """Return a situation whose answer about the cluster names the same fault as its summary."""
+    return replace(situation, blamed=_find_blame(rules, situation, _cluster_wait(rules, situation)))
+
+
+def find_outsiders(rules: Rules, situation: Situation) -> Sequence[NodeId]:
+    """Return the working nodes that were removed from the cluster, but may start elections."""
+    wait = _cluster_wait(rules, situation)
+    return wait.outsiders if isinstance(wait, ClusterWait) else ()
+
+
+def _cluster_wait(rules: Rules, situation: Situation) -> Wait | None:
+    waits = rules.waits(replace(situation, headline_only=True))
+    wait = next((each for each in waits if each.about == ("cluster",)), None)
+    return wait if wait and wait.reason.said else None
+
+
+def _find_blame(rules: Rules, situation: Situation, wait: Wait | None) -> WaitPhrase | None:
+    """Return a fault without which the headline would differ, unless the summary names one.
+
+    It only reads the same states again without each fault, and runs no copy of the cluster.
+    """
+    if not isinstance(wait, ClusterWait) or wait.reason.said[0].cause:
+        return None
+    named = [each for each in wait.summary.said[1:2] if each in wait.faults]
+    faults = [*named, *wait.faults, *describe_single_cuts(situation)] if named else []
+    if all(each == named[0] for each in faults):
+        return None
+    for position, fault in enumerate(faults):
+        if fault not in faults[:position]:
+            other = _cluster_wait(rules, without(situation, fault))
+            if other is None or other.reason.said[0] != wait.reason.said[0]:
+                return fault if position > 0 else None
+    return None

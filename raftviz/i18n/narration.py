@@ -21,7 +21,7 @@ from raftviz.i18n.catalogs import CATALOG_ROOT, DEFAULT_LANGUAGE, PLACEHOLDER, C
 TONES = ("info", "good", "warn", "bad")
 
 
-Cause = Literal["cut", "down", "paused", "disk", "loss", "slow", "clock", "timer"]
+Cause = Literal["cut", "down", "paused", "disk", "loss", "slow", "clock", "removed", "timer"]
 """The cause of a wait: a kind of fault, or a timer that has not fired yet."""
 
 

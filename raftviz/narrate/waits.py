@@ -164,6 +164,8 @@ _ADVICE: dict[str, Callable[[Any], Sentence]] = {
     "heal": _heal,
     "advance": lambda ms: sentence("help.advance", ms=milliseconds(ms)),
     "timer": _timer,
+    "clock": lambda argument: sentence("help.clock", node=clip(argument["node"])),
+    "network": lambda _: sentence("help.loss"),
     **{
         name: _of_node(name)
         for name in (

@@ -198,6 +198,7 @@ class Situation(Immutable):
     - `is_mistimed`: whether automatic timers can defeat elections, because two nodes have nearly
       identical election timeouts, or one can expire between two heartbeats.
     - `headline_only`: whether only the summary of the cluster is needed.
+    - `blamed`: the fault that the answer about the cluster names first, if not the usual one.
     """
 
     states: Mapping[NodeId, Any]
@@ -222,3 +223,4 @@ class Situation(Immutable):
     clock_rates: Mapping[NodeId, float] = field(default_factory=dict)
     is_mistimed: bool = False
     headline_only: bool = False
+    blamed: WaitPhrase | None = None

@@ -15,7 +15,7 @@ from typing import Any
 from raftviz import Simulation
 from raftviz.diagnosis.answers import WaitAnswer
 from raftviz.narrate import catalog
-from tests.explanations.facts import Facts
+from tests.explanations.facts import Facts, challengers
 
 PREFIXES = ("waits.", "paxos.waits.", "zab.waits.", "peer.", "timer.")
 """The prefixes of the catalog keys that explanations use."""
@@ -180,6 +180,11 @@ SHARED: dict[str, Claim] = {
     "timer.retry": _fires("election"),
     "waits.unstable.changing": _won_since,
     "waits.unstable.deposed": _won_since,
+    "waits.unstable.disrupted": lambda s: challengers(s.sim.events)[-2:] == [s["node"]] * 2,
+    "waits.unstable.clock": lambda s: s.sim._cluster.clocks[s["node"]] > 1,
+    "waits.unstable.removed": lambda s: any(
+        s["node"] not in node["members"] for node in s.facts.nodes.values()
+    ),
     "waits.unstable.cut": lambda s: (
         s.facts.is_cut(s["a"], s["b"]) and s.facts.is_cut(s["b"], s["a"])
     ),

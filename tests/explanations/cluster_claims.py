@@ -210,7 +210,9 @@ def _holds_followers(s: Said) -> bool:
     future, leader = automatic_future(s.facts), s["node"]
     future.do({"advance": 100})
     reached = [node for node in _others_up(s, leader) if not s.facts.is_cut(leader, node)]
-    followers = [node for node in reached if future.node(node)["leader"] == leader]
+    # A removed node still names its last leader.
+    members = future.node(leader).get("nextIndex", reached)
+    followers = [n for n in reached if n in members and future.node(n)["leader"] == leader]
     start = len(future.cluster.events)
     future.do({"advance": 1000})
     fired = (event for event in future.cluster.events[start:] if event.kind == "timer_fired")
@@ -254,12 +256,56 @@ def _is_slow(s: Said) -> bool:
     return any(each.low_us <= 2 * s.sim._cluster.network.max_latency_us() for each in timers)
 
 
+def _loses_office(future: Future, leader: str) -> bool:
+    changes = (event for event in future.cluster.events if event.kind == "role_changed")
+    return any(event.node == leader for event in changes)
+
+
+def _can_be_deposed(s: Said) -> bool:
+    """Return whether timers depose the leader, if its lossy links lose everything for a while."""
+    future, leader = automatic_future(s.facts), s["node"]
+    links = [{"from": leader, "to": peer} for peer in s.facts.nodes if peer != leader]
+    lossy = [each for each in links if 0 < future.cluster.network.link((*each.values(),)).loss < 1]
+    for loss in (1, 0):
+        future.do(*({"link": {**each, "loss": loss}} for each in lossy), {"advance": 2500})
+    return _loses_office(future, leader)
+
+
+PROTECTIONS = {"pre_vote": "pre_vote", "stickiness": "leader_stickiness", "following": None}
+
+
+def _is_protected_by(option: str | None) -> Claim:
+    """Return the claim that an option, or else ZAB, keeps a leader that its side has heard from."""
+
+    def holds(s: Said) -> bool:
+        future, leader = automatic_future(s.facts), s["node"]
+        future.do({"drop": "all"}, {"heartbeat": leader}, {"deliver": {"from": leader}})
+        future.do({"advance": 1500})
+        applies = s.sim.options.get(option) if option else s.sim.protocol == "zab"
+        return applies and not _loses_office(future, leader)
+
+    return holds
+
+
+def _campaigns_from_outside(s: Said, peer: str) -> bool:
+    """Return whether another node's configuration lacks a running node whose election timer is set."""
+    others = (node for name, node in s.facts.nodes.items() if name != peer)
+    is_outside = any(peer not in (*node["members"], *node["oldMembers"]) for node in others)
+    return is_outside and s.facts.can_act(peer) and "election" in s.facts.nodes[peer]["timers"]
+
+
 _OWN: dict[str, Claim] = {
     "no_quorum": lambda s: not commits(s.facts, s.sim.node_ids, times_out=True),
     "commits": all_of(_leads, _can_commit),
     "writing": all_of(_leads, _holds_write),
     "leads": _leads,
-    "leads.cut": all_of(_leads, lambda s: cuts(s.facts) or is_lossy(s.facts)),
+    "leads.cut": all_of(_leads, lambda s: cuts(s.facts) or is_lossy(s.facts), _can_be_deposed),
+    "leads.removed": all_of(_leads, _can_be_deposed),
+    "removed": each_peer(_campaigns_from_outside),
+    **{
+        f"commits.{why}": all_of(_leads, _can_commit, _is_protected_by(option))
+        for why, option in PROTECTIONS.items()
+    },
     "leads.loss": all_of(_leads, _is_chancy),
     "leads.slow": all_of(_leads, _is_slow),
     "leads.clock": all_of(_leads, each_peer(_drifts)),
@@ -312,6 +358,7 @@ PREDICTIONS: dict[str, Claim] = {
         "idle": _can_commit,
         "leader.alone": _cannot_commit,
         "leader.alone.sized": _cannot_commit,
+        "leader.alone.joint": _cannot_commit,
         "leader.alone.quorum": _cannot_commit,
         "leader.superseded": _cannot_commit,
     }.items()

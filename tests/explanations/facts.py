@@ -131,3 +131,15 @@ class Facts:
 def entry_at(node: dict[str, Any], index: int) -> Entry | None:
     """Return the entry at `index` in a node's visible state. An empty Paxos slot has none."""
     return next((each for each in node["log"] if each["index"] == index and "term" in each), None)
+
+
+def challengers(events) -> list[str]:
+    """Return the first node to time out after each new leader."""
+    found, is_led = [], False
+    for event in events:
+        if event.kind == "role_changed" and event.data["to"] == "leader":
+            is_led = True
+        elif is_led and event.kind == "timer_fired" and event.data["name"] == "election":
+            found.append(event.node)
+            is_led = False
+    return found

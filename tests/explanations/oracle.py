@@ -28,6 +28,8 @@ from tests.explanations.summary_claims import omissions, summary_faults
 HORIZON_US = 10_000_000
 """How long a wait that is said to end by itself may last."""
 
+_CHANGING = ("changing", "deposed", "disrupted")
+
 
 @dataclass(frozen=True)
 class Fault:
@@ -203,7 +205,9 @@ def check_resolutions(facts: Facts) -> Iterator[Fault]:
     )
     pending = []
     for position, answer in enumerate(facts.answers):
-        if answer.reason.said[0].key in ("waits.unstable.changing", "waits.unstable.deposed"):
+        if any(
+            each.key.removeprefix("waits.unstable.") in _CHANGING for each in answer.reason.said
+        ):
             continue  # No single moment shows that this has ended (see test_instability.py).
         over = _ending(facts, answer, waits[position].over if position < len(waits) else None)
         if answer.passes:

@@ -10,7 +10,7 @@ from itertools import islice
 import pytest
 
 from raftviz.simulation import PROTOCOLS
-from tests.explanations.situations import STATES_PER_RUN, false_claims, states
+from tests.explanations.situations import FIRST_MEMBERS_SEED, STATES_PER_RUN, false_claims, states
 from tests.explanations.subjects import unnamed_verdicts
 from tests.seeds import batches
 
@@ -31,6 +31,12 @@ pytestmark = pytest.mark.parametrize(
 
 def test_answer_about_the_cluster_is_true(protocol, seeds):
     found = [each for seed in seeds for each in false_claims(protocol, seed)]
+    assert not found, "\n".join(found)
+
+
+def test_answer_names_the_deciding_fact_while_members_change(protocol, seeds):
+    chosen = [FIRST_MEMBERS_SEED + seed for seed in seeds if seed % 3 == 0]
+    found = [each for seed in chosen for each in false_claims(protocol, seed)]
     assert not found, "\n".join(found)
 
 

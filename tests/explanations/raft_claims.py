@@ -149,16 +149,33 @@ def counting_leader(s: Said) -> Node:
 
 
 def holders(s: Said, index: int) -> set[str]:
-    """Return the nodes with the leader's entry at `index`, or at `later` if the sentence names that."""
+    """Return the nodes that have saved the leader's entry at `index`, or at `later` if that is named."""
     node, index = counting_leader(s), s.params.get("later", index)
     own = next(name for name, each in s.facts.nodes.items() if each is node)
     return {
         name
         for name, other in s.facts.nodes.items()
-        if term_at(other, index) == term_at(node, index)
-        or node["matchIndex"].get(name, 0) >= index
+        if (term_at(other, index) == term_at(node, index) and is_saved(s, name, index))
+        or (name != own and node["matchIndex"].get(name, 0) >= index)
         or (term_at(other, index) is None and not s.facts.conflicts(own, index))
     }
+
+
+def is_saved(s: Said, name: str, index: int) -> bool:
+    """Return whether the entry that a node has at `index` would survive its crash."""
+    disk = s.facts.disk(name)
+    own = s.facts.state(name).persistent.log
+    return (
+        disk is not None
+        and disk.log.last_index >= index
+        and disk.log.term_at(index) in (own.term_at(index), None)
+    )
+
+
+def is_only_in_memory(s: Said, peer: str) -> bool:
+    index = s["at"]
+    has_entry = term_at(s.facts.nodes[peer], index) == term_at(counting_leader(s), index)
+    return has_entry and not is_saved(s, peer, index)
 
 
 def has_own_tallies(s: Said, index: int, term: int | None) -> bool:
@@ -309,6 +326,8 @@ CLAIMS: dict[str, Claim] = {
     "waits.leader.disk": all_of(acts_as_leader, lambda s: s.node["stalled"]),
     "waits.leader.transfer": all_of(leads("node", "term"), lambda s: s.node["transferTo"]),
     "waits.leader.idle": all_of(leads("node"), lambda s: "heartbeat" in s.node["timers"]),
+    "waits.leader.leaving": all_of(acts_as_leader, lambda s: s["node"] not in s.node["members"]),
+    "waits.leader.alone.joint": lambda s: s.node["state"] == "leader" and s.node["oldMembers"],
     "waits.leader.alone": all_of(leads("node", "term"), cannot_reach_quorum),
     "waits.idle": all_of(leads("node", "term"), lambda s: not cannot_reach_quorum(s)),
     "waits.votes": votes("candidate", "members"),
@@ -365,6 +384,7 @@ CLAIMS: dict[str, Claim] = {
         for key, claim in COUNTS.items()
     },
     "waits.entry.term": all_of(on_quorum, own_tallies, each_entry(from_older_term)),
+    "waits.entry.unsaved": each_peer(is_only_in_memory),
     "waits.entry.term.too": each_entry(from_older_term),
     "waits.read.term": all_of(is_reading, leads("node", "term"), lacks_commit_in_term),
     "waits.read.write": write_ends_read,

@@ -21,6 +21,9 @@ from tests.explanations.scenarios import (
 
 STATES_PER_RUN = 10
 
+FIRST_MEMBERS_SEED = 3000
+"""From this seed on, Raft often has PreVote or stickiness, members change, and waits can be long."""
+
 
 def states(protocol: str, seed: int) -> Iterator[tuple[Scenario, Simulation]]:
     """Yield the states of one run, each after a random action and a random wait."""
@@ -28,13 +31,21 @@ def states(protocol: str, seed: int) -> Iterator[tuple[Scenario, Simulation]]:
     settings = {"protocol": protocol, "seed": seed, "nodes": 5}
     if seed % 2 and protocol in PROTOCOLS:
         settings = settings_for(protocol, seed + rng.choice((0, 1000)), rng)
+    changes_members = seed >= FIRST_MEMBERS_SEED
+    if changes_members and protocol == "raft":
+        flags = rng.choice(((), (), ("pre_vote",), ("leader_stickiness",)))
+        options = dict.fromkeys(flags, True) | rng.choice(({}, {"membership": "joint"}))
+        settings = {"protocol": protocol, "seed": seed, "nodes": 5, "options": options}
     settings["timers"] = "manual" if seed % 5 == 4 else "auto"
     commands: list[Command] = [{"timeout": "node1"}, {"advance": 400}]
     sim = Scenario(settings, tuple(commands)).run()
     while True:
         actions = _cuts(sim, rng) if rng.random() < 0.15 else [_action(sim, rng)]
+        if changes_members and rng.random() < 0.2:
+            name = rng.choice(("remove_node", "remove_node", "add_node"))
+            actions = [{name: rng.choice(sim.node_ids)}]
         if accepted := [each for each in actions if attempt(sim, each)]:
-            wait = {"advance": rng.choice((1, 15, 60, 250, 700))}
+            wait = {"advance": rng.choice((1, 15, 60, 250, 3000 if changes_members else 700))}
             sim.do(wait)
             commands += [*accepted, wait]
             yield Scenario(settings, tuple(commands)), sim

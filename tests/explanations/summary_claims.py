@@ -14,6 +14,7 @@ from tests.explanations.cluster_claims import (
     sides,
     stays_blocked,
 )
+from tests.explanations.decisive_claims import irrelevant_faults, unnamed_disruptors
 from tests.explanations.facts import Facts
 
 LED = ("raft", "multipaxos", "zab")
@@ -38,6 +39,8 @@ def summary_faults(facts: Facts, answer: WaitAnswer) -> Iterator[str]:
         yield "false stale leader"
     if not facts.voided and {*_outnumbered(facts)} - {*summary.stale}:
         yield "stale leader is missing"
+    yield from irrelevant_faults(facts)
+    yield from unnamed_disruptors(facts, answer)
 
 
 def omissions(facts: Facts, answer: WaitAnswer) -> Iterator[str]:

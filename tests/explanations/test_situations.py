@@ -52,7 +52,7 @@ CASES = {
     "followers apart": ([{"cut": ["node2", "node3"]}, LOSS], "leads.loss cut.link"),
     "leader paused": ([{"pause": "node1"}], "leaderless peer.paused.one leader.paused"),
     "leader's disk": ([{"pause": {"disk": "node1"}}, SLOW], "leader.disk slow"),
-    "leader down": ([{"crash": "node1"}, LOSS], "vacant peer.down.one loss"),
+    "leader down": ([{"crash": "node1"}, LOSS], "vacant loss peer.down.one"),
     "leader in a minority": ([SPLIT], "leaderless cut.off.many leader.alone"),
     "two leaders": ([SPLIT, WRITE, *REELECT], "commits cut.off.many stale.write"),
     "no quorum": ([{"crash": MAJORITY}], "no_quorum peer.down.many stale"),
@@ -118,7 +118,9 @@ def test_answer_about_the_cluster_is_true(protocol):
 
 @pytest.mark.parametrize(("commands", "expected"), CASES.values(), ids=CASES)
 def test_protocols_agree_on_what_matters_most(commands, expected):
-    assert {each: names(led(each, *commands)) for each in LED} == dict.fromkeys(LED, expected)
+    wanted = dict.fromkeys(LED, expected)
+    wanted["zab"] = expected.replace("leads.cut", "commits.following")  # No candidate deposes it.
+    assert {each: names(led(each, *commands)) for each in LED} == wanted
 
 
 ONLY_HUB = [{"cut": list(pair)} for pair in combinations(["node1", "node2", "node4", "node5"], 2)]
@@ -178,6 +180,9 @@ def summaries(sim, *commands):
 
 def test_every_sentence_about_the_cluster_is_used():
     used = ["leads.rejected", "leads.clock", "clock"]  # The tests below have these.
+    # So does test_deciding_facts.py.
+    used += ["commits.pre_vote", "commits.stickiness", "commits.following"]
+    used += ["leads.removed", "removed.one", "removed.many"]
     used += ["electors"]  # Pages that were exported earlier hold this one.
     used += [name for *_, names in (*CASES.values(), *BLOCKED.values()) for name in names.split()]
     own = {key for key in catalog() if key.startswith("waits.cluster.")}
@@ -249,7 +254,7 @@ def test_identical_timeouts_promise_no_election():
 def test_fast_clock_is_named(protocol):
     assert names(playing(protocol, FAST_CLOCK)) == "leads.clock"
     fast = {"clock": {"node": "node2", "rate": 10}}
-    assert names(playing(protocol, fast, {"crash": "node1"})) == "vacant peer.down.one clock"
+    assert names(playing(protocol, fast, {"crash": "node1"})) == "vacant clock peer.down.one"
 
 
 @pytest.mark.parametrize("protocol", LED)

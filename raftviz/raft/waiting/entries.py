@@ -38,6 +38,7 @@ from raftviz.raft.waiting.cluster_view import (
     followers,
 )
 from raftviz.raft.waiting.possible_logs import term_runs
+from raftviz.raft.waiting.verdicts import disk_of
 
 
 def entry_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
@@ -84,8 +85,23 @@ def committed_predicate(
 
 def _has_entry(cluster: ClusterView, node: Core, index: Index, term: Term | None) -> bool:
     """Return whether a node's log contains the entry with this index and term."""
-    log = node.state.persistent.log
-    return log.last_index >= index and entry_term(cluster.situation, log, index) in (term, None)
+    return _is_in(cluster.situation, node.state.persistent.log, index, term)
+
+
+def _is_in(situation: Situation, log: Log, index: Index, term: Term | None) -> bool:
+    return log.last_index >= index and entry_term(situation, log, index) in (term, None)
+
+
+def _unsaved(cluster: ClusterView, leader: Core, index: Index) -> list[NodeId]:
+    """Return the members that have the leader's entry at `index` only in memory."""
+    situation, term = cluster.situation, leader.state.persistent.log.term_at(index)
+    return [
+        name
+        for name, node in cluster.nodes.items()
+        if name in leader.configuration.voters
+        and _has_entry(cluster, node, index, term)
+        and not _is_in(situation, disk_of(situation, name).log, index, term)
+    ]
 
 
 def _group_boundaries(cluster: ClusterView, node: Core, first: Index) -> Iterator[Index]:
@@ -105,6 +121,8 @@ def _group_boundaries(cluster: ClusterView, node: Core, first: Index) -> Iterato
         yield from leader.state.leader.match_index.values()
         for other in cluster.nodes.values():
             yield last_index_matching_leader(situation, log, other.state.persistent.log)
+            if other.id in situation.blocked:
+                yield last_index_matching_leader(situation, log, disk_of(situation, other.id).log)
     yield from (other.state.volatile.commit_index for other in cluster.nodes.values())
     yield from (last for _, last in term_runs(log, first))
 
@@ -318,6 +336,9 @@ def explain_at_leader(cluster: ClusterView, leader: Core, index: Index, subject:
         counted = leader.state.leader and commitment.quorum_index(leader, leader.state.leader)
         suffix = "now" if counted and counted >= target else "answer"
         explanation.append(phrase(f"{stem}.{suffix}", leader=leader.id, **later))
+    if unsaved := _unsaved(cluster, leader, upto):
+        count = "many" if unsaved[1:] else "one"
+        explanation.append(phrase(f"waits.entry.unsaved.{count}", peers=unsaved, at=upto))
     explanation += cluster.explain_lost_replicas(
         leader.id,
         replicas,
@@ -440,8 +461,8 @@ def _commit_commands(
 def _replica_tallies(cluster: ClusterView, leader: Core, index: Index) -> tuple[Tally, ...]:
     """Return quorum tallies of the nodes that hold the leader's entry at `index`.
 
-    A node is "counted" if the leader knows it has the entry, "there" if it has it without the
-    leader knowing, and otherwise "none".
+    A node is "counted" if the leader knows it has saved the entry, "there" if it has saved it
+    without the leader knowing, and otherwise "none".
     """
     state = leader.state
     assert state.leader is not None
@@ -452,6 +473,9 @@ def _replica_tallies(cluster: ClusterView, leader: Core, index: Index) -> tuple[
             statuses[member] = "counted"
         elif member in cluster.nodes and _has_entry(cluster, cluster.nodes[member], index, term):
             statuses[member] = "there"
+    for member in _unsaved(cluster, leader, index):
+        if member == leader.id or statuses[member] == "there":
+            statuses[member] = "none"
     return commit_tallies(leader, statuses)
 
 

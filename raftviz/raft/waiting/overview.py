@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
+from raftviz.diagnosis.electorate import Protection
 from raftviz.diagnosis.overview import Overview
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.waits import Reason, Wait, WaitPhrase, phrase
@@ -46,11 +47,33 @@ class _RaftOverview(Overview):
     def is_loyal(self, node: NodeId) -> bool:
         return self._nodes[node].options.tracks_leader_contact
 
+    def protection(self, leader: NodeId) -> Protection | None:
+        options = self._nodes[leader].options
+        return (
+            "pre_vote" if options.pre_vote else "stickiness" if options.leader_stickiness else None
+        )
+
+    def outsiders(self) -> list[NodeId]:
+        # The most up-to-date log has every committed configuration.
+        latest = max(self._nodes.values(), key=log_end)
+        log = latest.state.persistent.log
+        committed = log.configuration_at(min(self._now.last_committed, log.last_index))
+        if committed is None:
+            return []
+        members = {*committed.voters, *latest.configuration.voters, *followers(latest)}
+        return [
+            node
+            for node in self._working
+            if node not in members and may_campaign(self._nodes[node])
+        ]
+
     def explain_deadlock(self, contender: NodeId) -> WaitPhrase:
         ahead = [each for each in self._side(contender) if not self.would_vote(each, contender)]
         return phrase("waits.cluster.behind", node=contender, peers=ahead)
 
     def describe_leader(self, leader: NodeId, key: str) -> WaitPhrase:
+        if key == "leader.alone" and self._nodes[leader].configuration.old:
+            key = "leader.alone.joint"
         return phrase(f"waits.{key}", node=leader, term=str(current_term(self._nodes[leader])))
 
 
@@ -65,4 +88,6 @@ def cluster_wait(cluster: ClusterView, no_leader: Reason | None) -> Wait:
     if leader.state.leader is not None and leader.state.leader.transfer_to is not None:
         unblock = (*unblock, {"timer": {"node": leader.id, "name": TRANSFER}})
         busy = "leader.transfer"
+    elif leader.id not in leader.configuration.members:
+        busy = "leader.leaving"
     return overview.with_leader(leader.id, leader.state.persistent.log.last_index, unblock, busy)

@@ -9,6 +9,7 @@ from functools import cached_property
 from raftviz.diagnosis.connections import (
     count_with_status,
 )
+from raftviz.diagnosis.electorate import Protection
 from raftviz.diagnosis.overview import Overview
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.waits import (
@@ -116,6 +117,9 @@ class _ZabOverview(Overview):
 
     def checks_quorum(self, leader: NodeId) -> bool:
         return True
+
+    def protection(self, leader: NodeId) -> Protection:
+        return "following"
 
     def explain_deadlock(self, contender: NodeId) -> WaitPhrase | None:
         favorite = self._favorites[contender]

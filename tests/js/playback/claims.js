@@ -67,6 +67,7 @@ const CLAIMS = {
   'waits.cluster.writing': leads,
   'waits.cluster.leads': leads,
   'waits.cluster.leads.cut': leadsQuorum,
+  'waits.cluster.commits.following': (facts, params) => leadsQuorum(facts, params) && facts.isQuorum(params.nodes),
   'waits.cluster.leads.rejected': leadsQuorum,
   'waits.cluster.stale': leads,
   'waits.cluster.stale.write': leads,

@@ -1,0 +1,175 @@
+"""The answers give the fact that decides: the fault that matters, the node that disrupts, the disks."""
+
+from __future__ import annotations
+
+from itertools import combinations
+
+import pytest
+
+from raftviz import Simulation
+from raftviz.narrate import describe_resolution
+from tests.explanations.facts import Facts
+from tests.explanations.oracle import check_claims, check_resolutions, check_situation
+from tests.explanations.situations import FIRST_MEMBERS_SEED, false_claims
+
+WRITE = {"write": {"key": "x", "value": 1}}
+DEAF_FOLLOWER = {"cut": {"from": "node1", "to": "node2"}}
+LOSSY_LINK = {"link": {"from": "node1", "to": "node2", "loss": 0.8}}
+
+
+def playing(*commands, protocol="raft", nodes=5, **options):
+    """Return a cluster that follows node1 and then runs the commands, after checking its answers."""
+    sim = Simulation(nodes, protocol=protocol, seed=7, timers="auto", options=options)
+    for command in ({"timeout": "node1"}, {"settle": True}, {"advance": 100}, *commands):
+        sim.do(command)
+    facts = Facts(sim, sim.waiting())
+    assert [*check_situation(facts), *check_claims(facts), *check_resolutions(facts)] == []
+    return sim
+
+
+def keys(phrases):
+    return [each.key.removeprefix("waits.").removeprefix("cluster.") for each in phrases]
+
+
+def test_answer_is_decisive_while_members_change():
+    assert false_claims("raft", FIRST_MEMBERS_SEED + 13) == []
+
+
+@pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
+def test_paused_leader_is_named_rather_than_a_link_between_followers(protocol):
+    sim = playing({"cut": ["node4", "node5"]}, {"pause": "node1"}, protocol=protocol)
+    assert sim.summary().said[1].params["peers"] == ["node1"]
+    assert sim.waiting()[0].reason.said[:2] == sim.summary().said
+
+
+def test_link_that_endangers_the_leader_is_named_rather_than_an_isolated_node():
+    assert keys(playing({"isolate": "node5"}, DEAF_FOLLOWER).summary().said) == [
+        "leads.cut",
+        "cut.one_way",
+    ]
+
+
+def test_link_that_matters_is_named_among_several():
+    elect = ({"timeout": "node5"}, {"advance": 100})
+    sim = playing(
+        *elect,
+        {"cut": ["node1", "node2"]},
+        {"cut": ["node2", "node3"]},
+        {"cut": ["node4", "node5"]},
+    )
+    assert sim.summary().said[1].params == {"a": "node4", "b": "node5"}
+
+
+@pytest.mark.parametrize(
+    ("settings", "fault", "headline"),
+    [
+        ({}, DEAF_FOLLOWER, "leads.cut"),
+        ({}, {"cut": {"from": "node2", "to": "node1"}}, "commits"),
+        ({"learners": ["node2"]}, DEAF_FOLLOWER, "commits"),
+        ({"protocol": "multipaxos"}, DEAF_FOLLOWER, "leads.cut"),
+        ({"protocol": "zab"}, DEAF_FOLLOWER, "commits.following"),
+        ({"pre_vote": True}, DEAF_FOLLOWER, "commits.pre_vote"),
+        ({"pre_vote": True}, LOSSY_LINK, "commits.pre_vote"),
+        ({"leader_stickiness": True}, DEAF_FOLLOWER, "commits.stickiness"),
+        ({"leader_stickiness": True}, LOSSY_LINK, "leads.cut"),
+        ({"noop_on_election": True}, {"remove_node": "node1"}, "leader.leaving"),
+    ],
+)
+def test_leader_is_in_doubt_only_if_it_can_fall(settings, fault, headline):
+    sim = playing(fault, **settings)
+    summary = sim.summary()
+    sim.do({"advance": 2000})
+    stays = sim.counts().won == 1
+    assert (keys(summary.said)[0], summary.outlook == "commits") == (headline, stays)
+
+
+def test_election_that_reaches_the_leader_through_another_node_counts():
+    links = [
+        ("node1", "node2"),
+        *(("node2", n) for n in ("node1", "node4", "node5")),
+        ("node3", "node1"),
+    ]
+    sim = playing(*({"cut": {"from": a, "to": b}} for a, b in links))
+    assert keys(sim.summary().said)[0] == "leads.cut"
+
+
+@pytest.mark.parametrize(
+    ("options", "headline"), [({}, "leads.removed"), ({"pre_vote": True}, "commits.pre_vote")]
+)
+def test_removed_node_is_named_before_it_times_out(options, headline):
+    sim = playing(WRITE, {"advance": 100}, {"remove_node": "node2"}, {"advance": 100}, **options)
+    assert keys(sim.summary().said) == [headline, "removed.one"]
+    assert sim.summary().said[1].params["peers"] == ["node2"]
+
+
+def test_several_removed_nodes_are_named():
+    smaller = {"reconfigure": ["node1", "node2", "node3"]}
+    sim = playing(WRITE, {"advance": 100}, smaller, {"advance": 100}, membership="joint")
+    assert keys(sim.summary().said) == ["leads.removed", "removed.many"]
+
+
+@pytest.mark.parametrize(
+    ("fault", "cause", "remedy"),
+    [
+        ({"remove_node": "node2"}, "removed", {"crash": "node2"}),
+        ({"cut": {"from": "node1", "to": "node2"}}, "cut", None),
+    ],
+)
+def test_node_that_keeps_deposing_leaders_is_named_with_a_remedy(fault, cause, remedy):
+    deaf = [{"cut": {"from": n, "to": "node2"}} for n in ("node3", "node4", "node5") if not remedy]
+    sim = playing(WRITE, {"advance": 100}, fault, *deaf, WRITE, {"advance": 3000})
+    answer = sim.waiting()[0]
+    symptom, why = answer.reason.said[1:3]
+    assert (symptom.key, symptom.params, why.cause) == (
+        "waits.unstable.disrupted",
+        {"node": "node2"},
+        cause,
+    )
+    assert answer.helps == (remedy or {"heal": True},)
+    sim.do(answer.helps[0])
+    sim.do({"advance": 1500})
+    won = sim.counts().won
+    sim.do({"advance": 1500})
+    assert sim.counts().won == won
+
+
+def test_fast_clock_that_defeats_elections_is_named_with_a_remedy():
+    sim = playing(
+        {"network": {"latency": [20, 30]}},
+        {"clock": {"node": "node2", "rate": 10}},
+        {"advance": 1500},
+        nodes=3,
+    )
+    answer = sim.waiting()[0]
+    assert "unstable.clock" in keys(answer.reason.said)
+    assert answer.helps == ({"clock": {"node": "node2", "rate": 1}},)
+    assert describe_resolution(*answer.advice)
+
+
+def test_leader_in_joint_consensus_is_said_to_need_both_majorities():
+    apart = {"partition": [["node1", "node2", "node3"], ["node4", "node5"]]}
+    sim = playing(
+        WRITE,
+        {"advance": 60},
+        apart,
+        {"reconfigure": ["node1", "node4", "node5"]},
+        membership="joint",
+    )
+    assert "leader.alone.joint" in keys(sim.waiting()[0].reason.said)
+
+
+def test_election_is_not_promised_while_hopeless_candidates_reset_the_only_winners_timer():
+    spokes = ({"cut": list(pair)} for pair in combinations(["node2", "node3", "node4", "node5"], 2))
+    sim = playing(*spokes, {"crash": "node1"}, {"restart": "node1"})
+    assert sim.summary().outlook == "unsure"
+
+
+@pytest.mark.parametrize("stalled", [["node2", "node3"], ["node1"]])
+def test_copies_in_memory_are_named_and_not_counted(stalled):
+    sim = playing(
+        *({"pause": {"disk": node}} for node in stalled), WRITE, {"advance": 100}, nodes=3
+    )
+    reason = next(each.reason for each in sim.waiting() if each.about[:2] == ("entry", "node1"))
+    on_disk = {node for node in sim.node_ids if sim.state(node)["disk"]["lastIndex"]}
+    assert {node for node, dot in reason.counts[0].members.items() if dot != "none"} == on_disk
+    assert [each.params["peers"] for each in reason.said if "unsaved" in each.key] == [stalled]
