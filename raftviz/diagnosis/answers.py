@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from raftviz.diagnosis.connections import revive_command
+from raftviz.diagnosis.connections import Connections, revive_command
 from raftviz.diagnosis.faults import describe_faults, mentions
 from raftviz.diagnosis.instability import Instability, find_instability
 from raftviz.diagnosis.overview import MAX_SENTENCES
@@ -101,7 +101,7 @@ def _diagnose(
         if isinstance(wait, ClusterWait):
             can_commit = wait.summary.outlook == "commits"
         fault = next(describe_faults(now), None) if is_cluster else None
-        fix = trials.find_fix(_prefer_heal(wait) if is_cluster else wait)
+        fix = trials.find_fix(_prefer_heal(_require_repair(wait, now)) if is_cluster else wait)
         may_pass = fix == () or (not now.manual_timers and _timers_suffice(wait, fix, trials))
         passes = (fault is None or wait.is_election) and may_pass and forecast.ends(wait)
         helps = () if fix is None or (passes and fault is None) else fix
@@ -150,6 +150,25 @@ def _prefer_heal(wait: Wait) -> Wait:
     """Return a wait that first tries each of its fixes with *Heal*."""
     fixes = (each for fix in wait.reason.fixes for each in (_with_heal(fix), fix))
     return replace(wait, reason=replace(wait.reason, fixes=tuple(fixes)))
+
+
+def _require_repair(wait: Wait, now: Situation) -> Wait:
+    """Return a wait that ends only with a repair, if a fault keeps the cluster from having a leader.
+
+    Well-timed timeouts or a message in flight may seem to do without one, but nothing would last.
+    """
+    if not isinstance(wait, ClusterWait) or wait.summary.leader or now.voided:
+        return wait
+    repairs = Connections(now).heal_all_commands()
+    is_stuck = wait.summary.outlook == "unsure" and _has_reliable_timers(now)
+    if not repairs or not (is_stuck or wait.summary.outlook == "blocked"):
+        return wait
+    fixes = (*wait.reason.fixes, *((*repairs, *fix) for fix in wait.reason.fixes))
+
+    def over(later: Situation) -> bool:
+        return (later.cuts, later.stalled) != (now.cuts, now.stalled) and wait.over(later)
+
+    return replace(wait, reason=replace(wait.reason, fixes=fixes), over=over)
 
 
 def _has_reliable_timers(now: Situation) -> bool:

@@ -6,9 +6,11 @@ from collections.abc import Iterator
 
 from raftviz.diagnosis.answers import WaitAnswer
 from raftviz.diagnosis.summary import Summary
+from tests.explanations.claims import FLAGS
 from tests.explanations.cluster_claims import (
     cannot_commit,
     commits,
+    cuts,
     elects,
     is_lossy,
     sides,
@@ -50,10 +52,20 @@ def omissions(facts: Facts, answer: WaitAnswer) -> Iterator[str]:
         yield "links are counted"
     if len(sides(facts)) > 2 and any(".cut.off." in key for key in said):
         yield "sides are merged"
+    names = {name for command in answer.advice[1] for name in command}
+    is_blocked = facts.sim.summary().outlook == "blocked" and not facts.voided
+    if is_blocked and names and not names & {"heal", "restart", "resume"} and has_fault(facts):
+        yield "advice repairs nothing"
     if facts.sim.protocol in LED and _has_usual_timing(facts):
         single_links = [each for each in answer.advice[1] if each.get("heal", True) is not True]
         if single_links and not any(key.startswith("waits.unstable.cut") for key in said):
             yield "advice is not the plainest button"
+
+
+def has_fault(facts: Facts) -> bool:
+    """Return whether a link is cut or a node is stopped."""
+    nodes = facts.nodes.values()
+    return bool(cuts(facts)) or any(node[flag] for node in nodes for flag in FLAGS.values())
 
 
 def _has_usual_timing(facts: Facts) -> bool:

@@ -17,9 +17,9 @@ DEAF_FOLLOWER = {"cut": {"from": "node1", "to": "node2"}}
 LOSSY_LINK = {"link": {"from": "node1", "to": "node2", "loss": 0.8}}
 
 
-def playing(*commands, protocol="raft", nodes=5, **options):
+def playing(*commands, protocol="raft", nodes=5, seed=7, **options):
     """Return a cluster that follows node1 and then runs the commands, after checking its answers."""
-    sim = Simulation(nodes, protocol=protocol, seed=7, timers="auto", options=options)
+    sim = Simulation(nodes, protocol=protocol, seed=seed, timers="auto", options=options)
     for command in ({"timeout": "node1"}, {"settle": True}, {"advance": 100}, *commands):
         sim.do(command)
     facts = Facts(sim, sim.waiting())
@@ -173,3 +173,19 @@ def test_copies_in_memory_are_named_and_not_counted(stalled):
     on_disk = {node for node in sim.node_ids if sim.state(node)["disk"]["lastIndex"]}
     assert {node for node, dot in reason.counts[0].members.items() if dot != "none"} == on_disk
     assert [each.params["peers"] for each in reason.said if "unsaved" in each.key] == [stalled]
+
+
+def test_zab_node_that_hears_nobody_is_repaired_rather_than_outraced():
+    deaf = ({"cut": {"from": n, "to": "node2"}} for n in ("node1", "node3", "node4", "node5"))
+    sim = playing(
+        {"advance": 300}, *deaf, {"crash": "node1"}, {"advance": 700}, protocol="zab", seed=2
+    )
+    assert sim.summary().outlook == "unsure"
+    for command in (*sim.waiting()[0].advice[1], {"advance": 1500}):
+        sim.do(command)
+    assert sim.summary().leader
+
+
+def test_cluster_without_a_quorum_needs_a_repair_although_its_last_write_commits():
+    sim = playing(WRITE, {"advance": 21}, {"crash": ["node3", "node4", "node5"]})
+    assert any("restart" in command for command in sim.waiting()[0].advice[1])
