@@ -42,7 +42,14 @@ def _single_repairs(facts: Facts) -> Iterator[Repair]:
     yield from ([{"clock": {"node": node, "rate": 1}}] for node in facts.sim._cluster.clocks)
     if is_lossy(facts):
         yield [{"network": {"loss": 0}}]
-    yield from filter(None, (_between(facts, [a], [b]) for a, b in combinations(facts.nodes, 2)))
+    yield from filter(
+        None,
+        (
+            _between(facts, [a], [b])
+            for side in sides(facts)
+            for a, b in combinations(sorted(side), 2)
+        ),
+    )
     yield from filter(None, (_between(facts, side, {*facts.nodes} - side) for side in sides(facts)))
 
 
@@ -90,8 +97,10 @@ def irrelevant_faults(facts: Facts) -> Iterator[str]:
     named = [repair for each in rest if (repair := _repair_of(facts, each))]
     if headline.cause or not named or any(_changes_headline(facts, each) for each in named):
         return
-    if better := next((r for r in _single_repairs(facts) if _changes_headline(facts, r)), None):
-        yield f"the named fault does not explain the headline, unlike {better}"
+    better = [each for each in _single_repairs(facts) if _changes_headline(facts, each)]
+    # Healing all the named links can expose a lossy one, and so change nothing.
+    if better and not any(all(c in repair for c in each) for each in better for repair in named):
+        yield f"the named fault does not explain the headline, unlike {better[0]}"
 
 
 def _future_challengers(facts: Facts, *commands: Command) -> list[str]:
