@@ -53,6 +53,14 @@ def causing_message(event: Event, lookup: Lookup) -> ev.Message | None:
     return lookup(event.cause).data_if(ev.MESSAGE_DELIVERED) if event.cause else None
 
 
+def changed_nothing(reply: Event, lookup: Lookup) -> bool:
+    """Return whether a node sends `reply` without any change since the request arrived."""
+    for earlier in preceding_events(reply, lookup):
+        if not earlier.kind.startswith(("timer_", ev.MESSAGE_SENT, ev.MESSAGE_DUPLICATED)):
+            return earlier.kind == ev.MESSAGE_DELIVERED and earlier.seq == reply.cause
+    return False
+
+
 def is_wipe(event: Event) -> bool:
     """Return whether `event` is a crash that also erased the node's disk."""
     crash = event.data_if(ev.CRASHED)
@@ -100,6 +108,26 @@ def surviving_events(event: Event, lookup: Lookup) -> Iterator[Event]:
             lost = False
         elif not lost:
             yield earlier
+
+
+def field_value(
+    event: Event, lookup: Lookup, *field: str, initial: Any = None, default: Any = None
+) -> Any:
+    """Return a visible field of `event.node` just before `event`, such as ("matchIndex", "node2").
+
+    Return `initial`, if given, for a field that has never changed. Otherwise return `default` for
+    one that has not changed within `MAX_LOOKBACK` events.
+    """
+    wanted = ("nodes", event.node, *field)
+    for earlier in preceding_events(event, lookup):
+        if earlier.node != event.node or earlier.kind.startswith(("message_", "timer_")):
+            continue
+        for path, _, value in reversed(earlier.changes):
+            if path == wanted[: len(path)]:
+                for name in wanted[len(path) :]:
+                    value = value and value.get(name)
+                return value
+    return initial if initial is not None and event.seq <= MAX_LOOKBACK else default
 
 
 def is_alone(event: Event, lookup: Lookup) -> bool:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, sentence
 from raftviz.narrate import clients, plain
@@ -9,6 +11,8 @@ from raftviz.narrate.common import narrate_with
 from raftviz.narrate.context import (
     Lookup,
     Narrators,
+    changed_nothing,
+    field_value,
     narrator_for,
     preceding_events,
     triggering_input,
@@ -33,9 +37,28 @@ def _say(key: str, event: Event, /, **params: Value) -> Sentence:
 def _message_sent(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
     if data["reply"]:
         key = "reply.success" if data["success"] else "reply.behind"
+        if data["success"] and data["type"] != "Ping" and changed_nothing(event, lookup):
+            key = "reply.again"
     else:
         key = data["type"].lower()
     return _say(f"message_sent.{key}", event, **message_params(event, data))
+
+
+def _message_delivered(event: Event, data: ev.Message, lookup: Lookup) -> Sentence | None:
+    """Say what an acknowledgment means to its receiver. That of a heartbeat is not worth a scan."""
+    if not data["reply"] or (data["type"] == "Ping" and data["success"]):
+        return plain.NARRATORS[event.kind](event, data, lookup)
+    field = partial(field_value, event, lookup)
+    if field("state") == "backup":
+        key = "backup"
+    elif field("term", default=0) > data["term"]:
+        key = "old_epoch"
+    elif not data["success"]:
+        key = "behind"
+    else:
+        awaited = field("waitingFor", initial=(), default=[data["from"]])
+        key = "awaited" if data["from"] in awaited else "unneeded"
+    return _say(f"message_delivered.{key}", event, **message_params(event, data))
 
 
 def _message_dropped(event: Event, data: ev.MessageDropped, lookup: Lookup) -> Sentence:
@@ -103,6 +126,7 @@ _NARRATORS: Narrators = dict(
     [
         *plain.NARRATORS.items(),
         narrator_for(ev.MESSAGE_SENT, _message_sent),
+        narrator_for(ev.MESSAGE_DELIVERED, _message_delivered),
         narrator_for(ev.MESSAGE_DROPPED, _message_dropped),
         narrator_for(ev.TIMER_FIRED, _timer_fired),
         narrator_for(ev.ROLE_CHANGED, _role_changed),

@@ -8,7 +8,7 @@ from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, sentence
 from raftviz.narrate import plain
 from raftviz.narrate.common import narrate_with
-from raftviz.narrate.context import Lookup, Narrators
+from raftviz.narrate.context import Lookup, Narrators, is_wipe, preceding_events
 from raftviz.narrate.formatting import clip, format_names, format_value
 from raftviz.protocols import event_data as ev
 from raftviz.two_phase_commit import events
@@ -32,10 +32,30 @@ def _message(event: Event, data: Any, lookup: Lookup) -> Sentence:
         name = "yes" if data["prepared"] else "no"
     ends = {"from": clip(data["from"]), "to": clip(data["to"])}
     if event.kind != ev.MESSAGE_SENT:
-        return _about(event.kind, event, data, name=sentence(f"{PREFIX}name.{name}"), **ends)
+        key = event.kind
+        if key == ev.MESSAGE_DELIVERED and name != "DecisionRequest" and not event.mistaken:
+            key += _prior_knowledge(event, data, lookup)
+        return _about(key, event, data, name=sentence(f"{PREFIX}name.{name}"), **ends)
     if name == "VoteRequest":
         ends |= {"key": clip(data["key"]), "value": format_value(data["value"])}
     return _about(f"sent.{name}", event, data, **ends)
+
+
+def _prior_knowledge(event: Event, data: Any, lookup: Lookup) -> str:
+    """Return the key suffix for a message that its receiver has no need of, or else ""."""
+    for earlier in preceding_events(event, lookup):
+        if earlier.node != event.node:
+            continue
+        if is_wipe(earlier) or earlier.kind == ev.DISK_RESTORED:
+            break
+        is_progress = earlier.kind in (events.DECIDED, events.PREPARED, events.VOTE_RECEIVED)
+        if not is_progress or earlier.data["transaction"] != data["transaction"]:
+            continue
+        if earlier.kind == events.DECIDED:
+            return ".decided"
+        if data["type"] == "VoteRequest" and earlier.data.get("by", data["from"]) == data["from"]:
+            return ".counted" if data["reply"] else ".voted"
+    return ""
 
 
 def _persisted(event: Event, data: Any, lookup: Lookup) -> Sentence:

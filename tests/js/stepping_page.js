@@ -10,6 +10,7 @@ import { createPlayer } from '../../static/js/store/player.js';
 import { createStore } from '../../static/js/store/store.js';
 import { actionFor } from '../../static/js/ui/keys.js';
 import { createPhrases } from '../../static/js/ui/phrases.js';
+import { createLastLine } from '../../static/js/views/strip/last_line.js';
 import { stepText } from '../../static/js/views/strip/last_step.js';
 import { createTransport } from '../../static/js/views/transport.js';
 import { PHRASES } from './english.js';
@@ -69,6 +70,8 @@ export async function openSandbox(sandbox, language = 'en') {
 
   return {
     ...{ store, uiState, sent, dispatch, model, button, rest, step },
+    /** Returns the words of "Last", which include a step's moment. */
+    last: () => createLastLine()(model()),
     key: (key, more) => dispatch(actionFor({ key, shiftKey: false, ctrlKey: false, metaKey: false, ...more })),
     async run(...commands) {
       for (const command of commands) await send({ command });

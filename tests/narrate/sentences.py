@@ -12,8 +12,15 @@ from raftviz.narrate import Sentence, describe_event
 from tests.lessons.cached_runs import played
 from tests.narrate.buggy_runs import all_buggy_runs
 from tests.narrate.stories import STORIES, narrated_events, run, texts
+from tests.narrate.stories_lossy import lossy_run
 
 LIBRARY = {lesson.id: lesson for lesson in lessons.library()}
+
+#: Together, these runs have the remaining reasons for which a message changes nothing.
+LOSSY_RUNS = (
+    ("paxos", 3), ("multipaxos", 0), ("zab", 1), ("zab", 2), ("zab", 10), ("primary-backup", 0),
+    ("2pc", 0),
+)  # fmt: skip
 
 
 def keys_of(value: Any) -> Iterator[str]:
@@ -38,6 +45,7 @@ def all_narrated_events() -> list[tuple[Event, Sentence]]:
     runs = [run(name) for name in STORIES]
     runs += [played(name).simulation for name in LIBRARY]
     runs += all_buggy_runs()
+    runs += [lossy_run(*each) for each in LOSSY_RUNS]
     return [
         pair for one in runs for pair in narrated_events(one) + narrated_events(one, after_bug=True)
     ]

@@ -12,6 +12,7 @@ from raftviz.narrate import Sentence, describe_event, text
 from tests.narrate import (
     stories_extensions,
     stories_given,
+    stories_late,
     stories_paxos,
     stories_primary_backup,
     stories_raft_quorums,
@@ -254,6 +255,7 @@ STORIES: dict[str, tuple[dict[str, Any], list[Command]]] = {
     ),
     **stories_extensions.STORIES,
     **stories_given.STORIES,
+    **stories_late.STORIES,
     **stories_paxos.STORIES,
     **stories_primary_backup.STORIES,
     **stories_raft_quorums.STORIES,

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, sentence
 from raftviz.narrate import cas, clients, given
@@ -11,7 +13,9 @@ from raftviz.narrate.context import (
     Lookup,
     Narrators,
     causing_message,
+    changed_nothing,
     disk_state,
+    field_value,
     narrator_for,
     preceding_events,
     protocol,
@@ -65,7 +69,11 @@ def _message_params(event: Event, data: ev.Message) -> Params:
 
 
 def _sent(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
-    return sentence(f"paxos.sent.{_sent_key(data)}", **_message_params(event, data))
+    key = _sent_key(data)
+    is_grant = key == "accepted" or key.startswith("promise")
+    if is_grant and not event.mistaken and changed_nothing(event, lookup):
+        key = "accepted.again" if key == "accepted" else "promise.again"
+    return sentence(f"paxos.sent.{key}", **_message_params(event, data))
 
 
 def _sent_key(data: ev.Message) -> str:
@@ -91,6 +99,10 @@ def _sent_key(data: ev.Message) -> str:
 
 def _delivered(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
     params = _message_params(event, data)
+    if data["type"] == "Learn" and not data["reply"]:
+        last = data["entries"][-1] if data["entries"] else data.get("snapshot")
+        if last and field_value(event, lookup, "commitIndex", default=0) >= last["index"]:
+            return sentence("paxos.delivered.known", **params)
     if not data["reply"] or event.mistaken:
         return sentence("paxos.delivered.answer" if data["reply"] else "paxos.delivered", **params)
     if data.get("promised") and (now := _current_ballot(event, lookup)) != data["term"]:
@@ -98,6 +110,8 @@ def _delivered(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
         return sentence(f"paxos.delivered.{key}", **params, now=now)
     if slots := data.get("slots"):
         params["index"] = slots[0]
+    if (slots or "lacks" in data) and (now := _current_ballot(event, lookup)) > data["term"]:
+        return sentence("paxos.delivered.old_acceptance", **params, now=now)
     return sentence(f"paxos.delivered.{_reply_key(event, data, lookup)}", **params)
 
 
@@ -105,22 +119,36 @@ def _reply_key(event: Event, data: ev.Message, lookup: Lookup) -> str:
     """Return the narration key suffix that says what a delivered reply means to the proposer."""
     if data["type"] == "Learn":
         return "learned"
+    field = partial(field_value, event, lookup)
     if not (data.get("promised") or data.get("accepted")):
-        return "refused"
-    if data["type"] == "Accept" and not data["slots"]:
-        return "lacks" if "lacks" in data else "answer"
-    key = "promise" if data["type"] == "Prepare" else "acceptance"
+        return "refused.known" if field("term", default=0) >= data["term"] else "refused"
+    slots = data.get("slots")
+    if data["type"] == "Accept" and not slots and "lacks" not in data:
+        return "answer"
+    committed = field("commitIndex", default=0)
+    open_slots = [each for each in slots or () if each > committed]
+    if slots and not open_slots:
+        return "acceptance.late"
+    if data["type"] == "Prepare" and (counted := _promise_key(event, data, lookup)):
+        return counted
+    if field("state", default="leader") not in ("preparing", "proposing", "leader"):
+        return "over"
+    if not slots:
+        return "promise" if data["type"] == "Prepare" else "lacks"
+    is_repeat = all(data["from"] in (field("acceptances", str(each)) or ()) for each in open_slots)
+    return "acceptance.again" if is_repeat else "acceptance"
+
+
+def _promise_key(event: Event, data: ev.Message, lookup: Lookup) -> str | None:
+    """Return the key suffix for a promise that is late or repeated, or else None."""
     for earlier in surviving_events(event, lookup):
         if earlier.kind in (ev.PROMISED, ev.BALLOT_SEEN):
             break
-        if key == "promise" and (count := earlier.data_if(ev.PROMISE_COUNTED)):
+        if count := earlier.data_if(ev.PROMISE_COUNTED):
             is_enough = count["promises"] >= count["needed"]
             if is_enough or count["from"] == data["from"]:
                 return "promise.late" if is_enough else "promise.again"
-        slot = earlier.data_if(ev.CHOSEN) or earlier.data_if(ev.ACCEPTED)
-        if slot and [slot["index"]] == data.get("slots"):
-            return "acceptance.late" if earlier.kind == ev.CHOSEN else key
-    return key
+    return None
 
 
 def _current_ballot(event: Event, lookup: Lookup) -> int:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial
 
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, catalog, sentence
@@ -58,6 +59,8 @@ def sent(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
     if request and not request["entries"] and request["leaderCommit"] > data["matchIndex"]:
         key = "message_sent.AppendEntriesReply.behind"
         params["leaderCommit"] = request["leaderCommit"]
+    elif request and request["entries"] and context.changed_nothing(event, lookup):
+        key = "message_sent.AppendEntriesReply.again"
     return sentence(key, **params)
 
 
@@ -100,7 +103,42 @@ def delivered(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
     key, current_term = _delivered_key(event, data, lookup)
     if current_term is not None:
         params["now"] = current_term
+    if not event.mistaken and (known := _prior_knowledge(key, event, data, lookup)):
+        return sentence(f"message_delivered.{known[0]}", **params, known=known[1])
     return sentence(key, **params)
+
+
+def _prior_knowledge(
+    key: str, event: Event, data: ev.Message, lookup: Lookup
+) -> tuple[str, int] | None:
+    """Return a key suffix and an index, if what the receiver knows makes a message redundant."""
+    field, peer = partial(context.field_value, event, lookup), data["from"]
+    match key.split(".")[1:]:
+        case ["RequestVoteReply" | "PreVoteReply", "granted" | "refused" as answer]:
+            counted = field("votesGranted") or []
+            if answer == "refused":
+                counted = [*counted, *(field("votesRefused") or [])]
+            is_newer = answer == "refused" and data["term"] > field("term", default=0)
+            return ("vote.again", 0) if peer in counted and not is_newer else None
+        case ["InstallSnapshot"]:
+            committed = field("commitIndex") or 0
+            is_outdated = committed >= data["lastIncludedIndex"]
+            return ("InstallSnapshot.outdated", committed) if is_outdated else None
+        case ["InstallSnapshotReply", "success"]:
+            index, suffix = data["lastIncludedIndex"], "ack.known"
+        # The reply to a heartbeat is not worth a scan.
+        case ["AppendEntriesReply", "success"] if data["matchIndex"] > data["prevLogIndex"]:
+            index, suffix = data["matchIndex"], "ack.known"
+        case ["AppendEntriesReply", "refused"]:
+            index, suffix = data["prevLogIndex"], "rejection.acknowledged"
+            if (next_index := field("nextIndex", peer)) and next_index <= index:
+                return "rejection.known", next_index
+        case _:
+            return None
+    matched = field("matchIndex", peer, default=-1)
+    if matched is None:
+        return "reply.removed", 0
+    return (suffix, matched) if matched >= index else None
 
 
 def _delivered_key(event: Event, data: ev.Message, lookup: Lookup) -> tuple[str, int | None]:

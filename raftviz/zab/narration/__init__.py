@@ -13,6 +13,7 @@ from raftviz.narrate.context import (
     MAX_LOOKBACK,
     Lookup,
     Narrators,
+    changed_nothing,
     disk_state,
     is_wipe,
     narrator_for,
@@ -23,7 +24,7 @@ from raftviz.narrate.context import (
 )
 from raftviz.narrate.formatting import clip, format_entry, format_stored_value
 from raftviz.protocols import event_data as ev
-from raftviz.zab.narration import bugs
+from raftviz.zab.narration import bugs, redundant
 
 Params = dict[str, Value]
 
@@ -334,8 +335,8 @@ def _plain(event: Event, data: ev.Message, lookup: Lookup) -> str:
     return ""
 
 
-def _reply(event: Event, data: ev.Message, lookup: Lookup) -> str:
-    return ".answer"
+def _proposal_reply(event: Event, data: ev.Message, lookup: Lookup) -> str:
+    return ".again" if not event.mistaken and changed_nothing(event, lookup) else ".answer"
 
 
 _Suffixes = dict[str, Callable[[Event, ev.Message, Lookup], str]]
@@ -356,7 +357,7 @@ _REQUEST_SUFFIXES: _Suffixes = {
 _REPLY_SUFFIXES: _Suffixes = {
     "LeaderInfo": _epoch_reply,
     "NewLeader": _history_reply,
-    "Proposal": _reply,
+    "Proposal": _proposal_reply,
     "Ping": _ping_reply,
     "Sync": lambda event, data, lookup: ".answer" if data["commitIndex"] else ".answer.empty",
 }
@@ -374,7 +375,9 @@ def _delivered(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
         key += ".answer"
     elif data.get("state") == "looking":
         key += ".vote.self" if vote == data["from"] else ".vote"
-    if not event.mistaken and (meaning := _meaning(event, data, lookup)):
+    if not event.mistaken and (
+        meaning := redundant.reason(event, data, lookup) or _meaning(event, data, lookup)
+    ):
         key = f"zab.delivered.{meaning}"
     return sentence(
         key,
@@ -384,6 +387,7 @@ def _delivered(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
         vote=clip(vote),
         accepted=data.get("acceptedEpoch", 0),
         index=data.get("matchIndex", 0),
+        commit=data.get("commitIndex", 0),
     )
 
 

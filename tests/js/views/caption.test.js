@@ -68,11 +68,11 @@ test('Last is the latest moment, unless the user has taken a step', async () => 
   for (const fields of [LIVE, {}]) assert.equal(show(fields).last, textOf(latestMoment(room.model()).say));
 });
 
-test('a step that has a moment is told by it', async () => {
+test('a step that has a moment includes it', async () => {
   const { room, show } = await openCaption();
   for (const { seq, say } of room.model().moments) {
     await room.seekSeq(seq);
-    assert.equal(show(STEPPED).last, textOf(say));
+    assert.ok(show(STEPPED).last.includes(textOf(say)));
   }
 });
 

@@ -19,6 +19,9 @@ import { createLegend } from './legend.js';
 /** The width, in Latin letters, beyond which a phone needs smaller text. One step can tell several things. */
 const MAX_NORMAL_WIDTH = 140;
 
+/** The same for the projector. */
+const MAX_PROJECTED_WIDTH = 220;
+
 /** The fields of a model on which the words depend. */
 const INPUTS = /** @type {const} */ ([
   'seq',
@@ -96,7 +99,7 @@ function createLine(name, ask) {
       if (whole === root.title) return;
       hide(root, !sentence);
       attr(root, 'title', whole);
-      attr(root, 'data-long', widthOf(whole) > MAX_NORMAL_WIDTH);
+      attr(root, 'data-long', widthOf(whole) > MAX_PROJECTED_WIDTH ? 'more' : widthOf(whole) > MAX_NORMAL_WIDTH);
       words.replaceChildren(...withBoldNames(sentence, nodes));
       item.children[0].replaceChildren(html('b', { text: t(`caption.${name}`) }), ' ', whole);
     },

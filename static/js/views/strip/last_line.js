@@ -5,7 +5,7 @@ import { describeCrossing } from '../../lib/idle_stretch.js';
 import { lostMoments, momentsAt, momentText } from '../../lib/moments.js';
 import { withOutput } from '../../lib/program.js';
 import { findStep } from '../../lib/steps.js';
-import { stepText } from './last_step.js';
+import { stepText, withDecisions } from './last_step.js';
 
 /** @import { Model, StoryMoment } from '../../types.js' */
 
@@ -40,15 +40,19 @@ const describeMoment = (model, moment) =>
   addOutput(model, { text: momentText(model, moment.say), seq: moment.about, moment });
 
 /**
- * Describes the step at the cursor, by its moment if it has one.
+ * Describes the step at the cursor, with its moment if it has one.
  * @param {Model} model
  * @param {StoryMoment|undefined} moment The latest one.
  * @returns {Last|null}
  */
 function describeStep(model, moment) {
-  if (moment && moment.seq >= (findStep(model, model.seq, -1)?.start ?? 0)) return describeMoment(model, moment);
-  const step = stepText(model);
-  return step && addOutput(model, step);
+  const step = findStep(model, model.seq, -1);
+  if (moment && moment.seq >= (step?.start ?? 0)) {
+    const last = describeMoment(model, moment);
+    return step ? { ...last, text: withDecisions(model, step, moment, last.text) } : last;
+  }
+  const words = stepText(model);
+  return words && addOutput(model, words);
 }
 
 /** Begins the words with the idle stretch that a press crossed. @param {Model} model @param {Last|null} last */

@@ -1,15 +1,14 @@
-/** Narrates the step that ends at a paused cursor, with the most telling one or two of its events' sentences. */
+/** Narrates the step that ends at a paused cursor, with the sentence of each of its decisions. */
 
 import { milliseconds } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
-import { isDecided } from '../../lib/log.js';
 import { isHeartbeat } from '../../lib/messages.js';
 import { isLeading } from '../../lib/protocol.js';
 import { isRoutine } from '../../lib/routine.js';
 import { eventsOfPress, findStep, findStop, idleLeader, isRejection, isStop } from '../../lib/steps.js';
 import { nodeList } from '../parts/run_facts.js';
 
-/** @import { Message, Model, WireEvent } from '../../types.js' */
+/** @import { Message, Model, StoryMoment, WireEvent } from '../../types.js' */
 /** @import { Run, Step } from '../../lib/steps.js' */
 /** @typedef {Run & Pick<Model, 'explain'>} Source */
 /**
@@ -18,11 +17,39 @@ import { nodeList } from '../parts/run_facts.js';
  * @property {number} seq The event to ask Why? about.
  */
 
-/** The width up to which a step gets a second sentence: about two lines on a phone, in Latin letters. */
+/** The width up to which a step's decisions get their input as context: about two lines on a phone, in Latin letters. */
 const MAX_WIDTH = 110;
 
 /** The kinds of event that only accompany another one, or that a command repeats for every link. */
-const DETAILS = ['term_changed', 'persisted', 'applied', 'link_changed'];
+const DETAILS = ['persisted', 'applied', 'link_changed'];
+
+/** The kinds of event that only lead up to a decision. They are told in a step that has none. */
+const PROGRESS = [
+  'term_changed',
+  'leader_known',
+  'lease_changed',
+  'index_changed',
+  'vote_counted',
+  'vote_seen',
+  'promise_counted',
+  'acceptance_counted',
+  'answer_counted',
+  'backup_acknowledged',
+  'yes_counted',
+];
+
+/** The kinds of decision that the parts of a moment already tell, by the start of their keys. */
+const COVERED = {
+  campaign: ['role_changed', 'phase_changed', 'vote_changed'],
+  elected: ['role_changed', 'phase_changed'],
+  step_down: ['role_changed'],
+  commit: ['index_changed'],
+  snapshot: ['snapshot_taken', 'snapshot_installed'],
+  members: ['log_appended', 'configuration_changed'],
+};
+
+/** The most entries in a row that get a sentence each, if a node stores them all for the same reason. */
+const MAX_ENTRIES = 3;
 
 /** @param {string[]} kinds @returns {(event: WireEvent) => boolean} */
 const ofKind =
@@ -34,57 +61,86 @@ const ofKind =
 const isOwnVote = ({ kind, node, data }) =>
   kind === 'promised' ? data.by === node : ['voted', 'pre_voted'].includes(kind) && data.for === node;
 
-/** What a node decides, the most telling first. @type {Array<(event: WireEvent, run: Source) => boolean>} */
-const DECISIONS = [
+/** The decisions to ask Why? about, in order of preference. @type {Array<(event: WireEvent) => boolean>} */
+const TOPICS = [
   ofKind('invariant_violated'),
   ofKind('rule_used'),
   ofKind('disk_restored', 'cluster_forced'), // These crash and restart the node along the way.
   ofKind('crashed', 'restarted', 'chosen', 'decided'),
-  (event) => ofKind('voted', 'pre_voted', 'promised')(event) && !isOwnVote(event),
-  (event, run) => event.kind === 'message_sent' && isRejection(run, event),
+  ofKind('voted', 'pre_voted', 'promised'),
+  ofKind('message_sent'),
   ({ kind, data }) => kind === 'role_changed' && isLeading(data.to),
   ofKind('log_truncated', 'snapshot_installed', 'log_appended', 'accepted', 'write_applied'),
-  ({ kind, data }) => kind === 'index_changed' && isDecided(data),
+  ofKind('index_changed'),
   ofKind('role_changed', 'vote_changed', 'epoch_accepted'),
   ofKind('phase_changed'),
 ];
 
-/** @param {WireEvent} event @returns {boolean} Whether the event is a change that is worth a sentence of its own. */
-const isChange = (event) =>
-  !isRoutine(event) &&
-  !DETAILS.includes(event.kind) &&
-  !isOwnVote(event) &&
-  !(event.kind === 'leader_known' && !event.data.leader);
+/** @param {WireEvent} event @returns {boolean} Whether the event is a step toward a decision. */
+const isProgress = ({ kind, data }) => PROGRESS.includes(kind) && !(kind === 'leader_known' && !data.leader);
 
 /**
+ * Lists the decisions among a step's events. A change of any kind is one, unless it is known to be less.
  * @param {Source} run
- * @param {WireEvent[]} events A step's events.
- * @returns {WireEvent[]} Those worth telling, the most telling first: the decisions, and then what prompted them.
+ * @param {WireEvent[]} events
+ * @returns {WireEvent[]}
  */
-function rankEvents(run, events) {
-  const input = events.find(ofKind('client_request', 'timer_fired', 'message_delivered')) ?? events[0];
-  const decisions = DECISIONS.flatMap((matches) => events.filter((each) => matches(each, run)));
-  const changes = events.filter((each) => each !== input && isChange(each));
-  const ranked = decisions.length > 0 ? [...decisions, input, ...changes] : [...changes, input];
-  if (ranked.length > 1) return ranked.filter(({ kind }) => kind !== 'command');
-  if (input.kind === 'command') return [input];
+function decisionsOf(run, events) {
+  const hasVote = events.some(ofKind('voted', 'pre_voted'));
+  return events.filter((event) => {
+    const { kind, data } = event;
+    if (kind === 'rule_used' || run.explain(event)?.holdsBack) return true;
+    if (kind === 'message_sent') return !hasVote && isRejection(run, event); // A vote already tells its reply.
+    if (kind === 'index_changed') return data.what === 'commitIndex';
+    if (kind === 'applied') return Boolean(data.duplicate);
+    return !isRoutine(event) && !isOwnVote(event) && ![...DETAILS, ...PROGRESS, 'client_request'].includes(kind);
+  });
+}
+
+/**
+ * Chooses what to tell of a step without a decision: its progress or else its input, and what the node sends.
+ * @param {Source} run
+ * @param {WireEvent[]} events
+ * @param {WireEvent} input
+ * @returns {WireEvent[]} The event to ask Why? about comes first.
+ */
+function outcomeOf(run, events, input) {
+  const progress = events.filter(isProgress);
+  if (progress.length === 0 && input.kind === 'command') return [input];
   const sent = events.filter(ofKind('message_sent'));
-  const outcome =
-    events.find(ofKind('term_changed')) ??
-    sent.find(({ data }) => !isHeartbeat(/** @type {Message} */ (data), run.protocol)) ??
-    sent[0];
-  return [outcome ?? input, input];
+  const news = sent.filter(({ data }) => !isHeartbeat(/** @type {Message} */ (data), run.protocol));
+  if (progress.length > 0) return [...progress, ...news.slice(0, 1)];
+  return [...new Set([news[0] ?? sent[0] ?? input, input])];
 }
 
 /** @param {string} text @returns {number} Its width in Latin letters. A Chinese character is twice as wide. */
 export const widthOf = (text) => text.replace(/\p{Script=Han}/gu, '  ').length;
 
+/** @param {string[]} texts */
+const joined = (texts) => texts.reduce((first, second) => t('step.two', { first, second }));
+
+/** @param {WireEvent} one @param {WireEvent} [other] @returns {boolean} Whether both store an entry for one reason. */
+const isSameStore = (one, other) =>
+  Boolean(one.data.entry) && one.kind !== 'applied' && one.node === other?.node && one.say?.[0] === other.say?.[0];
+
 /** @param {Source} run @param {WireEvent[]} events @returns {string} Their sentences, in the order of the run. */
-const sentences = (run, events) =>
-  [...events]
-    .sort((one, other) => one.seq - other.seq)
-    .map((each) => run.explain(each)?.text ?? '')
-    .reduce((first, second) => t('step.two', { first, second }));
+function sentences(run, events) {
+  /** @type {WireEvent[][]} */
+  const series = [];
+  for (const event of [...events].sort((one, other) => one.seq - other.seq)) {
+    const last = series[series.length - 1];
+    if (isSameStore(event, last?.[0])) last.push(event);
+    else series.push([event]);
+  }
+  const textOf = (/** @type {WireEvent} */ each) => run.explain(each)?.text ?? '';
+  return joined(
+    series.flatMap((each) =>
+      each.length > MAX_ENTRIES
+        ? [textOf(each[0]), t('step.more', { count: each.length - 1, index: each[each.length - 1].data.index })]
+        : each.map(textOf),
+    ),
+  );
+}
 
 /** Names the recipients of lost messages only if one node sent them all. @param {WireEvent[]} dropped */
 function describeLosses(dropped) {
@@ -117,13 +173,41 @@ function describeRound(events, leader) {
  * @param {WireEvent} [held] An event that must be told, because a rule holds a node back.
  * @returns {StepText}
  */
-function describeStep(run, step, held) {
-  const [main, ...others] = rankEvents(run, step.events);
-  // A changed rule is told with its result, however long that is.
-  const fits = (/** @type {WireEvent} */ each) =>
-    each.kind !== main.kind && (main.kind === 'rule_used' || widthOf(sentences(run, [main, each])) <= MAX_WIDTH);
-  const second = held && held !== main ? held : others.find(fits);
-  return { text: sentences(run, second ? [main, second] : [main]), seq: (held ?? main).seq };
+function describeStep(run, { events }, held) {
+  const input = events.find(ofKind('client_request', 'timer_fired', 'message_delivered')) ?? events[0];
+  const decisions = decisionsOf(run, events);
+  const told = decisions.length > 0 ? decisions : outcomeOf(run, events, input);
+  const { seq } = held ?? TOPICS.flatMap((matches) => decisions.filter(matches))[0] ?? told[0];
+  const tell = (/** @type {WireEvent[]} */ chosen) => sentences(run, [...new Set(held ? [...chosen, held] : chosen)]);
+  const withInput = tell([...told, input]);
+  const text = input.kind !== 'command' && widthOf(withInput) <= MAX_WIDTH ? withInput : tell(told);
+  // A leader that passes this check emits no event.
+  const stays = input.kind === 'timer_fired' && input.data.name === 'check_quorum' && decisions.length === 0;
+  return { text: stays ? joined([text, t('step.stays', { node: String(input.node) })]) : text, seq };
+}
+
+/**
+ * Adds to a moment's words the decisions of its step that they leave out.
+ * @param {Source} run
+ * @param {Step} step
+ * @param {StoryMoment} moment
+ * @param {string} text The moment's words.
+ * @returns {string}
+ */
+export function withDecisions(run, step, { about, say }, text) {
+  const decisions = decisionsOf(run, step.events);
+  // A moment that only quotes a decision takes its place among the others.
+  if (decisions.some((each) => run.explain(each)?.text === text)) return sentences(run, decisions);
+  const keys = JSON.stringify(say);
+  const covered = Object.entries(COVERED).flatMap(([name, kinds]) =>
+    keys.includes(`"story.moment.${name}`) ? kinds : [],
+  );
+  const isTold = (/** @type {WireEvent} */ each) =>
+    text.includes(run.explain(each)?.text ?? '') ||
+    (!run.explain(each)?.holdsBack &&
+      (each.seq === about || (covered.includes(each.kind) && each.node === run.event(about)?.node)));
+  const others = decisions.filter((each) => !isTold(each));
+  return others.length > 0 ? joined([text, sentences(run, others)]) : text;
 }
 
 /** Describes the press that ends with a step. @param {Source} run @param {Step} step @returns {StepText} */
