@@ -64,6 +64,15 @@ VOTE_SAVED_IN_NEW_TERM = [
     ),
     ("CandidateId, true\n\t\trf.persist()\n", "CandidateId, true\nif isNew { rf.persist() }\n"),
 ]
+VOTE_GIVEN_UP = [
+    ("\tvotes := 1\n", "votes, denials := 1, 0\n"),
+    (
+        "if reply.VoteGranted && current &&",
+        "if !reply.VoteGranted && current && rf.role == Candidate {\n"
+        "if denials++; 2*denials > len(rf.peers) { rf.votedFor = nobody; rf.persist() }\n}\n"
+        "if reply.VoteGranted && current &&",
+    ),
+]
 RETRY_WITH_HEARTBEAT = ("rf.lastIndex()+1)\n\t\trf.replicate(peer)\n", "rf.lastIndex()+1)\n")
 HINT_TOO_HIGH = [("reply.RetryAt = rf.lastIndex() + 1", "reply.RetryAt = rf.lastIndex() + 2")]
 # The leader backs up into the follower's snapshot, and is sent to the end of its log again.
@@ -127,6 +136,11 @@ def test_a_harmless_variation_passes_every_stage(lab_test, tmp_path, name):
 def test_a_vote_that_is_saved_only_in_a_new_term_fails_a_scene(lab_test, tmp_path):
     _, (stage,) = lab_test(plant(VOTE_SAVED_IN_NEW_TERM, tmp_path), "--stage=3")
     assert stage["failure"]["scene"] == "vote-in-known-term"
+
+
+def test_a_refused_candidate_that_gives_up_its_vote_fails_a_scene(lab_test, tmp_path):
+    _, (stage,) = lab_test(plant(VOTE_GIVEN_UP, tmp_path), "--stage=1")
+    assert stage["failure"]["scene"] == "refused-candidate"
 
 
 @pytest.mark.parametrize(

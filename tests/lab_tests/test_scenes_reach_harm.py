@@ -44,6 +44,7 @@ def start(name: str, scene: str, has_clock: bool) -> stages.Run:
     [
         ("tally-stale-votes", "late-and-fresh-vote", "Election Safety"),
         ("tally-stale-votes+sticky", "late-and-fresh-vote", "Election Safety"),
+        ("give-up-vote", "refused-candidate", "Election Safety"),
         ("discards", "acknowledged-suffix", "Leader Completeness"),
     ],
 )
@@ -92,6 +93,7 @@ def test_grave_mistake_fails_even_if_no_harm_follows(has_clock: bool) -> None:
     ("name", "scene"),
     [
         ("everything", "late-and-fresh-vote"),
+        ("everything", "refused-candidate"),
         ("everything", "reelected-leader"),
         ("conditional+lazy", "acknowledged-suffix"),
     ],

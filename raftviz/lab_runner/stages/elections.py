@@ -343,6 +343,20 @@ def defeated_candidate(d: Director) -> None:
     d.leader()
 
 
+def refused_candidate(d: Director) -> None:
+    """Ask a candidate for its vote after a majority has refused it, and again after a late denial."""
+    a, first, second, *voters = d.nodes
+    hold_rivals(d, d.state(a).term + 1, a, first, second)
+    for rival, voter in zip((first, second), voters, strict=True):
+        d.do(deliver={"from": rival, "to": voter})
+    d.do(deliver={"from": a})
+    # Each rival's link carries both its denial and its own request.
+    for sender in (*voters, first, second):
+        d.do(deliver={"from": sender, "to": a})
+    d.do(settle=True)
+    d.leader()
+
+
 SCENES = (
     Scene(1, "first-leader", 3, first_leader, sequels=(lone_candidate, split_vote)),
     Scene(1, "lost-leader", 3, lost_leader),
@@ -372,4 +386,5 @@ SCENES = (
     Scene(1, "challenged-leader", 3, challenged_leader),
     Scene(1, "late-denial", 3, late_denial),
     Scene(1, "defeated-candidate", 5, defeated_candidate),
+    Scene(1, "refused-candidate", 5, refused_candidate),
 )

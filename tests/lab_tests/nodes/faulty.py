@@ -93,6 +93,22 @@ class ClearVote(Faulty):
         super().become_follower()
 
 
+@fails(1, "give-up-vote")
+class GiveUpVote(Faulty):
+    """Clears votedFor on every denial once a majority has refused it."""
+
+    def become_candidate(self) -> None:
+        self.denials = 0
+        super().become_candidate()
+
+    def on_request_vote_reply(self, sender: str, body: Json) -> None:
+        if self.role == "candidate" and body["term"] == self.term and not body["voteGranted"]:
+            self.denials += 1
+            if self.denials >= self.majority:
+                self.voted_for = None
+        super().on_request_vote_reply(sender, body)
+
+
 @fails(1, "count-duplicate-votes")
 class CountDuplicateVotes(Faulty):
     def has_won(self) -> bool:
