@@ -167,6 +167,9 @@ class Decision(Protocol):
     def explain_change(self, text: str) -> tuple[Sentence | None, set[str]]:
         """Return the reason for the answer of the changed rule `text`, and the names that it cites."""
 
+    def is_closer_to_raft(self, text: str, **inputs: object) -> bool:
+        """Return whether other `inputs` would move the answer of the rule `text` toward Raft's."""
+
 
 def protocol(lookup: Lookup) -> str:
     """Return the name of the run's protocol."""

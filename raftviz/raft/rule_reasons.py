@@ -35,6 +35,16 @@ class RaftDecision(dict[str, Any]):
                 said = sentence("story.sentences", a=said, b=limit) if said else limit
         return said, names
 
+    def is_closer_to_raft(self, text: str, **inputs: object) -> bool:
+        """Return whether other `inputs` would move the answer of the rule `text` toward Raft's."""
+        tree = rulebook.parse_rule(self._rule, text).tree
+        with suppress(ArithmeticError, TypeError):
+            actual, other = (evaluate_part(tree, {**self.inputs, **each}) for each in ({}, inputs))
+            if rulebook.RULES[self._rule].result == "number":
+                return bool((other - actual) * (self.raft - actual) > 0)
+            return bool(other) != bool(actual)
+        return False
+
 
 def explain_raft(rule: str, answer: object, values: Values) -> Value | None:
     """Return why Raft gives `answer`, such as "entryTerm (1) is not currentTerm (3)".

@@ -14,6 +14,7 @@ from raftviz.explore.rule_search import StoryLine, Verdict
 from raftviz.explore.rule_search.run import differs
 from raftviz.explore.rule_search.story import MAX_LINES
 from raftviz.narrate import Sentence, context, languages, text
+from raftviz.raft.rulebook import parse_rule
 
 HARMFUL = ("Election Safety", "Leader Completeness", "State Machine Safety", "Linearizability")
 
@@ -125,8 +126,15 @@ def assert_turn(simulation: Simulation, line: StoryLine, since: int) -> None:
             case "reenters":
                 assert (nodes[name]["term"], nodes[name]["votedFor"]) == (said["term"], None)
             case "miscounts":
-                assert did(what="matchIndex", peer=said["peer"])
-                assert said["entry"] not in logs[said["peer"]]
+                index = logs[name].index(said["entry"]) + 1
+                assert (
+                    min(nodes[name]["matchIndex"][said["peer"]], nodes[name]["commitIndex"])
+                    >= index
+                )
+                holders = [
+                    each for each in logs if logs[each][index - 1 : index] == [said["entry"]]
+                ]
+                assert said["peer"] not in holders and len(holders) <= len(nodes) / 2
             case "crashes":
                 assert did(kind="crashed")
             case "restarts":
@@ -172,14 +180,24 @@ def assert_own_reason(simulation: Simulation, event: Event, said: Sentence) -> N
         assert quote.isalpha() or bare(LABEL.sub(r"\2", quote)) in bare(use["filled"])
 
 
+def assert_lag_matters(simulation: Simulation, event: Event, committed: int) -> None:
+    """Assert that a node that knew of every commit would not make the same mistake, or a worse one."""
+    name, value, raft = (event.data[each] for each in ("rule", "value", "raft"))
+    rule = parse_rule(name, simulation.options["rules"][name])
+    informed = rule.evaluate({**event.payload.inputs, "commitIndex": committed})
+    assert informed > value if raft > value else informed < value
+
+
 def assert_background(simulation: Simulation, event: Event, said: Sentence) -> None:
-    """Assert what a decision's line says about a lagging commitIndex or a missing entry."""
+    """Assert that the background in a decision's line is true, and that a lag is to blame."""
     nodes = simulation.view_at(event.seq)["nodes"]
     applied = [each for each in simulation.events[: event.seq] if each.kind == "applied"]
     committed = writes([each.data["entry"] for each in applied])
     known = writes([each.data["entry"] for each in applied if each.node == event.node])
     for part in parts_of(said):
         facts = part.params
+        if part.key.startswith("story.commit."):
+            assert_lag_matters(simulation, event, max(each.data["index"] for each in applied))
         if part.key == "story.commit.unknown":
             assert facts["entry"] in committed and facts["entry"] not in known
         elif part.key == "story.commit.forgotten":
@@ -188,6 +206,21 @@ def assert_background(simulation: Simulation, event: Event, said: Sentence) -> N
             assert facts["entry"] not in writes(nodes[facts["peer"]]["log"])
             assert writes(nodes[event.node]["log"])[facts["index"] - 1] == facts["entry"]
             assert (facts["entry"] in committed) == part.key.endswith(".committed")
+        elif part.key == "story.unchecked":
+            assert writes(nodes[event.node]["log"])[facts["index"] - 1] == facts["entry"]
+            assert event.payload.inputs["lastNewIndex"] < facts["index"] <= event.data["value"]
+        elif part.key == "story.crossed":
+            request = context.triggering_input(event, lambda seq: simulation.events[seq - 1])
+            match = simulation.view_at(request.cause)["nodes"][facts["peer"]]["matchIndex"]
+            held = writes(nodes[event.node]["log"])
+            assert set(facts["entries"]) <= set(held[match[event.node] :])
+        elif part.key == "story.earlier_read":
+            requests = simulation.events[: event.seq]
+            assert any(
+                each.kind == "client_request"
+                and (each.node, each.data["request"]["op"]) == (event.node, "read")
+                for each in requests
+            )
 
 
 def assert_decision_line(simulation: Simulation, line: StoryLine) -> None:

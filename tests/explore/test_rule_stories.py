@@ -110,7 +110,15 @@ def test_long_story_keeps_the_harmed_write_and_only_its_decision() -> None:
     ("rule", "version", "keys"),
     [
         ("restart_log", "commitIndex", {"story.commit.unknown"}),
-        ("match_index", "matchIndex + entries", {"story.message.repeated"}),
+        ("match_index", "matchIndex + entries", {"story.message.repeated", "story.miscounts"}),
+        ("truncate", "conflict or entries == 0", {"story.crossed"}),
+        ("follower_commit", "commitIndex + 1", {"story.unchecked"}),
+        pytest.param(
+            "count_reply",
+            "requestTerm >= currentTerm - 1",
+            {"story.earlier_read"},
+            marks=pytest.mark.slow,
+        ),
         pytest.param(
             "restart_log", "commitIndex + 1", {"story.commit.forgotten"}, marks=pytest.mark.slow
         ),

@@ -143,11 +143,11 @@ class _Story:
         key, value = f"story.rule.{event.data['rule']}", event.data["value"]
         if value is None or isinstance(value, bool):
             key += ".yes" if value else ".no"
-        facts = {**decision.inputs, **self._facts_of(event)}
+        facts: dict[str, Any] = {**decision.inputs, **self._facts_of(event)}
         choice = sentence(key, **facts, value=str(value), raft=format_rule_answer(decision.raft))
         said = self._with_reasons(choice, event, event.data["rule"])
-        if event.data["rule"] == "next_index" and (gap := self._describe_gap(event)):
-            said = sentence("story.sentences", a=said, b=gap)
+        if background := self._describe_background(event, facts.get("deleted", ())):
+            said = sentence("story.sentences", a=said, b=background)
         self._lines.append(StoryLine(self._outcome_of(event).seq, said, decision=event.seq))
 
     def _with_reasons(self, choice: Sentence, event: Event, rule: str) -> Sentence:
@@ -157,24 +157,87 @@ class _Story:
         reason = decision.explain()
         key = "story.decision" if reason else "story.decision.plain"
         said = sentence(key, choice=choice, reason=reason or "")
-        own, names = decision.explain_change(context.changed_rules(self._event)[rule])
-        lag = self._describe_lag(event, decision.inputs["commitIndex"])
-        for part in (own, lag if "commitIndex" in names else None):
+        text = context.changed_rules(self._event)[rule]
+        own, names = decision.explain_change(text)
+        lag = self._describe_lag(event, decision, text) if "commitIndex" in names else None
+        for part in (own, lag):
             said = sentence("story.sentences", a=said, b=part) if part else said
         return said
 
-    def _describe_lag(self, decision: Event, commit_index: int) -> Sentence | None:
-        """Say why a node's commitIndex is behind the entries that are committed, if it is."""
+    def _describe_lag(self, use: Event, decision: context.Decision, text: str) -> Sentence | None:
+        """Say why a node's commitIndex lags, if that is what takes the rule `text` away from Raft's."""
+        known = decision.inputs["commitIndex"]
         applied = [
             event
-            for event in self._events[: decision.seq]
-            if event.kind == ev.APPLIED and event.data["index"] == commit_index + 1
+            for event in self._events[: use.seq]
+            if event.kind == ev.APPLIED and event.data["index"] > known
         ]
-        if not applied:
+        committed = max((event.data["index"] for event in applied), default=known)
+        if not decision.is_closer_to_raft(text, commitIndex=committed):
             return None
-        knew = any(event.node == decision.node for event in applied)
+        knew = any(event.node == use.node for event in applied)
         key = "story.commit.forgotten" if knew else "story.commit.unknown"
-        return sentence(key, node=str(decision.node), entry=format_write(applied[0].data["entry"]))
+        return sentence(key, node=str(use.node), entry=format_write(applied[0].data["entry"]))
+
+    def _describe_background(self, decision: Event, deleted: Sequence[str]) -> Sentence | None:
+        """Return the fact that makes a decision harmful, if the rule's values do not show it."""
+        trigger = context.triggering_input(decision, self._event)
+        match decision.data["rule"]:
+            case "next_index":
+                return self._describe_gap(decision)
+            case "truncate":
+                return self._describe_crossing(trigger, deleted)
+            case "follower_commit":
+                return self._describe_unchecked(decision, trigger.data["from"])
+            case "count_reply" if self._harm.key == "harm.stale_read":
+                return self._describe_earlier_read(trigger)
+        return None
+
+    def _describe_crossing(self, request: Event, deleted: Sequence[str]) -> Sentence | None:
+        """Name the deleted writes whose acknowledgment had not arrived when `request` was sent."""
+        assert request.cause is not None
+        node, peer = str(request.node), request.data["from"]
+
+        def acknowledged(kind: str, before: int) -> set[str]:
+            return {
+                format_write(entry)
+                for event in self._events[:before]
+                if event.kind == kind and (event.data["from"], event.data["to"]) == (node, peer)
+                for entry in self._acknowledged(event)
+            }
+
+        crossed = acknowledged(ev.MESSAGE_SENT, request.seq)
+        crossed -= acknowledged(ev.MESSAGE_DELIVERED, request.cause)
+        entries = [entry for entry in deleted if entry in crossed]
+        return sentence("story.crossed", node=node, peer=peer, entries=entries) if entries else None
+
+    def _describe_unchecked(self, decision: Event, peer: str) -> Sentence | None:
+        """Name the first entry that a follower commits beyond those that the request covers."""
+        assert isinstance(decision.payload, context.Decision)
+        node, inputs = str(decision.node), decision.payload.inputs
+        checked = max(inputs["lastNewIndex"], inputs["commitIndex"])
+        for entry in self._reader.logs[node][checked : decision.data["value"]]:
+            return sentence("story.unchecked", node=node, peer=peer, entry=entry, index=checked + 1)
+        return None
+
+    def _describe_earlier_read(self, reply: Event) -> Sentence | None:
+        """Say that a reply to an earlier read's heartbeat confirms the stale read too, if it does."""
+        node, number = str(reply.node), reply.data.get("round")
+        requests = [
+            event
+            for event in self._events[: self._end.seq]
+            if event.kind == ev.MESSAGE_SENT and event.node == node and "entries" in event.data
+        ]
+        is_for_read = any(
+            (each.data["term"], each.data.get("round")) == (reply.data["requestTerm"], number)
+            and context.triggering_input(each, self._event).data.get("request", {}).get("op")
+            == "read"
+            for each in requests
+        )
+        if node != self._harm.params["node"] or not (number and is_for_read):
+            return None
+        is_reused = 0 < requests[-1].data.get("round", 0) <= number
+        return sentence("story.earlier_read", node=node) if is_reused else None
 
     def _describe_gap(self, decision: Event) -> Sentence | None:
         """Name the first of a leader's entries that the follower who has just replied lacks."""
@@ -234,11 +297,11 @@ class _Story:
         ]
         return [format_write(entry) for entry in self._acknowledged(reply) if entry in earlier]
 
-    def _acknowledged(self, delivery: Event) -> Sequence[Any]:
-        """Return the entries of the request that a delivered message reports success for."""
-        if not delivery.data.get("success"):
+    def _acknowledged(self, message: Event) -> Sequence[Any]:
+        """Return the entries of the request that a sent or delivered message reports success for."""
+        if not message.data.get("success"):
             return ()
-        request = context.triggering_input(self._event(delivery.cause or 1), self._event)
+        request = context.triggering_input(self._event(message.cause or 1), self._event)
         entries: Sequence[Any] = request.data.get("entries", ())
         return entries
 

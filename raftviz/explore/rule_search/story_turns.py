@@ -57,6 +57,10 @@ class Turns:
         self._voters: dict[str, set[str]] = defaultdict(set)
         """The other nodes whose votes each node has counted in its latest election."""
         self._votes_cast: set[tuple[str, int]] = set()
+        self._matches: dict[str, dict[str, int]] = defaultdict(dict)
+        """Each leader's matchIndex for its followers."""
+        self._size = 0
+        """The number of nodes, which is known once a changed rule has differed from Raft's."""
         self._last_winner = ""
         self._deposed_by: dict[str, str] = {}
         """The peer whose higher term has deposed the last winner, by that winner."""
@@ -85,6 +89,7 @@ class Turns:
         node, data = str(event.node), event.data
         if event.kind == ev.ROLE_CHANGED:
             self.roles[node] = data["to"]
+            self._matches[node].clear()
         if event.kind == ev.VOTED and data["granted"]:
             self._votes_cast.add((node, data["term"]))
         match event.kind:
@@ -107,9 +112,12 @@ class Turns:
                 self._open(event, sentence("story.deletes", entries=deleted))
             case ev.APPLIED if data["index"] not in self.told_commits:
                 self.told_commits.add(data["index"])
+                self._tell_miscounts(event)
                 self._turn(node, event).commits.append(format_write(data["entry"]))
             case ev.INDEX_CHANGED if data["what"] == "matchIndex":
-                self._read_match(event, data["peer"], data["to"])
+                self._matches[node][data["peer"]] = data["to"]
+            case ev.RULE_USED if isinstance(event.payload, context.Decision):
+                self._size = event.payload.inputs["nodes"]
             case ev.CRASHED:
                 self._open(event, sentence("story.crashes"))
             case ev.RESTARTED:
@@ -140,11 +148,17 @@ class Turns:
         else:
             self._turn(node, event).copies.setdefault(entry, [])
 
-    def _read_match(self, event: Event, peer: str, index: int) -> None:
-        """Tell a false matchIndex for an entry that is not yet committed."""
-        own, held = (self.logs[node][index - 1 : index] for node in (str(event.node), peer))
-        if own and own != held and index not in self.told_commits:
-            self._open(event, sentence("story.miscounts", peer=peer, entry=own[0]))
+    def _tell_miscounts(self, commit: Event) -> None:
+        """Tell each false matchIndex for a committed entry, unless a true majority stores it."""
+        node, index = str(commit.node), commit.data["index"]
+        entry = format_write(commit.data["entry"])
+        holders = [each for each, log in self.logs.items() if log[index - 1 : index] == [entry]]
+        if 2 * len(holders) > self._size:
+            return
+        for peer, match in list(self._matches[node].items()):
+            if match >= index and peer not in holders:
+                del self._matches[node][peer]  # Once is enough for several entries.
+                self._open(commit, sentence("story.miscounts", peer=peer, entry=entry))
 
     def _open(self, event: Event, did: Sentence) -> None:
         if self._current and (self._current.copies or self._current.commits):
