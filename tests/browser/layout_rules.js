@@ -18,6 +18,9 @@
   /** The height that a card with two lines of the smallest text takes, with its gap, px. */
   const TWO_LINES = 44;
 
+  /** The greatest width at which the page has a phone's layout, px. */
+  const PHONE_WIDTH = 760;
+
   /** The names under which a lesson hides a field. */
   const HIDDEN_AS = { log: 'logs', stateMachine: 'key-value', matchIndex: 'nextIndex' };
 
@@ -42,7 +45,7 @@
   const ANSWER_PARTS = {
     reader: [
       '.feedback',
-      '.right-answer, .question:not(:has(.correction)) .choice[data-mark=right]',
+      '.correction .choice, .right-answer, .question:not(:has(.correction)) .choice[data-mark=right]',
       ':is(.right-answer, [data-mark=right]) ~ :is(.reason, .feedback)',
     ],
     projector: ['[data-mark=right] .class-verdict', '[data-mark=right] .class-choice-words', '.projector-note'],
@@ -145,9 +148,11 @@
 
   function answerFaults(question) {
     const [verdict, choice, reason] = ANSWER_PARTS[document.documentElement.dataset.screen ?? 'reader'];
+    const marked = innerWidth <= PHONE_WIDTH && find('.question .choice[data-mark=right]');
     return unreadable({
       'the verdict': isReadable(find(verdict)),
       'the correct choice': isReadable(find(choice), Infinity),
+      'the marked choice': !marked || isReadable(marked, Infinity),
       'the reason': !question.why || isReadable(find(reason)),
     });
   }

@@ -31,6 +31,12 @@ def test_correct_prediction_offers_its_outcome_in_view(context, server, screen) 
     assert measure(room, "answerFaults", question) == []
 
 
+def test_phone_shows_the_correct_choice_after_a_mistake(context, server) -> None:
+    room = open_lesson(context, server, "log-repair", "phone")
+    assert broken_rules(room, [1]) == []
+    expect(room.page.locator(".choice[data-mark=right]")).to_be_in_viewport(ratio=0.95)
+
+
 def test_reveal_is_in_view_after_a_wrong_vote(context, server) -> None:
     projector = open_lesson(context, server, "log-repair", "small_projector")
     student = join(

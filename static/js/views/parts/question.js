@@ -14,8 +14,8 @@ const choiceClass = (choice) => (/^[\d_ ]+$/.test(choice) ? 'choice multiline di
  * Renders a multiple-choice question.
  *
  * Once it is answered, the choices keep their order. A correct answer has its reason under it. A mistake is explained
- * after all choices, together with the correct answer, so that a phone shows both. The other choices keep their
- * explanations folded until they are clicked.
+ * after all choices, together with the correct answer. A phone has no room for both, so there the correct choice itself
+ * follows the explanation. The other choices keep their explanations folded until they are clicked.
  * @param {import('../../types.js').Ask|import('../../types.js').Predict} question
  * @param {string} heading A label before the question; may be empty.
  * @param {number} given The index of the chosen answer in the lesson; -1 if unanswered.
@@ -28,6 +28,7 @@ const choiceClass = (choice) => (/^[\d_ ]+$/.test(choice) ? 'choice multiline di
 export function createQuestion(question, heading, given, order, answer, isRevealed = false, outcome = null) {
   const right = question.choices.findIndex((choice) => choice === question.answer);
   const isMistaken = given >= 0 && right >= 0 && given !== right;
+  const movesRight = isMistaken && matchMedia('(width <= 760px), (height <= 500px)').matches;
 
   /** @param {number} index */
   function openChoice(index) {
@@ -53,7 +54,9 @@ export function createQuestion(question, heading, given, order, answer, isReveal
     const words = t('lesson.right.named', { choice: question.choices[right] });
     const feedback = explanationOf(given);
     feedback.append(html('span', { class: 'visually-hidden', text: ` ${words}` })); // Announced with the verdict.
-    const answerLine = html('p', { class: 'right-answer', 'aria-hidden': 'true', text: words });
+    const answerLine = movesRight
+      ? answeredChoice(right).firstElementChild
+      : html('p', { class: 'right-answer', 'aria-hidden': 'true', text: words });
     return html('div', { class: 'correction' }, [
       feedback,
       html('div', {}, [answerLine, explanationOf(right), outcome]),
@@ -85,6 +88,7 @@ export function createQuestion(question, heading, given, order, answer, isReveal
     return html('li', {}, [button, feedback, mark === 'right' ? outcome : null]);
   }
 
+  const listed = order.filter((index) => !movesRight || index !== right);
   return html('section', { class: 'question' }, [
     html('p', { class: 'question-text', tabindex: -1 }, [
       heading && html('strong', { text: t('lesson.heading', { heading }) }),
@@ -92,7 +96,7 @@ export function createQuestion(question, heading, given, order, answer, isReveal
     ]),
     given < 0 && !isRevealed
       ? html('div', { class: 'choices', role: 'group', 'aria-label': question.question }, order.map(openChoice))
-      : html('ul', { class: 'choices', 'aria-label': question.question }, order.map(answeredChoice)),
+      : html('ul', { class: 'choices', 'aria-label': question.question }, listed.map(answeredChoice)),
     isMistaken ? createCorrection() : null,
   ]);
 }
