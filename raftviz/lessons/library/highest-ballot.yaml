@@ -103,6 +103,7 @@ steps:
     seconds: 30
 
   - title: What is chosen?
+    hides: signs
     mark: [node1 1, node2 1, node3 1]
     ask:
       question: Two nodes have accepted tea, and one has accepted coffee. Which value is chosen?

@@ -106,7 +106,7 @@ steps:
   - title: node1's Accept arrives
     mark: node3
     predict:
-      question: node1 has promises from a majority and asks node3 to accept tea in ballot 11. What is in node3's log afterward?
+      question: node1 has promises from a majority and asks node3 to accept tea in ballot 11. What has node3 accepted afterward?
       field: node3.log
       after: {deliver: {type: Accept, to: node3}}
       choices: ["[(set, drink=tea)]", "[]"]
@@ -181,7 +181,7 @@ steps:
   - title: What happens to tea?
     mark: node1 1
     predict:
-      question: node1 has accepted tea. Now all remaining messages are delivered. What ends up in node1's log?
+      question: node2 asks node1 to accept coffee, but node1 has already accepted tea. What does node1 hold once all messages arrive?
       field: node1.log
       after: {settle: true}
       choices: ["[(set, drink=tea)]", "[(set, drink=coffee)]", "[]"]

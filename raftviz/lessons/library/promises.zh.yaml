@@ -49,7 +49,7 @@ steps:
 
   - title: node1 的 Accept 到达
     predict:
-      question: node1 有了多数派的承诺，请 node3 接受编号为 11、值为茶的提案。之后 node3 的日志里有什么？
+      question: node1 有了多数派的承诺，请 node3 接受编号为 11、值为茶的提案。之后 node3 已接受的值是什么？
       why: node3 已承诺拒绝所有编号低于 12 的提案，11 也在其中。它先前对 node1 的承诺改变不了这一点。
       wrong:
         "[(set, drink=tea)]": node3 的确承诺过编号 11。但那从来不是“答应接受”，只是排除了更低的编号；后来它把 11 也排除了。
@@ -86,7 +86,7 @@ steps:
 
   - title: 茶会怎样？
     predict:
-      question: 所有消息都会到达，包括发给接受过茶的 node1 的消息。最后 node1 的日志里有什么？
+      question: node2 请 node1 接受咖啡，但 node1 已经接受了茶。所有消息都到达之后， node1 已接受的值是什么？
       why: node1 和其他节点一样，也是接受者。它没有承诺过高于 12 的编号，所以接受 12 号提案，咖啡取代了茶。
       wrong:
         "[(set, drink=tea)]": 接受不等于选定。节点可以接受编号更高、值不同的提案。否则 node1 只能守着茶，node2 只能守着咖啡，node3 一旦崩溃，就什么也选定不了。

@@ -72,7 +72,8 @@ const haveSameTimers = (a, b) => Boolean(a.timers?.election) === Boolean(b.timer
 
 /** @param {Card} a @param {Card} b @returns {boolean} Whether two cards look the same, apart from their timers. */
 const looksSame = (a, b) =>
-  matches(a, b, ['node', 'memory']) &&
+  matches(a, b, ['node', 'memory', 'twin']) &&
+  a.twin?.log === b.twin?.log &&
   matches(a.node, b.node, ['timers', 'nextIndex', 'matchIndex']) &&
   haveSameTimers(a.node, b.node);
 

@@ -26,6 +26,7 @@ import { drawProgress, drawProgressKey, drawProgressValues } from './progress.js
  * @property {string} id
  * @property {NodeView} node
  * @property {NodeView|null} memory The source of the volatile state; null if a crash has erased it.
+ * @property {import('../../../types.js').NodeView} [twin] A node whose log still has the entries in this one's snapshot.
  * @property {ReturnType<typeof import('../node_description.js').nodeStatus>} status
  * @property {boolean} replaced Whether the node is an old leader.
  * @property {import('../../parts/roles.js').Membership} member

@@ -145,9 +145,9 @@ export function drawPhases({ node }, line) {
 }
 
 /** @param {Card} card @returns {string[]} The keys of the store, starting with the one that matters most right now. */
-function keysByInterest({ node, memory, scene }) {
+function keysByInterest({ node, twin, memory, scene }) {
   const { stateMachine, lastApplied } = memory ?? node;
-  const recent = Array.from({ length: MAX_KEYS }, (_, i) => keyOf(entryAt(node, lastApplied - i)));
+  const recent = Array.from({ length: MAX_KEYS }, (_, i) => keyOf(entryAt(twin ?? node, lastApplied - i)));
   const keys = [scene.violation?.key, scene.askedKey, ...recent, ...Object.keys(stateMachine).slice(0, MAX_KEYS + 1)];
   return [...new Set(keys)].filter((key) => key !== undefined && Object.hasOwn(stateMachine, key)).map(String);
 }

@@ -76,7 +76,9 @@ function drawPhase(card, phase, line) {
   const needs = phase === current && count < quorum;
   const state =
     phase > current ? t('card.waiting') : needs ? t('card.needs', { count: quorum - count }) : t('card.quorum');
-  const text = firstFit([state], room - taken, MIN_FONT_SIZE);
+  // "Needs 1 more" would tell the reader that the value is not chosen.
+  const isWithheld = needs && phase === 2 && card.scene.hidden.includes('verdicts');
+  const text = isWithheld ? '' : firstFit([state], room - taken, MIN_FONT_SIZE);
   return group(name, {}, [
     votes &&
       !card.regions.foot &&

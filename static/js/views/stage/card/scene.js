@@ -193,6 +193,16 @@ export function columnsFor(nodes, scene, { log, shape, fontSize }) {
 }
 
 /**
+ * Finds the node that has applied as much as `node` but compacted least, so that equal stores show the same keys.
+ * @param {Card['node']} node
+ * @param {Model['view']['nodes']} nodes
+ */
+const twinOf = (node, nodes) =>
+  Object.values(nodes)
+    .filter((each) => each.lastApplied === node.lastApplied && snapshotIndex(each) < snapshotIndex(node))
+    .sort((a, b) => snapshotIndex(a) - snapshotIndex(b))[0];
+
+/**
  * @param {Model} model
  * @param {string} id
  * @param {Pick<Card, 'scene'|'regions'|'columns'|'headroom'>} shared
@@ -211,6 +221,7 @@ export function cardOf(model, id, shared) {
     id,
     node,
     memory: memoryOf(id, node, shared.scene),
+    twin: twinOf(node, model.view.nodes),
     status: nodeStatus(node),
     replaced: isStaleLeader(model, id),
     member: membershipOf(node.crashed ? { ...model, nodes: [id] } : model, id), // A crashed node hears from no leader.
