@@ -72,6 +72,12 @@ export function createIconLegend(protocol) {
     ...(supportsCommand(protocol, 'add_node') ? STANDINGS : []).map((standing) =>
       row(roleIcon('outside'), t(`standing.${standing}`), t(`sign.${standing}`)),
     ),
+    row(
+      icon('rect', { class: 'timer-bar', x: -11, y: -1.5, width: 22, height: 3 }),
+      t('sign.timer'),
+      t('sign.timer.says'),
+    ),
+    ...(protocol.hasQuorums ? [row(html('span', { text: '●○' }), t('sign.votes'), t('sign.votes.says'))] : []),
     ...(hasLog(protocol) ? cells : []),
     row(html('i', { class: 'legend-marked' }), t('sign.marked'), t('sign.marked.says')),
     row(envelope, t('sign.envelope'), t('sign.envelope.says')),

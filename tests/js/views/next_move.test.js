@@ -197,3 +197,17 @@ test("the question's tooltip explains ballots only in single-decree Paxos", asyn
     assert.equal(title.includes(t('suggest.ballots')), protocol === 'paxos');
   }
 });
+
+test('a redirected client is offered the leader, until the user does something else', async () => {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  await room.run({ run_until: { leader: true } }, { advance: 100 });
+  const { nodes } = room.model().view;
+  const to = Object.keys(nodes).find((id) => nodes[id].state === 'follower');
+  await room.run({ write: { key: 'x', value: 7, to } }, { advance: 100 });
+  assert.equal(shownMove(), 'redirect');
+  click();
+  await room.run({ advance: 200 });
+  assert.deepEqual(room.model().view.nodes[to].stateMachine, { x: 7 });
+  await room.run({ write: { key: 'x', value: 8, to } }, { advance: 100 }, { crash: to });
+  assert.notEqual(shownMove(), 'redirect');
+});

@@ -50,7 +50,8 @@ export function createLegend(root) {
         ...(hasTerms ? [item(null, color, color)] : []),
       ];
       const blue = item(html('i', { class: 'legend-marked' }), t('legend.marked'), t('legend.short.marked'));
-      root.replaceChildren(...(hasLogs ? cells : []), ...(hasBlue ? [blue] : []));
+      const more = [t('legend.timer'), t('legend.dot')].map((text) => html('span', { class: 'legend-more', text }));
+      root.replaceChildren(...(hasLogs ? cells : []), ...(hasBlue ? [blue] : []), ...more);
     },
   };
 }

@@ -36,7 +36,7 @@ import { entryInFlight, latestAction, latestMark, writeBeforeCrash } from '../pa
  * @typedef {object} Move
  * @property {(
  *   | 'duel' | 'propose' | 'write' | 'stranded' | 'quorum' | 'heal' | 'resolve' | 'restart' | 'crash' | 'partition'
- *   | 'block' | 'unblock' | 'lost' | 'drop' | 'overrule' | 'final'
+ *   | 'block' | 'unblock' | 'lost' | 'drop' | 'overrule' | 'final' | 'redirect'
  *   | `watch.${'reply'|'election'|'cluster'|'repair'|'follow'|'commit'|'decision'|'blocked'}`
  * )} name
  * @property {Command[]} commands Empty if there is only something to watch or to read.
@@ -59,11 +59,11 @@ function writesSinceCut(model) {
   return model.marks.filter(({ kind, seq }) => kind === 'write' && seq > cut && seq <= model.seq);
 }
 
+/** @param {Model} model @returns {number} The time of the user's last action, µs. */
+const actionTime = (model) => model.event(latestAction(model)?.from ?? 0)?.time ?? 0;
+
 /** @param {Model} model @returns {number} The time since the user's last action, in maximum election timeouts. */
-function timeoutsSinceAction(model) {
-  const since = model.event(latestAction(model)?.from ?? 0)?.time ?? 0;
-  return (model.view.time - since) / model.session.timing.election_timeout[1];
-}
+const timeoutsSinceAction = (model) => (model.view.time - actionTime(model)) / model.session.timing.election_timeout[1];
 
 /** Returns whether enough nodes are running for a quorum, which single-decree Paxos's situation omits. @param {Model} model */
 const canElect = (model) => model.protocol.hasQuorums && runningNodes(model).some((id) => hasElectionQuorum(model, id));
@@ -295,6 +295,15 @@ function dropInFlight(model) {
   return sent ? { name: 'drop', node: sent.node, commands: [{ drop: { from: sent.node } }] } : null;
 }
 
+/** Offers to follow a redirect, until the user does something else. @param {Model} model @returns {Move|undefined} */
+function followRedirect(model) {
+  const { clients, nodes } = model.view;
+  const [client] = Object.values(clients).sort((a, b) => b.sent - a.sent);
+  const node = client?.outcome === 'failed' && client.hint;
+  if (!node || nodes[node]?.crashed !== false || actionTime(model) > client.sent) return undefined;
+  return { name: 'redirect', node, commands: [{ retry: { client: client.id, to: node } }] };
+}
+
 /** Lists the moves that the displayed state calls for. @param {Model} model @returns {Candidates} */
 function candidateMoves(model) {
   const { nodes, view, protocol } = model;
@@ -311,6 +320,7 @@ function candidateMoves(model) {
   const pauses = Boolean(leader && view.nodes[leader].timers.check_quorum);
   return [
     dropInFlight(model),
+    followRedirect(model),
     ...(heal.length > 0 ? partitionMoves(model) : []),
     count === 0 && model.situation?.outlook !== 'blocked' && (watchRival(model) || write),
     heal.length > 0 && { name: 'heal', commands: heal },
