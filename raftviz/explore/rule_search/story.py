@@ -213,8 +213,9 @@ class _Story:
 
     def _describe_unchecked(self, decision: Event, peer: str) -> Sentence | None:
         """Name the first entry that a follower commits beyond those that the request covers."""
-        assert isinstance(decision.payload, context.Decision)
-        node, inputs = str(decision.node), decision.payload.inputs
+        payload: object = decision.payload
+        assert isinstance(payload, context.Decision)
+        node, inputs = str(decision.node), payload.inputs
         checked = max(inputs["lastNewIndex"], inputs["commitIndex"])
         for entry in self._reader.logs[node][checked : decision.data["value"]]:
             return sentence("story.unchecked", node=node, peer=peer, entry=entry, index=checked + 1)
