@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 import re
+import warnings
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import combinations, count, pairwise
 from typing import Any, Literal, NamedTuple
 
-from raftviz.errors import ClusterError, format_user_value, suggestion_params
+from raftviz.errors import ClusterError, Error, format_user_value, suggestion_params
 from raftviz.paxos.protocol import PaxosRules
 from raftviz.possible.grid import FIELDS, Row, describe_row, parse_grid
+from raftviz.possible.grid_titles import is_unlike
+from raftviz.possible.omitted import Given, complete, last_term, require_all_tried
 from raftviz.possible.witness import find_witness
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.given import guess_terms
 from raftviz.raft.reachability import find_strict_impossibility
 from raftviz.simulation import Simulation
 from raftviz.simulation.queries import Displayable
@@ -23,6 +25,9 @@ from raftviz.validation import match_name
 MIN_ROWS = 3
 MAX_NUMBER = 999_999
 MAX_VALUE_CHARACTERS = 20
+
+MAX_SEARCHES = 3
+"""For how many guesses at the omitted terms a run is looked for."""
 
 _NUMBER = re.compile(r"[0-9]{1,6}")
 _DOTTED_BALLOT = re.compile(r"\d+\.\w+")
@@ -33,8 +38,6 @@ _TOLERATED = frozenset(
     ("given.branches.held", "given.commit.indirect", "given.ballot.count", "given.ballot.taken")
 )
 """The rules that are newer than the sandbox's `logs`. Links to states that break them still open."""
-
-Given = dict[NodeId, dict[str, Any]]
 
 
 class GridSize(NamedTuple):
@@ -66,7 +69,11 @@ class Analysis(Displayable):
     is_reached: bool = False
     """Whether some run is known to reach the state. The grid is small, or has a witness."""
     run: Simulation | None = field(default=None, kw_only=True)
-    """A Raft run from empty logs that ends with these logs and terms, if one was found."""
+    """A Raft run from empty logs that ends in this state, if one was found."""
+    down: tuple[NodeId, ...] = field(default=(), kw_only=True)
+    """The nodes that are down. They have crashed in `simulation` and in `run`."""
+    doubts: tuple[NodeId, ...] = field(default=(), kw_only=True)
+    """The rows that may be a caption rather than a node, and that alone make the state impossible."""
 
     @property
     def possible(self) -> bool:
@@ -92,11 +99,13 @@ def analyze(
     """Check whether a cluster with fixed membership can reach the state in `text`.
 
     For "raft", each line has a node's name and the term of each entry, such as "S1: 1 1 2", and may
-    add "term=3" and "commit=2". For "paxos", each line is an acceptor, such as "A: promised=4
-    accepted=2 value=X". `options` are protocol options, such as quorum sizes. One or two rows are
-    judged as part of a cluster of three, and get empty nodes added if that changes the verdict.
+    add "term=3", "commit=2", "(leader)" and "(down)". For "paxos", each line is an acceptor, such
+    as "A: promised=4 accepted=2 value=X". `options` are protocol options, such as quorum sizes. One
+    or two rows are judged as part of a cluster of three, and get empty nodes added if that changes
+    the verdict.
 
-    Raise ClusterError if the text cannot be read, and OptionError if an option is invalid.
+    Raise ClusterError if the text cannot be read, and OptionError if an option is invalid. Issue a
+    warning if the result has `doubts`.
     """
     protocol = match_name(protocol, FIELDS)
     require_grid_protocol(protocol)
@@ -104,10 +113,29 @@ def analyze(
         raise ClusterError(kind="grid.shape", where="logs", value=format_user_value(text))
     rows = parse_grid(text, protocol)
     analysis = analyze_rows(rows, protocol, options or {})
+    if doubts := find_doubts(rows, analysis, protocol, options or {}):
+        said = ClusterError(kind="grid.unlike", line=next(r.line for r in rows if r.name in doubts))
+        warnings.warn(str(said), stacklevel=2)
     if len(rows) >= MIN_ROWS:
-        return analysis
+        return replace(analysis, doubts=doubts)
     padded = analyze_rows(pad_rows(rows, protocol), protocol, options or {})
     return analysis if padded.verdict == analysis.verdict else padded
+
+
+def find_doubts(
+    rows: Sequence[Row], analysis: Analysis, protocol: str, options: Mapping[str, object]
+) -> tuple[NodeId, ...]:
+    """Return the rows that are named unlike all the others, which are a possible cluster by themselves."""
+    if analysis.possible or len(rows) <= MIN_ROWS or len(rows) % 2:
+        return ()
+    found = []
+    for row in rows:
+        others = [each for each in rows if each is not row]
+        if is_unlike(row.name, [each.name for each in others]):
+            with suppress(Error):  # The options may need the row.
+                if analyze_rows(others, protocol, options, search=False).possible:
+                    found.append(row.name)
+    return tuple(found)
 
 
 def pad_rows(rows: Sequence[Row], protocol: str, size: int = MIN_ROWS) -> list[Row]:
@@ -127,36 +155,62 @@ def require_grid_protocol(protocol: str) -> None:
 
 
 def analyze_rows(
-    rows: Sequence[Row], protocol: str, options: Mapping[str, object], *, search: bool = True
+    rows: Sequence[Row],
+    protocol: str,
+    options: Mapping[str, object],
+    *,
+    search: bool = True,
+    is_confirmed: bool = False,
 ) -> Analysis:
-    """Analyze parsed rows as `analyze` does, but without adding any. `search` looks for a `run`."""
+    """Analyze parsed rows as `analyze` does, but without adding any. `search` looks for a `run`.
+
+    Values in rows that `is_confirmed` may differ only in their case.
+    """
     if not rows:
         raise ClusterError(kind="grid.empty", where="logs")
     names = [row.name for row in rows]
     typed = {row.name: _raft_state(row) if protocol == "raft" else _acceptor(row) for row in rows}
     fresh = Simulation(names, protocol=protocol, options=options)  # Validates names and options.
+    down = tuple(row.name for row in rows if row.is_down)
     if error := next(filter(None, map(_check_row, rows)), None):
-        return Analysis(typed, error, None)
-    counter = _COUNTER[protocol]
-    stated = [state[counter] for state in typed.values() if counter in state]
-    guesses = guess_terms(map(_last_term, typed.values()), stated)
-    failed = []
-    for guess in guesses[:1] if len(stated) == len(typed) else guesses:
-        given = {name: {counter: guess, **state} for name, state in typed.items()}
+        return Analysis(typed, error, None, down=down)
+    passed, failed = [], []
+    for given, is_extra in complete(typed, _COUNTER[protocol]):
+        if is_extra and not passed:
+            continue
         try:
             simulation = _start(fresh, given, options)
         except ClusterError as found:
-            failed.append(Analysis(given, found, None))
-        else:
-            if options:
-                return Analysis(given, None, simulation)
-            run = find_witness(given) if search and protocol == "raft" else None
-            is_reached = run is not None or _is_proved(fresh, typed, given)
-            return Analysis(given, None, simulation, is_reached, run=run)
+            failed.append(Analysis(given, found, None, down=down))
+            continue
+        for node in down:
+            simulation.do({"crash": node})
+        if options:
+            return Analysis(given, None, simulation, down=down)
+        is_searched = search and protocol == "raft"
+        run = find_witness(_as_typed(given, typed), down) if is_searched else None
+        is_reached = run is not None or _is_proved(fresh, typed, given)
+        passed.append(Analysis(given, None, simulation, is_reached, run=run, down=down))
+        if run is not None:
+            return passed[-1]
+        if not is_searched or len(passed) == MAX_SEARCHES:
+            break
+    if passed:
+        return passed[0]
     if tolerated := next((each for each in failed if each.opens_in_sandbox), None):
         return tolerated
-    _check_spelling(rows)
+    if not is_confirmed:
+        _check_spelling(rows)
+    require_all_tried(typed)
     return failed[-1]
+
+
+def _as_typed(given: Given, typed: Given) -> Given:
+    """Return `given` without the commit indexes that were filled in, because a run may have any."""
+    return {
+        name: {key: each for key, each in state.items() if key == "term" or key in typed[name]}
+        for name, state in given.items()
+    }
 
 
 def _check_spelling(rows: Sequence[Row]) -> None:
@@ -187,6 +241,8 @@ def _start(fresh: Simulation, given: Given, options: Mapping[str, object]) -> Si
 
 def _is_proved(fresh: Simulation, typed: Given, given: Given) -> bool:
     """Return whether a state that breaks no rule is known to be reachable without a run."""
+    if any("state" in state for state in typed.values()):
+        return False  # The exhaustive comparison has no roles.
     if _is_in_range(fresh.protocol, typed):
         return True
     if fresh.protocol == "raft":
@@ -204,7 +260,7 @@ def _rank_ballots(given: Given) -> Iterator[Given]:
     No gap between two ballots grows, so a run that reaches a result can be renumbered to reach `given`.
     """
     ballots = sorted(
-        {0, *(each["promised"] for each in given.values()), *map(_last_term, given.values())}
+        {0, *(each["promised"] for each in given.values()), *map(last_term, given.values())}
     )
     for ranks in combinations(range(1, COMPARED["paxos"][0].terms + 1), len(ballots) - 1):
         rank = dict(zip(ballots, (0, *ranks), strict=True))
@@ -220,7 +276,7 @@ def _rank_ballots(given: Given) -> Iterator[Given]:
 def _is_in_range(protocol: str, typed: Given) -> bool:
     """Return whether the rules were compared with an exhaustive model on a grid of this size."""
     counter, states = _COUNTER[protocol], typed.values()
-    highest = max(max(_last_term(state), state.get(counter, 0)) for state in states)
+    highest = max(max(last_term(state), state.get(counter, 0)) for state in states)
     longest = max(len(state.get("log", ())) for state in states)
     has_details = any("term" in state or state.get("commitIndex") for state in states)
     return len(typed) == COMPARED_NODES and any(
@@ -251,7 +307,9 @@ def _raft_state(row: Row) -> dict[str, Any]:
     for column, name in (("term", "term"), ("commit", "commitIndex")):
         if row.fields[column]:
             state[name] = _number(row.fields[column], row)
-    return state
+    if row.is_down and state.get("commitIndex") == 0:
+        del state["commitIndex"]  # The crash has reset it.
+    return {**state, "state": "leader"} if row.leads else state
 
 
 def _acceptor(row: Row) -> dict[str, Any]:
@@ -279,9 +337,3 @@ def _check_row(row: Row) -> ClusterError | None:
         where = f"{where}.commitIndex"
         return ClusterError(kind="grid.commit", where=where, index=commit, last=len(row.log))
     return None
-
-
-def _last_term(state: Mapping[str, Any]) -> int:
-    """Return the highest term or ballot among a node's entries."""
-    terms: list[int] = [*state.get("log", ()), state.get("accepted", {}).get("ballot", 0)]
-    return max(terms)

@@ -1,21 +1,22 @@
 """Parser for a cluster's state as a grid of text, with one row per node: "S1: 1 1 2 term=3".
 
 It accepts rows as people copy them from an exam, a spreadsheet or a Markdown table. This module
-only splits the text into cells. `analysis` interprets them. A line that may not be a node is an
-error, because one node too many changes the verdict. So is a note that is not understood.
+only splits the text into cells. `analysis` interprets them. A line that may not be a node is
+doubted, because one node too many changes the verdict. So is a note that is not understood.
 """
 
 from __future__ import annotations
 
 import dataclasses
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
 from raftviz.engine.core.settings import MAX_NODES
 from raftviz.errors import ClusterError, Part, format_user_value
 from raftviz.possible.grid_brackets import find_pair_brackets, read_terms
+from raftviz.possible.grid_layout import REMARK, Piece, lay_out
 from raftviz.possible.grid_notes import NoteReader
 from raftviz.possible.grid_syntax import (
     ANY_LABEL,
@@ -28,7 +29,7 @@ from raftviz.possible.grid_syntax import (
     Line,
     split_name,
 )
-from raftviz.possible.grid_titles import TITLE, may_be_title
+from raftviz.possible.grid_titles import TITLE, is_total, is_zero_header, may_be_title
 from raftviz.possible.grid_tokens import MARKER, Token, join_tokens, tokenize
 from raftviz.utils.pasted import TABLE_RULE, clean_pasted
 
@@ -52,6 +53,7 @@ _SHORT_RULE = re.compile(r":?-+:? ?\|[-|: ]+")
 _BOX_RULE = re.compile(r"[\u2500-\u257f| ]+")
 _NAMED_COLUMN = re.compile(rf"{NAMED_CELL.pattern}[|\t]?", re.IGNORECASE)  # It leaves no hole.
 _PRIMED_NAME = re.compile(r"[^\w']*[\w-]+(?: \w+)?'(?!\w)")
+_FORMATTED = re.compile(r"([^\s:(]+)( \((?:leader|follower|down|, )+\))?:(.*)")
 _PREFIXED_TERM = re.compile(r"[tT]\d+")
 _EMPTY = re.compile(rf"[-_–—.∅⊥]*|{EMPTY_WORDS}", re.IGNORECASE)
 _PAIR = re.compile(  # "(2, X)" or "accepted=<2, X>"
@@ -70,6 +72,11 @@ class Row:
     fields: dict[str, str]
     line: str = dataclasses.field(default="", compare=False)
     """The row's text, quoted for an error."""
+    leads: bool = dataclasses.field(default=False, kw_only=True)
+    """Whether the node is the leader of its current term, or was that when it crashed."""
+    is_down: bool = dataclasses.field(default=False, kw_only=True)
+    ignored: tuple[str, ...] = dataclasses.field(default=(), kw_only=True, compare=False)
+    """The remarks and roles in its text that make no difference."""
 
 
 class Grid(NamedTuple):
@@ -77,6 +84,8 @@ class Grid(NamedTuple):
 
     rows: list[Row]
     doubts: list[ClusterError]
+    errors: list[ClusterError]
+    """The doubts that not even a sandbox link tolerates."""
 
 
 class _Source(NamedTuple):
@@ -89,19 +98,55 @@ class _Source(NamedTuple):
 
 def parse_grid(text: str, protocol: str) -> list[Row]:
     """Split `text` into rows. Raise ClusterError if it exceeds a limit or leaves a doubt."""
-    rows, doubts = read_grid(text, protocol)
-    if doubts:
-        raise doubts[0]
+    rows, doubts, errors = read_grid(text, protocol)
+    if errors or doubts:
+        raise (*errors, *doubts)[0]
     return rows
 
 
-def read_grid(text: str, protocol: str, *, keep_notes: bool = False) -> Grid:
-    """Split `text` into rows, and return the doubts about its notes instead of raising them.
+def read_grid(text: str, protocol: str, *, left_out: Collection[str] = ()) -> Grid:
+    """Split `text` into rows, and return its doubts instead of raising them.
 
-    With `keep_notes`, a note stays in the name or among the cells, as old sandbox links expect.
+    The lines whose quoted text is in `left_out` are skipped.
     """
+    text = _clean(text)
+    if "\n" in text.strip():  # A semicolon in a remark separates nothing.
+        text = REMARK.sub(lambda remark: remark[0].replace(";", ","), text)
+    parts = text if _is_csv(REMARK.sub("", text)) else text.replace(";", "\n")
+    lines = [line for line in parts.splitlines() if line.strip()]
+    pieces = [p for p in lay_out(lines, protocol) if Line(p.original, "").quoted not in left_out]
+    if [each.text for each in pieces] != lines:
+        text = "\n".join(each.text for each in pieces)
+    grid = _read(text, protocol, keep_notes=False, pieces=pieces)
+    if protocol == "raft" and grid.rows:
+        *others, last = grid.rows
+        if is_total(last.name, last.log, {row.name: row.log for row in others}):
+            grid.doubts.append(ClusterError(kind="grid.total", where="logs", line=last.line))
+        first = grid.rows[0]
+        if others and is_zero_header(" ".join(first.log)) and first.name not in first.line:
+            grid.doubts.append(ClusterError(kind="grid.zero_header", where="logs", line=first.line))
+    return grid
+
+
+def read_link(text: str, protocol: str, *, keep_notes: bool) -> Grid:
+    """Read a sandbox's `logs`, which has one row per line and no roles. Raise the first of `errors`.
+
+    With `keep_notes`, a note stays in the name or among the cells, as the oldest links expect.
+    """
+    grid = _read(_clean(text), protocol, keep_notes=keep_notes, pieces=None)
+    if grid.errors:
+        raise grid.errors[0]
+    return grid
+
+
+def _clean(text: str) -> str:
     if len(text) > MAX_CHARACTERS or len(text := clean_pasted(text)) > MAX_CHARACTERS:
         raise ClusterError(kind="grid.long", where="logs", most=MAX_CHARACTERS)
+    return text
+
+
+def _read(text: str, protocol: str, *, keep_notes: bool, pieces: Sequence[Piece] | None) -> Grid:
+    """Read a text with one row per line. `pieces` has what `lay_out` took out of those lines."""
     sources = _split_lines(text, protocol, has_markers=False, has_pairs=False)
     columns = _parse_header([_format_plain(each.tokens) for each in sources], protocol)
     has_markers = not columns or columns.get(0) != "value"  # Only a value can be a word.
@@ -113,14 +158,16 @@ def read_grid(text: str, protocol: str, *, keep_notes: bool = False) -> Grid:
         _doubt("note", Line(each.typed, ""), protocol) for each in _find_stray_markers(sources)
     ]
     sources = [each for each in sources if each.tokens]
-    if len(sources) > MAX_NODES:
-        raise ClusterError(kind="nodes.count", where="logs", of=str(len(sources)), most=MAX_NODES)
+    _check_row_count(len(sources))
     notes = NoteReader([each.tokens for each in sources], protocol, bool(columns))
-    lines = []
+    lines, taken, errors, remaining = [], [], list[ClusterError](), iter(pieces or ())
     for typed, _, tokens in sources:
+        piece = next((p for p in remaining if p.text.strip() == typed.strip()), Piece(typed, typed))
+        taken.append(piece)
         kept, named, doubt = notes.read(tokens)
-        line = Line(typed, _format_plain(kept), named)
-        lines.append(Line(typed, _format_plain(tokens)) if keep_notes or not line.plain else line)
+        line = Line(typed, _format_plain(kept), named, piece.original)
+        whole = line._replace(plain=_format_plain(tokens), named="")
+        lines.append(whole if keep_notes or not line.plain else line)
         if doubt or (named and keep_notes):
             doubts.append(_doubt(doubt or "note", line, protocol))
     starts = {SEPARATOR.split(line.plain)[0] for line in lines}
@@ -131,13 +178,29 @@ def read_grid(text: str, protocol: str, *, keep_notes: bool = False) -> Grid:
         if _has_symbol_in_name(line):
             doubts.append(_doubt("name", line, protocol))
         elif may_be_title(line, position, others):
-            raise ClusterError(kind=f"grid.title.{protocol}", where="logs", line=line.quoted)
+            errors.append(
+                ClusterError(kind=f"grid.title.{protocol}", where="logs", line=line.quoted)
+            )
         elif protocol == "raft" and not columns and (kind := _check_separators(line, lines)):
             doubts.append(_doubt(kind, line, protocol))
     rows = [
-        _parse_row(line, number, columns or {}, protocol) for number, line in enumerate(lines, 1)
+        _parse_row(line, number, columns or {}, protocol, errors)
+        for number, line in enumerate(lines, 1)
     ]
-    return Grid(rows if protocol == "paxos" else list(_read_logs(rows, lines, doubts)), doubts)
+    if protocol == "raft":
+        rows = list(_read_logs(rows, lines, doubts, errors))
+    if pieces is not None:
+        rows = [_with_notes(row, piece, protocol) for row, piece in zip(rows, taken, strict=True)]
+    return Grid(rows, doubts, errors)
+
+
+def _with_notes(row: Row, piece: Piece, protocol: str) -> Row:
+    """Return a row with the roles that its notes give, or else its name."""
+    is_named_leader = protocol == "raft" and row.name.lower() == "leader"
+    leads = "leader" in piece.roles or (is_named_leader and "other" not in piece.roles)
+    return dataclasses.replace(
+        row, leads=leads, is_down="down" in piece.roles, ignored=piece.ignored
+    )
 
 
 def describe_row(protocol: str) -> Part:
@@ -146,12 +209,44 @@ def describe_row(protocol: str) -> Part:
 
 
 def format_grid(rows: Iterable[Row], separator: str = "\n") -> str:
-    """Format rows as text that `parse_grid` reads back."""
+    """Format rows as text that `parse_rows` reads back, and `parse_grid` unless it doubts them."""
     lines = []
     for row in rows:
+        is_named_leader = row.name.lower() == "leader" and "term" in row.fields
+        roles = ["leader"] if row.leads else ["follower"] if is_named_leader else []
+        roles += ["down"] if row.is_down else []
+        name = f"{row.name} ({', '.join(roles)}):" if roles else f"{row.name}:"
         named = (f"{field}={cell}" for field, cell in row.fields.items() if cell)
-        lines.append(" ".join((f"{row.name}:", *(cell or "_" for cell in row.log), *named)))
+        lines.append(" ".join((name, *(cell or "_" for cell in row.log), *named)))
     return separator.join(lines)
+
+
+def parse_rows(text: str, protocol: str) -> list[Row]:
+    """Read the form's own notation, in which every line is a node, whatever its name."""
+    rows = []
+    for line in filter(str.strip, re.split("[;\n]", _clean(text))):
+        match = _FORMATTED.fullmatch(line.strip())
+        if match is None:
+            raise _doubt("name", Line(line, ""), protocol)
+        cells, roles = match[3].split(), match[2] or ""
+        named = dict(cell.split("=", 1) for cell in cells if "=" in cell)
+        fields = {field: named.pop(field, "") for field in FIELDS[protocol]}
+        log = tuple(cell.strip("_") for cell in cells if "=" not in cell)
+        quoted = Line(line, "").quoted
+        if named or (protocol == "paxos" and (log or roles)):
+            raise _doubt("note", Line(line, ""), protocol)
+        if len(log) > MAX_ENTRIES:
+            raise ClusterError(kind="grid.entries", where=match[1], line=quoted, most=MAX_ENTRIES)
+        rows.append(
+            Row(match[1], log, fields, quoted, leads="leader" in roles, is_down="down" in roles)
+        )
+    _check_row_count(len(rows))
+    return rows
+
+
+def _check_row_count(count: int) -> None:
+    if count > MAX_NODES:
+        raise ClusterError(kind="nodes.count", where="logs", of=str(count), most=MAX_NODES)
 
 
 def _doubt(kind: str, line: Line, protocol: str) -> ClusterError:
@@ -179,11 +274,15 @@ def _check_separators(line: Line, lines: Sequence[Line]) -> str | None:
     return "cells" if 1 in sizes and max(sizes) > 1 else None
 
 
+def _is_csv(text: str) -> bool:
+    """Return whether semicolons separate a text's cells, as in a CSV file, rather than its rows."""
+    has_names = ":" in text or _ASSIGNED_NAME.search(text) or _LIST_NUMBER.search(text)
+    return "\n" in text.strip() and not has_names
+
+
 def _split_lines(text: str, protocol: str, *, has_markers: bool, has_pairs: bool) -> list[_Source]:
     """Tokenize the lines of `text`, except for empty ones, a table's rules and a plain title."""
-    # Semicolons separate rows, except in a CSV file that uses them for cells.
-    has_names = ":" in text or _ASSIGNED_NAME.search(text) or _LIST_NUMBER.search(text)
-    is_csv = "\n" in text.strip() and not has_names
+    is_csv = _is_csv(text)
     pieces = text.splitlines(keepends=True)
     if not is_csv:
         pieces = [piece for line in pieces for piece in re.split("(?<=;)", line)]
@@ -291,20 +390,19 @@ def _list_further_columns(columns: dict[int, str]) -> Sequence[str]:
     return FIELDS["paxos"][max(order, default=-1) + 1 :] if order == sorted(order) else ()
 
 
-def _parse_row(line: Line, number: int, columns: dict[int, str], protocol: str) -> Row:
+def _parse_row(
+    line: Line, number: int, columns: dict[int, str], protocol: str, errors: list[ClusterError]
+) -> Row:
     name, rest = split_name(line.plain)
     name = name or f"S{number}"
     fields = dict.fromkeys(FIELDS[protocol], "")
 
     def fill(field: str | None, cell: str) -> None:
         if fields.get(field or "") != "":
-            raise ClusterError(
-                kind=f"grid.extra.{protocol}",
-                where=name,
-                value=format_user_value(cell),
-                line=line.quoted,
-            )
-        fields[field or ""] = "" if _EMPTY.fullmatch(cell) else cell
+            kind, value = f"grid.extra.{protocol}", format_user_value(cell)
+            errors.append(ClusterError(kind=kind, where=name, value=value, line=line.quoted))
+        else:
+            fields[field or ""] = "" if _EMPTY.fullmatch(cell) else cell
 
     for match in (*NAMED_CELL.finditer(line.named), *NAMED_CELL.finditer(rest)):
         fill(_field_of(match[1]), match[2])
@@ -330,7 +428,10 @@ def _parse_row(line: Line, number: int, columns: dict[int, str], protocol: str) 
 
 
 def _read_logs(
-    rows: Sequence[Row], lines: Sequence[Line], doubts: list[ClusterError]
+    rows: Sequence[Row],
+    lines: Sequence[Line],
+    doubts: list[ClusterError],
+    errors: list[ClusterError],
 ) -> Iterator[Row]:
     """Yield `rows` with one cell for each entry. Add a doubt for "1 1 t3", which may be a note."""
     brackets = find_pair_brackets((line.typed for line in lines), (row.log for row in rows))
@@ -338,7 +439,8 @@ def _read_logs(
         cells = [cell[1:] if _PREFIXED_TERM.fullmatch(cell) else cell for cell in row.log]
         terms = read_terms(line.typed, cells, brackets)
         if terms is None:
-            raise ClusterError(kind="grid.pairs", where="logs", line=line.quoted)
+            errors.append(ClusterError(kind="grid.pairs", where="logs", line=line.quoted))
+            terms = (cells[1::2] if brackets else cells)[:MAX_ENTRIES]
         if len(terms) > MAX_ENTRIES:
             raise ClusterError(kind="grid.entries", where=row.name, line=row.line, most=MAX_ENTRIES)
         if terms == cells != list(row.log) and any(map(str.isdecimal, row.log)):

@@ -41,11 +41,13 @@ class Line(NamedTuple):
     plain: str
     named: str = ""
     """The cells that a note after the name gives, such as "term=3"."""
+    original: str = ""
+    """The line with its roles and remarks, if `typed` lacks them."""
 
     @property
     def quoted(self) -> str:
         """The typed line, quoted for an error."""
-        return format_user_value(" ".join(self.typed.split()), _MAX_QUOTE)
+        return format_user_value(" ".join((self.original or self.typed).split()), _MAX_QUOTE)
 
 
 def split_name(line: str) -> tuple[str, str]:
@@ -58,3 +60,9 @@ def split_name(line: str) -> tuple[str, str]:
     if numbered := _NUMBERED_NAME.fullmatch(name):
         name = f"S{numbered[1]}"
     return name, re.sub(r"^ *[,|\t]? *", "", line[match.end() :])
+
+
+def name_shape(name: str) -> str:
+    """Return what a name has in common with its likes: S1 with S2, A with B, and Ann with Bob."""
+    stem = re.sub(r" ?(?:\d+|(?<![A-Z])[A-Z]|^[a-z])$", "#", name)
+    return stem.lower() if "#" in stem else "word"

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
-from itertools import pairwise
+from collections.abc import Mapping, Sequence
+from itertools import pairwise, zip_longest
 from string import digits
 
 from raftviz.possible.grid_syntax import (
@@ -13,6 +13,7 @@ from raftviz.possible.grid_syntax import (
     NAMED_CELL,
     SEPARATOR,
     Line,
+    name_shape,
     split_name,
 )
 
@@ -62,6 +63,29 @@ def may_be_title(line: Line, position: int, others: Sequence[str]) -> bool:
     if not names or not all(names) or f"S{position + 2}" in names:
         return False  # The other rows lack names too, or leave room for this one.
     return bool(NAMED_CELL.fullmatch(text)) or (position in (0, len(others)) and _counts_up(text))
+
+
+def is_unlike(name: str, others: Sequence[str]) -> bool:
+    """Return whether a name is unlike all the others."""
+    return name_shape(name) not in map(name_shape, others)
+
+
+def is_zero_header(line: str) -> bool:
+    """Return whether a line has no name and counts from 0, as a header of indexes would."""
+    return _counts_up(line) and line.lstrip(" \t,|").startswith("0")
+
+
+def is_total(name: str, log: Sequence[str], others: Mapping[str, Sequence[str]]) -> bool:
+    """Return whether a last row holds totals, by two of three signs: name, sums and cluster size."""
+    if len(others) < 2 or not log or not is_unlike(name, list(others)):
+        return False
+    columns = zip_longest(*others.values(), fillvalue="")
+    sums = [
+        str(sum(int(cell) for cell in column if re.fullmatch("[0-9]{1,6}", cell)))
+        for column in columns
+    ]
+    signs = (name.lower() in ("total", "totals"), sums == list(log), len(others) % 2 == 1)
+    return sum(signs) >= 2
 
 
 def _is_like_rows(line: str, word: re.Match[str], position: int, rows: Sequence[str]) -> bool:

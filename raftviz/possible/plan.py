@@ -1,4 +1,4 @@
-"""Plan a Raft run that ends with given logs and terms: who leads, who votes, and who gets what.
+"""Plan a Raft run that ends with given logs, terms and leaders: who leads, who votes, and who gets what.
 
 The logs show what each term's leader wrote. A plan never overwrites an entry: a node that keeps a
 term's entries can lead that term in place of one that loses them. Once the leaders are chosen, each
@@ -30,6 +30,10 @@ class Goal(NamedTuple):
 
     log: Log
     term: int
+    commit: int | None = None
+    leads: bool | None = None
+    """Whether it ends as the leader of its term, or was that when it crashed. None allows both."""
+    is_down: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -39,27 +43,63 @@ class PlannedTerm:
     term: int
     leader: NodeId
     voters: Sequence[NodeId]
+    inherited: int
+    """The length of the leader's log when it wins."""
+    receivers: Sequence[NodeId]
+    """The followers that get entries."""
     logs: Mapping[NodeId, Log]
 
+    @property
+    def replicated(self) -> int:
+        """How much of the leader's log a majority has."""
+        lengths = sorted(shared_length(log, self.logs[self.leader]) for log in self.logs.values())
+        return lengths[(len(lengths) - 1) // 2]
 
-def find_plan(goals: Mapping[NodeId, Goal]) -> list[PlannedTerm] | None:
-    """Return a plan with as few leaders as possible, or None if the search finds none."""
-    # Sorting makes the result independent of the order of the rows.
-    ordered = dict(sorted(goals.items(), key=lambda item: (item[1], item[0])))
-    budget = iter(range(MAX_STEPS))
+    @property
+    def splits_inherited_entries(self) -> bool:
+        """Whether a follower gets only some of the entries that the leader inherited."""
+        return any(len(self.logs[node]) < self.inherited for node in self.receivers)
+
+
+class Budget:
+    """The steps that a search has left."""
+
+    def __init__(self) -> None:
+        self._left = MAX_STEPS
+
+    def spend(self) -> bool:
+        """Take a step, and return whether one was left."""
+        yield_point()
+        self._left -= 1
+        return self._left >= 0
+
+
+def find_plans(goals: Mapping[NodeId, Goal], budget: Budget) -> Iterator[list[PlannedTerm]]:
+    """Yield plans, those with the fewest leaders first, until the budget is spent."""
+    # Sorting makes the result independent of the order of the rows. The last nodes are the first
+    # choice as leaders, and the first ones as voters.
+    names = sorted(
+        sorted(goals, reverse=True), key=lambda n: (_recency(goals[n].log), goals[n].term)
+    )
+    ordered = {name: goals[name] for name in names}
     for schedule in _schedules(list(ordered.values())):
+        if not budget.spend():
+            return
         search = _Search(ordered, schedule, budget)
-        if not search.spend():
-            break
-        if (leaders := search.choose_leaders()) is not None:
-            return list(search.describe(leaders))
-    return None
+        for leaders in search.choose_leaders():
+            yield list(search.describe(leaders))
+
+
+def shared_length(first: Log, second: Log) -> int:
+    """Return the length of the prefix that two logs have in common."""
+    pairs = enumerate(zip(first, second, strict=False))
+    return next((at for at, (a, b) in pairs if a != b), min(len(first), len(second)))
 
 
 def _schedules(goals: Sequence[Goal]) -> Iterator[Schedule]:
-    """Yield the terms that left entries, first alone and then with relays in the other terms."""
+    """Yield the terms that left entries or a leader, first alone and then with relays in others."""
     prefixes = sorted({goal.log[: end + 1] for goal in goals for end in range(len(goal.log))})
-    written = {log[-1]: log for log in prefixes}
+    written = {log[-1]: log for log in prefixes} | {g.term: g.log for g in goals if g.leads}
     inherited = {_before(log, term) for term, log in written.items()}
     relayed = sorted({*inherited, *written.values(), *(goal.log for goal in goals)} - {()})
     gaps = {term + step + 1 for term in written for step in range(MAX_RELAYS)} - set(written)
@@ -78,35 +118,29 @@ def _schedules(goals: Sequence[Goal]) -> Iterator[Schedule]:
 class _Search:
     """A backtracking search for the leaders of one schedule. Sets of terms hold their positions."""
 
-    def __init__(
-        self, goals: Mapping[NodeId, Goal], schedule: Schedule, budget: Iterator[int]
-    ) -> None:
+    def __init__(self, goals: Mapping[NodeId, Goal], schedule: Schedule, budget: Budget) -> None:
         self.goals = goals
         self.schedule = schedule
         self.budget = budget
         self.inherited = [_before(log, term) for term, log in schedule]
         self.majority = len(goals) // 2 + 1
 
-    def spend(self) -> bool:
-        """Take a step from the budget, and return whether one was left."""
-        yield_point()
-        return next(self.budget, None) is not None
-
-    def choose_leaders(self, chosen: tuple[NodeId, ...] = ()) -> tuple[NodeId, ...] | None:
-        """Return a leader for every term, given those `chosen` for the last terms, or None."""
-        if not self.spend() or self._find_voters(chosen) is None:
-            return None
+    def choose_leaders(self, chosen: tuple[NodeId, ...] = ()) -> Iterator[tuple[NodeId, ...]]:
+        """Yield each choice of a leader for every term, given those `chosen` for the last terms."""
+        if not self.budget.spend() or self._find_voters(chosen) is None:
+            return
         if len(chosen) == len(self.schedule):
-            return chosen
-        _, log = self.schedule[-len(chosen) - 1]
-        holders = [node for node, goal in self.goals.items() if _starts_with(goal.log, log)]
+            yield chosen
+            return
+        term, log = self.schedule[-len(chosen) - 1]
+        named = [node for node, goal in self.goals.items() if goal.leads and goal.term == term]
+        holders = named or [n for n, goal in self.goals.items() if _starts_with(goal.log, log)]
         # Of several nodes with the same goal and duties, one is enough to try.
-        distinct = {(self.goals[n], self._led(n, chosen)): n for n in reversed(holders)}
+        distinct = {(self.goals[n], self._led(n, chosen)): n for n in holders}
         # A node that leads two terms in a row needs a restart in between, so it comes last.
-        for node in sorted(distinct.values(), key=lambda each: each in chosen[:1]):
-            if (leaders := self.choose_leaders((node, *chosen))) is not None:
-                return leaders
-        return None
+        preferred = list(reversed(distinct.values()))
+        for node in sorted(preferred, key=lambda each: each in chosen[:1]):
+            yield from self.choose_leaders((node, *chosen))
 
     def describe(self, leaders: Sequence[NodeId]) -> Iterator[PlannedTerm]:
         """Yield the plan for `leaders`, in which nodes get entries as early as their votes allow."""
@@ -116,6 +150,7 @@ class _Search:
         ]
         logs: dict[NodeId, Log] = dict.fromkeys(self.goals, ())
         for position, (term, offered) in enumerate(self.schedule):
+            before = dict(logs)
             for node, goal in self.goals.items():
                 later = [p for p in range(position + 1, len(voters)) if node in voters[p]]
                 log = offered if term <= goal.term else ()
@@ -123,7 +158,14 @@ class _Search:
                     log = log[:-1]
                 logs[node] = max(logs[node], log, key=len)
             leader, *others = voters[position]
-            yield PlannedTerm(term=term, leader=leader, voters=others, logs=dict(logs))
+            yield PlannedTerm(
+                term=term,
+                leader=leader,
+                voters=others,
+                inherited=len(self.inherited[position]),
+                receivers=[n for n in sorted(logs) if n != leader and logs[n] != before[n]],
+                logs=dict(logs),
+            )
 
     def _led(self, node: NodeId, chosen: Sequence[NodeId]) -> frozenset[int]:
         first = len(self.schedule) - len(chosen)

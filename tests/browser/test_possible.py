@@ -21,7 +21,7 @@ def test_logs_are_typed_checked_and_opened_in_a_sandbox(context, server):
     expect(page.locator("#election dd").last).to_have_text(
         "Could win, with votes from S2, S3, S4, S5"
     )
-    expect(page.locator("#answer")).to_be_focused()
+    expect(page.locator("#verdict")).to_be_focused()
     expect(cell(page, "S1, index 7")).to_have_attribute("data-verdict", "open")
 
     page.get_by_role("button", name="Watch it").click()
@@ -106,3 +106,21 @@ def test_history_is_typed_pasted_and_drawn(context, server):
     page.locator("textarea").fill("写" * 1000)
     page.get_by_role("button", name="Check").click()
     assert page.locator("textarea").evaluate("field => field.validity.customError")
+
+
+def test_doubtful_rows_are_corrected_in_the_form_and_the_verdict_is_in_view(context, server):
+    page = context(viewport={"width": 390, "height": 664}).new_page()
+    page.goto(f"{server.url}/possible?logs=Option A:;S1 (leader): 1 2 commit=2;S2: 1 2;S3: 1")
+    expect(page.locator("#answer")).to_have_attribute("data-status", "doubt")
+    expect(page.locator("[data-doubt]")).to_contain_text("Option A:")
+    page.get_by_role("button", name="Check").click()
+    expect(page.locator("#answer")).to_have_attribute("data-status", "impossible")
+
+    page.go_back()
+    page.get_by_role("button", name="Remove row").click()
+    expect(page.get_by_role("checkbox", name="S1, Leader")).to_be_checked()
+    page.get_by_role("checkbox", name="S3, Down").press("Space")
+    page.get_by_role("button", name="Check").click()
+    expect(page.locator("#answer")).to_have_attribute("data-status", "possible")
+    expect(page.locator("#read")).to_contain_text("S3 (down)")
+    expect(page.locator("#verdict")).to_be_in_viewport(ratio=1)

@@ -259,7 +259,7 @@ def test_small_grids_agree_with_the_exhaustive_models() -> None:
 def test_without_a_witness_only_compared_grids_are_called_possible(
     protocol: str, inside: str, outside: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("raftviz.possible.analysis.find_witness", lambda _: None)
+    monkeypatch.setattr("raftviz.possible.analysis.find_witness", lambda *_: None)
     assert analyze(inside, protocol).verdict == "possible"
     unpadded = analyze_rows(parse_grid(outside, protocol), protocol, {})
     for analysis in (unpadded, analyze(inside, protocol, {"commit_quorum": 3})):

@@ -39,7 +39,9 @@ def test_no_number_or_word_in_a_row_is_lost(protocol: str) -> None:
         except ClusterError as error:
             assert_helps(error, row, protocol)
         else:
+            shown += " down" * name.endswith("(down)")
             typed, kept = (Counter(re.findall(r"\d+|X|down", each)) for each in (row, shown))
+            typed["down"], kept["down"] = min(typed["down"], 1), min(kept["down"], 1)
             assert typed == kept or re.fullmatch(r"A\d+", name), row  # "A 3:" is a name.
 
 
@@ -59,7 +61,7 @@ def test_no_number_or_word_in_a_row_is_lost(protocol: str) -> None:
         ("S1 [t1];S2 []", "S1: 1;S2:"),
         ("S1 | term=3 | 1 | 2;S2 (term 3) 1 2", "S1: 1 2 term=3;S2: 1 2 term=3"),
         ("Node (A): 1;Node (B): 1", "NodeA: 1;NodeB: 1"),
-        ("(leader) 1 1;(a) 1", "leader: 1 1;a: 1"),
+        ("(leader) 1 1;(a) 1", "leader (leader): 1 1;a: 1"),
         ("Old leader: 1;New leader: 1", "Oldleader: 1;Newleader: 1"),
         ("(1) 1 1;(2) 1", "S1: 1 1;S2: 1"),
         ("Server 1 -> 1;Server 2 -> 2", "Server1: 1;Server2: 2"),
@@ -68,7 +70,7 @@ def test_no_number_or_word_in_a_row_is_lost(protocol: str) -> None:
         ("node,1.0,2.0\nS1,1.0,2.0", "S1: 1 2"),
         ("DC1 A: 1 2;DC1 B: 1;DC2 A: 1", "DC1A: 1 2;DC1B: 1;DC2A: 1"),
         ("rack1 node1: 1;rack2 node1: 1", "rack1node1: 1;rack2node1: 1"),
-        ("Leader: 1;Follower A: 1;Follower B: 1", "Leader: 1;FollowerA: 1;FollowerB: 1"),
+        ("Leader: 1;Follower A: 1;Follower B: 1", "Leader (leader): 1;FollowerA: 1;FollowerB: 1"),
         ("S1 (1,1) (2,1)", "S1: 1 1"),
         ("San Jose: 1;Tokyo: 1", "SanJose: 1;Tokyo: 1"),
         ("S1\t(t3)\t1\t2\nS2\t(t3)", "S1: 1 2 term=3;S2: term=3"),
@@ -89,7 +91,7 @@ def test_row_is_understood(text: str, meant: str) -> None:
 @for_each(
     ("kind", "row", "protocol"),
     [
-        ("note", "S1 (leader): 1", "raft"),
+        ("note", "S1 (old leader): 1", "raft"),
         ("note", "Ann leader: 1", "raft"),
         ("note", "dc1-a down: 1", "raft"),
         ("note", "Leader S1: 1", "raft"),

@@ -9,10 +9,13 @@ import pytest
 
 from raftviz import analyze
 from raftviz.possible import plan
+from raftviz.possible.grid import format_grid
+from raftviz.server.content.possible import EXAMPLES
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.limits import Limits
 from tests.campaigns import campaign
-from tests.possible.witness_oracle import check_witness, logs_of, reachable_rows
+from tests.possible.real_grids import real_rows
+from tests.possible.witness_oracle import check_witness, logs_of, observe, reachable_rows
 
 
 @pytest.mark.parametrize("with_terms", [False, True])
@@ -24,13 +27,48 @@ def test_story_is_true_of_a_run_that_ends_with_the_grid(
     check_witness("; ".join(reachable_rows(seed, size, 7, with_terms)))
 
 
+@pytest.mark.parametrize("omits", [0, 0.5])
+@pytest.mark.parametrize("size", [3, 5])
+@pytest.mark.parametrize("seed", campaign(range(8), fast=2))
+def test_state_of_a_real_run_gets_a_true_story(seed: int, size: int, omits: float) -> None:
+    check_witness(format_grid(real_rows(seed, size, roles=True, omits=omits)))
+
+
+def test_figure_8_is_told_as_in_the_paper() -> None:
+    terms = observe(analyze(EXAMPLES["raft"]["figure8"]).run)
+    assert [terms[term]["leader"] for term in (2, 3, 4)] == ["S1", "S5", "S1"]
+    lengths = [[len(terms[term]["logs"][node]) for node in ("S2", "S3")] for term in (2, 3, 4)]
+    assert lengths == [[2, 1], [2, 1], [2, 2]]
+
+
+@pytest.mark.parametrize(
+    "text", ["1; 1; 1", "1 2; 1 2; 1", "1 term=1; 1 term=2; 1 term=2", EXAMPLES["raft"]["figure8"]]
+)
+def test_no_node_crashes_if_the_grid_does_without(text: str) -> None:
+    assert not check_witness(text) & {"story.restart", "story.crash"}
+
+
+def test_story_of_a_healthy_cluster_has_no_failure() -> None:
+    assert check_witness("1 1; 1 1; 1 1") == {"possible.story", "story.receives"}
+
+
 @pytest.mark.parametrize(
     ("text", "key"),
     [
         ("2; 1; 1", "story.relay"),
         ("1 2; 1 3; 1 3 4", "story.receives"),
         ("1 term=2; 1 term=7; 1 term=1", "story.timeouts"),
-        ("1; -; -", "story.unsent"),
+        ("1; -; -", "story.lost"),
+        ("1 1; 1; 1", "story.lost.later"),
+        ("S1: 1 2 3; S2: 1; S3: 1", "story.restart"),
+        ("S1 (down): 1 term=1; S2: 1 2; S3: 1 2", "story.crash"),
+        ("S1 (down): 1 term=2; S2: 1 term=1; S3: 1 term=1", "story.finally"),
+        ("S1 (leader): 1 1 term=1; S2: 1 2; S3: 1 2", "story.end"),
+        ("S1: 1 1 2 term=3 commit=2; S2: 1 1; S3: 1", "story.hears"),
+        ("1 1 commit=2; 1 1 commit=1; 1", "story.learns"),
+        ("S1 (leader): 1 1 commit=1; S2: 1 1; S3: 1", "story.unacknowledged"),
+        ("S1: 1 commit=0; S2: 1 commit=1; S3: commit=0", "story.commits"),
+        ("S1: 1 2 3 commit=0; S2: 1; S3: 1", "story.restart.forgets"),
         ("1 1 1 1; 1 3; 1 1 1 1 4", "possible.story"),
     ],
 )
@@ -51,7 +89,7 @@ def test_order_of_the_rows_does_not_matter_even_if_the_search_gives_up(
 
 
 def test_run_that_misses_the_grid_is_not_a_witness(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("raftviz.possible.witness.find_plan", lambda _: [])
+    monkeypatch.setattr("raftviz.possible.witness.find_plans", lambda *_: [[]])
     assert analyze("1; 1; 1").run is None
 
 
@@ -69,7 +107,6 @@ def test_stated_commit_index_of_zero_is_reached() -> None:
 @pytest.mark.parametrize(
     ("text", "protocol", "options"),
     [
-        ("1 commit=1; 1; 1", "raft", {}),
         ("31; 31; 31", "raft", {}),
         ("1; 2; 3", "raft", {}),
         ("1; 1; 1", "raft", {"commit_quorum": 3}),

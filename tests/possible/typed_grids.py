@@ -33,6 +33,11 @@ NOTES = (
     " (leader)", " [down]", "(L)", " (old leader)", " (crashed)", "（领导者）", " (term 9, leader)",
     " leader", " down", " (voted S2)",
 )  # fmt: skip
+ROLE_NOTES = {
+    " (leader)": {"leads": True}, "（领导者）": {"leads": True},
+    " [down]": {"is_down": True}, " (crashed)": {"is_down": True},
+}  # fmt: skip
+"""The notes that a Raft row can have, and what they mean."""
 RAFT_NOTES = (" (9)", " t9")
 SEVERAL = ("(term: {})", "term: [{}]", "term={}", "任期 {}")
 
@@ -75,6 +80,10 @@ def type_grid(seed: int) -> Typed:
     elif form == "note":
         note = rng.choice(NOTES + RAFT_NOTES * (protocol == "raft"))
         cells[at] = "1 2" if protocol == "raft" else "4 2 X"
+        if protocol == "raft" and note in (*ROLE_NOTES, " (term 9, leader)"):
+            fields = {"term": "9" if "9" in note else "", "commit": ""}
+            roles = ROLE_NOTES.get(note, {"leads": True})
+            form, rows[at] = "role", Row(rows[at].name, ("1", "2"), fields, **roles)
         (names if rng.random() < 0.7 else cells)[at] += note
     marker = rng.choice(["", "", "", "", "- ", "• ", "{n}. ", "({a}) ", "{n}) ", "  "])
     marker = marker if sign.strip() and (typed, read) in NAMES[:3] else ""

@@ -62,7 +62,7 @@ def generate(seed: int) -> Question:
     is_possible, proofs = case == "possible", []
     if is_possible:
         run = _play(rng, size)
-        story = [election for election, *_ in tell_elections(run.sim).values()]
+        story = list(tell_elections(run.sim).values())
         grid, feedback = _grid(run), _Feedback(Text("possible.verdict.yes"), story, ())
         proofs = [Proof(caption=Text("possible.proof"), setup=run.setup, commands=run.commands)]
     else:

@@ -7,12 +7,20 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import groupby
 
-from raftviz.errors import Error
+from raftviz.errors import ClusterError, Error
 from raftviz.i18n.errors import as_full_sentence, format_hint, format_template
-from raftviz.possible.analysis import MIN_ROWS, Analysis, analyze, analyze_rows, pad_rows
-from raftviz.possible.grid import FIELDS, Row, format_grid, parse_grid
+from raftviz.possible.analysis import (
+    MIN_ROWS,
+    Analysis,
+    analyze,
+    analyze_rows,
+    find_doubts,
+    pad_rows,
+)
+from raftviz.possible.doubts import Guess, guess_grid
+from raftviz.possible.grid import FIELDS, Row, format_grid, parse_grid, parse_rows
+from raftviz.possible.story import tell_story
 from raftviz.possible.witness import MAX_TERM, reason_not_to_search
-from raftviz.practice.story import tell_story
 from raftviz.protocols.quorums import Quorums
 from raftviz.server.content.sandbox import DEFAULT_NODES, MIN_NODES
 from raftviz.server.core.once import RecentCache
@@ -52,8 +60,9 @@ _runs: RecentCache[str, Simulation | None] = RecentCache(
 class GridPage:
     """A grid with its answer.
 
-    `status` is "blank", "invalid", "impossible", "possible", "unrefuted" if no rule is broken but
-    the grid is too large to be sure, or "unchecked" for unsafe quorum sizes.
+    `status` is "blank", "invalid", "doubt" if the reading must be confirmed first, "impossible",
+    "possible", "unrefuted" if no rule is broken but the grid is too large to be sure, or "unchecked"
+    for unsafe quorum sizes.
     `fault` is the node, and the index or column, that the first of the `sentences` is about.
     """
 
@@ -62,9 +71,15 @@ class GridPage:
     status: str = "blank"
     read: list[str] = field(default_factory=list)
     """The rows that the verdict is about, as they were understood."""
+    doubted: Sequence[str] = ()
+    """The names of the rows in doubt."""
+    left_out: Sequence[str] = ()
+    """The lines that are probably not nodes."""
     sentences: list[str] = field(default_factory=list)
     fault: tuple[str, int | str | None] | None = None
     outlook: Outlook | None = None
+    votes: dict[str, list[str]] = field(default_factory=dict)
+    """For each running node that may campaign, the running nodes that would vote for it."""
     quorums: Quorums | None = None
     entries: dict[str, list[str]] = field(default_factory=dict)
     """Descriptions of the entries with each verdict."""
@@ -72,23 +87,39 @@ class GridPage:
     """A run that reaches the state, with one line per term."""
 
 
-def build_page(text: str, protocol: str, options: Mapping[str, object], language: str) -> GridPage:
-    """Parse and analyze the grid in `text`. Invalid input is reported on the page, not raised."""
+def build_page(
+    text: str,
+    protocol: str,
+    options: Mapping[str, object],
+    language: str,
+    *,
+    is_confirmed: bool = False,
+) -> GridPage:
+    """Parse and analyze the grid in `text`. Invalid input is reported on the page, not raised.
+
+    A text that `is_confirmed` has the rows of the form, which are not doubted.
+    """
     size = MIN_NODES if PROTOCOLS[protocol].single_decree else DEFAULT_NODES
     page = GridPage(pad_rows([], protocol, size), text)
     try:
-        rows = parse_grid(text, protocol)
+        rows = (parse_rows if is_confirmed else parse_grid)(text, protocol)
         if not rows:
             return page
         page.rows = pad_rows(rows, protocol)
         page.text = format_grid(page.rows)
-        analysis = analyze_rows(page.rows, protocol, options)
+        analysis = analyze_rows(page.rows, protocol, options, is_confirmed=is_confirmed)
     except Error as error:
+        guess = None if is_confirmed else guess_grid(text, protocol, error)
+        if guess:
+            return _ask_to_confirm(text, protocol, guess, error, language)
         page.status, page.fault = "invalid", (error.where or "", None)
         page.sentences = explain_error(
             error, None if error.where == "logs" else error.where, language
         )
         return page
+    if not is_confirmed and (doubts := find_doubts(rows, analysis, protocol, options)):
+        why = ClusterError(kind="grid.unlike", line=next(r.line for r in rows if r.name in doubts))
+        return _ask_to_confirm(text, protocol, Guess(rows, list(doubts), []), why, language)
     page.read = page.text.splitlines()
     if analysis.simulation is None:
         assert analysis.error is not None
@@ -97,6 +128,7 @@ def build_page(text: str, protocol: str, options: Mapping[str, object], language
         _describe_state(page, analysis, analysis.simulation, language)
         if page.outlook:
             _describe_run(page, analysis, options, language)
+    page.sentences += _describe_leaders(page.rows, analysis, language)
     if analysis.run is not None:
         _runs.get(format_grid(page.rows, ";"), lambda: analysis.run)
     if len(rows) < MIN_ROWS:
@@ -104,10 +136,37 @@ def build_page(text: str, protocol: str, options: Mapping[str, object], language
     return page
 
 
-def find_run(text: str) -> Simulation | None:
+def find_run(text: str, *, is_confirmed: bool = False) -> Simulation | None:
     """Return a copy of the run that reaches the Raft grid in `text`, if one is found."""
-    run = _runs.get(text, lambda: analyze(text).run)
+
+    def search() -> Simulation | None:
+        if is_confirmed:
+            return analyze_rows(parse_rows(text, "raft"), "raft", {}).run
+        return analyze(text).run
+
+    run = _runs.get(text, search)
     return run.fork() if run else None
+
+
+def _ask_to_confirm(text: str, protocol: str, guess: Guess, why: Error, language: str) -> GridPage:
+    """Return a page whose form has the likeliest reading of `text`, and no verdict."""
+    page = GridPage(pad_rows(guess.rows, protocol), text, "doubt")
+    page.doubted, page.left_out = guess.doubted, guess.left_out
+    page.sentences = explain_error(why, None, language)[:1]
+    return page
+
+
+def _describe_leaders(rows: Sequence[Row], analysis: Analysis, language: str) -> Iterator[str]:
+    """Yield a sentence for each leader whose term was assumed, or that a later term has left behind."""
+    terms = {name: state["term"] for name, state in analysis.given.items() if "term" in state}
+    for row in rows:
+        if not row.leads or row.name not in terms:
+            continue
+        if not row.fields["term"]:
+            key = "possible.leader.term" if analysis.possible else "possible.leader.any"
+            yield translate(key, language, node=row.name, number=terms[row.name])
+        if analysis.possible and not row.is_down and terms[row.name] < max(terms.values()):
+            yield translate("possible.leader.stale", language, node=row.name)
 
 
 def explain_error(error: Error, where: str | None, language: str) -> list[str]:
@@ -137,11 +196,15 @@ def _describe_state(
     for warning in page.quorums.warnings:
         page.sentences += explain_error(warning, None, language)
     counter = FIELDS[simulation.protocol][0]
-    if omitted := [row.name for row in page.rows if not row.fields[counter]]:
+    if omitted := [row.name for row in page.rows if not (row.fields[counter] or row.leads)]:
         number = analysis.given[omitted[0]][counter]
         page.sentences.append(translate(f"possible.assumed.{counter}", language, number=number))
     if PROTOCOLS[simulation.protocol].has_outlook:
         page.outlook = simulation.outlook()
+        page.votes = {
+            node: [each for each in voters if each not in analysis.down]
+            for node, voters in page.outlook.votes.items()
+        }
         page.entries = {} if page.quorums.unsafe else _describe_entries(page.outlook, language)
     else:
         page.sentences[:0] = _describe_choice(analysis, simulation, language)
@@ -153,7 +216,9 @@ def _describe_run(
     page: GridPage, analysis: Analysis, options: Mapping[str, object], language: str
 ) -> None:
     if analysis.run is not None:
-        page.story = [line.render(language) for line in tell_story(analysis.run)]
+        with_commits = any(row.fields["commit"] for row in page.rows)
+        story = tell_story(analysis.run, with_commits=with_commits)
+        page.story = [line.render(language) for line in story]
         if not page.story:
             page.sentences.append(translate("possible.how.start", language))
         return

@@ -28,7 +28,8 @@ NODE_BOUNDS: dict[str, Any] = {"fewest": MIN_NODES, "most": MAX_NODES}
 class SandboxConfig(TypedDict, total=False):
     """The configuration of a sandbox. Timing values are milliseconds or ranges of them.
 
-    `logs` is an initial state in the notation of `raftviz.analyze`. It also names the nodes.
+    `logs` is an initial state in the notation of `raftviz.analyze`. It also names the nodes, and
+    has no roles. `rows` takes its place, in the exact notation of the form of *Is this possible?*.
     """
 
     nodes: int
@@ -37,6 +38,7 @@ class SandboxConfig(TypedDict, total=False):
     options: dict[str, object]
     timing: dict[str, object]
     logs: str
+    rows: str
 
 
 _SANDBOX = fields(
@@ -46,6 +48,7 @@ _SANDBOX = fields(
         "seed": integer(0, expected=Part("message.seed")),
         "protocol": of_type("string"),
         "logs": of_type("string"),
+        "rows": of_type("string"),
         "options": any_fields(Part("message.options"), min_fields=0, max_fields=1000),
         "timing": any_fields(Part("message.timing"), min_fields=0, max_fields=1000),
     },
@@ -93,14 +96,16 @@ def _parse_logs(config: SandboxConfig, protocol: str) -> tuple[Analysis, Error |
     unless every note is now understood and the state opens. Raises Error if no reading opens.
     """
     from raftviz.possible.analysis import require_grid_protocol
-    from raftviz.possible.grid import read_grid
+    from raftviz.possible.grid import parse_rows, read_link
 
     require_grid_protocol(protocol)
+    if "rows" in config:
+        return _analyze_logs(parse_rows(config["rows"], protocol), config, protocol), None
     errors: list[Error] = []
     opened: list[tuple[Analysis, Error | None]] = []
     for keep_notes in (False, True):
         try:
-            rows, doubts = read_grid(config["logs"], protocol, keep_notes=keep_notes)
+            rows, doubts, _ = read_link(config["logs"], protocol, keep_notes=keep_notes)
             analysis = _analyze_logs(rows, config, protocol)
         except Error as error:
             errors.append(error)
@@ -118,7 +123,9 @@ def _analyze_logs(grid: Sequence[Row], config: SandboxConfig, protocol: str) -> 
     """Return the analysis of a grid. Raises Error if it is invalid or impossible."""
     from raftviz.possible.analysis import analyze_rows
 
-    analysis = analyze_rows(grid, protocol, config.get("options") or {}, search=False)
+    analysis = analyze_rows(
+        grid, protocol, config.get("options") or {}, search=False, is_confirmed="rows" in config
+    )
     if analysis.error is not None and not analysis.opens_in_sandbox:
         raise analysis.error
     rows = len(analysis.given)
@@ -135,7 +142,8 @@ def start_sandbox(value: Mapping[str, object], limits: Limits) -> RoomStart:
     """
     config = parse_sandbox(value)
     protocol = require_known_protocol(config.get("protocol", DEFAULT_PROTOCOL), "protocol")
-    analysis, warning = _parse_logs(config, protocol) if "logs" in config else (None, None)
+    has_grid = "logs" in config or "rows" in config
+    analysis, warning = _parse_logs(config, protocol) if has_grid else (None, None)
     given = analysis.given if analysis else None
     simulation = Simulation(
         nodes=list(given) if given else config.get("nodes", DEFAULT_NODES),
@@ -149,6 +157,8 @@ def start_sandbox(value: Mapping[str, object], limits: Limits) -> RoomStart:
     )
     if analysis:
         simulation.start_error = analysis.error
+        for node in analysis.down:
+            simulation.do({"crash": node})
     title = sandbox_title(len(simulation.node_ids), protocol, "en")
     session = describe_session("sandbox", title, simulation)
     start = RoomStart(session, Branch("main", "Main", simulation))

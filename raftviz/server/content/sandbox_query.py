@@ -17,7 +17,7 @@ BOOLEANS = {"true": True, "1": True, "yes": True, "false": False, "0": False, "n
 
 _NUMBERS = ("nodes", "seed", "step", "event")
 _OPTIONS = {name: spec for each in PROTOCOLS.values() for name, spec in each.option_specs.items()}
-_NAMES = ("nodes", "seed", "protocol", "logs", *DEFAULT_TIMING, *_OPTIONS)
+_NAMES = ("nodes", "seed", "protocol", "logs", "rows", *DEFAULT_TIMING, *_OPTIONS)
 
 #: Options whose values are combined when the parameter is repeated. For others, the first counts.
 _REPEATABLE = (*cluster_options.NODE_LISTS, cluster_options.TIMEOUTS, cluster_options.RULES)
@@ -29,7 +29,7 @@ def parse_sandbox_query(query: Mapping[str, Sequence[str]]) -> SandboxConfig:
 
     For example: `?nodes=5&seed=7&latency=10-20&pre_vote=1&learners=node4,node5`.
 
-    `nodes` and `seed` are integers, `protocol` and `logs` are text, and timing values are
+    `nodes` and `seed` are integers, `protocol`, `logs` and `rows` are text, and timing values are
     milliseconds or ranges. `lang`, `compare`, `play` and `edit` are page settings and are ignored.
     Every other parameter is a protocol option; `bugs` is comma-separated.
 
@@ -50,6 +50,8 @@ def parse_sandbox_query(query: Mapping[str, Sequence[str]]) -> SandboxConfig:
             sandbox_config["protocol"] = match_name(value, PROTOCOLS)
         elif name == "logs":
             sandbox_config["logs"] = value
+        elif name == "rows":
+            sandbox_config["rows"] = value
         elif name in DEFAULT_TIMING:
             sandbox_config.setdefault("timing", {})[name] = _parse_range(name, value)
         else:

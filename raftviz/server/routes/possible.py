@@ -32,13 +32,18 @@ def blueprint() -> flask.Blueprint:
         protocol = match_name(query.get("protocol") or DEFAULT_PROTOCOL, grid.FIELDS)
         require_grid_protocol(protocol)
         options = {name: query[name] for name in OPTIONS[protocol] if query.get(name, "").strip()}
-        found = build_page(query.get("logs", ""), protocol, options, locale.request_language())
-        logs = grid.format_grid(found.rows, ";")
-        sandbox = {"protocol": protocol, "logs": logs, **options, "play": "no"}
+        is_confirmed, language = "rows" in query, locale.request_language()
+        text = query.get("rows", query.get("logs", ""))
+        found = build_page(text, protocol, options, language, is_confirmed=is_confirmed)
+        # A sandbox reads `logs` as its first version did, without roles.
+        needs_rows = is_confirmed or any(row.leads or row.is_down for row in found.rows)
+        state = {"rows" if needs_rows else "logs": grid.format_grid(found.rows, ";")}
+        sandbox = {"protocol": protocol, **state, **options, "play": "no"}
         return flask.render_template(
             engine_template("possible.html"),
             title=locale.translate("possible.title"),
             page=found,
+            confirms=is_confirmed or found.status == "doubt",
             protocol=protocol,
             has_entries=not PROTOCOLS[protocol].single_decree,
             is_default=protocol == DEFAULT_PROTOCOL,
@@ -46,7 +51,7 @@ def blueprint() -> flask.Blueprint:
             options={name: options.get(name, "") for name in OPTIONS[protocol]},
             examples=EXAMPLES[protocol],
             sandbox_query=urlencode(sandbox, safe=":;,"),
-            run_query=urlencode({"logs": logs}),
+            run_query=urlencode(state),
             limits={
                 "fewest": MIN_NODES,
                 "most": MAX_NODES,
@@ -58,7 +63,8 @@ def blueprint() -> flask.Blueprint:
 
     @routes.get("/api/possible/run.json")
     def run() -> flask.Response:
-        witness = find_run(flask.request.args.get("logs", ""))
+        query = flask.request.args
+        witness = find_run(query.get("rows", query.get("logs", "")), is_confirmed="rows" in query)
         if witness is None:
             flask.abort(404)
         start = len(Simulation(witness.node_ids).event_log)  # These events set up the cluster.

@@ -86,7 +86,7 @@ async function load() {
     hide(find('#offline'), false);
   } else {
     show(content);
-    document.getElementById('answer')?.focus();
+    document.getElementById('verdict')?.focus();
   }
   // The old form saves its edits in the URL when it loses the focus.
   history.replaceState(null, '', href);

@@ -9,7 +9,10 @@ import { fetchWhenIdle } from '../lib/idle.js';
 const SEPARATORS = /[\s,;:=|│，、；：]+/;
 
 /** @param {Element} element */
-const inputsOf = (element) => [...element.querySelectorAll('input')];
+const inputsOf = (element) => [...element.querySelectorAll('input')].filter(({ type }) => type === 'text');
+
+/** Returns a row's checkboxes. @param {Element} element */
+const rolesOf = (element) => [...element.querySelectorAll('input')].filter(({ type }) => type === 'checkbox');
 
 /** @param {HTMLInputElement} input */
 const rowOf = (input) => /** @type {HTMLTableRowElement} */ (input.closest('tr'));
@@ -23,7 +26,12 @@ function formatRow(row) {
   const log = cells.filter(({ dataset }) => !dataset.field).map(({ value }) => value || '_');
   while (log.at(-1) === '_') log.pop();
   const named = cells.filter(({ dataset, value }) => dataset.field && value);
-  return [`${name.value}:`, ...log, ...named.map(({ dataset, value }) => `${dataset.field}=${value}`)].join(' ');
+  const boxes = rolesOf(row);
+  const roles = boxes.flatMap(({ checked, dataset }) => (checked && dataset.role) || []);
+  // The name alone would make it a leader.
+  if (/^leader$/i.test(name.value) && boxes[0]?.checked === false) roles.unshift('follower');
+  const note = roles.length > 0 ? ` (${roles.join(', ')})` : '';
+  return [`${name.value}${note}:`, ...log, ...named.map(({ dataset, value }) => `${dataset.field}=${value}`)].join(' ');
 }
 
 /**
@@ -34,6 +42,7 @@ function formatRow(row) {
 function emptyCopy(element) {
   const copy = /** @type {T} */ (element.cloneNode(true));
   for (const input of inputsOf(copy)) input.value = '';
+  for (const box of rolesOf(copy)) box.checked = false;
   return copy;
 }
 
@@ -65,13 +74,19 @@ export function setUpGrid(loadAnswer) {
   const addButton = /** @type {HTMLButtonElement} */ (document.getElementById('add-node'));
   const removeButton = /** @type {HTMLButtonElement} */ (document.getElementById('remove-node'));
   const body = table.tBodies[0];
+  /** Returns the nodes' rows. A row in doubt is followed by one with its original text. */
+  const nodeRows = () => [...body.rows].filter((row) => !('doubt' in row.dataset));
+  /** Whether the user has been asked to confirm the grid, and has not edited or pasted text since. */
+  let confirms = 'confirms' in form.dataset;
+  let wasEdited = false;
 
   /** Returns the URL of the form's current contents. */
   function formUrl() {
     const query = new URLSearchParams();
     for (const [name, value] of new FormData(form)) {
       const text = String(value);
-      if (text) query.set(name, text.includes(';') ? text : text.replace(/\r?\n/g, ';'));
+      if (name === 'logs' && confirms) query.set('rows', nodeRows().map(formatRow).join(';'));
+      else if (text) query.set(name, text.includes(';') ? text : text.replace(/\r?\n/g, ';'));
     }
     return `${location.pathname}?${String(query).replace(/%3A|%3B|%2C/g, decodeURIComponent)}`;
   }
@@ -79,10 +94,10 @@ export function setUpGrid(loadAnswer) {
   /** Names each cell for screen readers, and disables the buttons that would exceed a limit. */
   function updateControls() {
     const headers = [...table.rows[0].cells];
-    for (const row of body.rows) {
+    for (const row of nodeRows()) {
       const [name, ...cells] = inputsOf(row);
-      cells.forEach((cell, position) => {
-        const pattern = body.dataset[cell.dataset.field ? 'label' : 'entryLabel'] ?? '';
+      [...cells, ...rolesOf(row)].forEach((cell, position) => {
+        const pattern = body.dataset[cell.closest('[data-entry]') ? 'entryLabel' : 'label'] ?? '';
         const column = headers[position + 1].textContent ?? '';
         cell.setAttribute(
           'aria-label',
@@ -90,13 +105,15 @@ export function setUpGrid(loadAnswer) {
         );
       });
     }
-    addButton.disabled = body.rows.length >= Number(form.dataset.most);
-    removeButton.disabled = body.rows.length <= Number(form.dataset.fewest);
+    addButton.disabled = nodeRows().length >= Number(form.dataset.most);
+    removeButton.disabled = nodeRows().length <= Number(form.dataset.fewest);
   }
 
   /** Removes the answer, which no longer applies to the form. */
   function clearAnswer() {
-    document.getElementById('answer')?.remove();
+    wasEdited = true;
+    // Removing a request to confirm would move the grid under the pointer.
+    document.querySelector('.possible-answer')?.remove();
     for (const input of inputsOf(table)) {
       for (const name of ['data-term', 'data-verdict', 'aria-invalid']) input.removeAttribute(name);
     }
@@ -105,7 +122,8 @@ export function setUpGrid(loadAnswer) {
   function onGridChanged() {
     clearAnswer();
     updateControls();
-    textField.value = [...body.rows].map(formatRow).join('\n');
+    textField.value = nodeRows().map(formatRow).join('\n');
+    confirms = 'confirms' in form.dataset;
     textField.setCustomValidity('');
   }
 
@@ -113,7 +131,7 @@ export function setUpGrid(loadAnswer) {
   function growAfter(input) {
     const cells = entryCells(rowOf(input));
     if (!cells.at(-1)?.contains(input) || cells.length >= Number(form.dataset.entries)) return;
-    for (const row of table.rows) {
+    for (const row of [table.rows[0], ...nodeRows()]) {
       const last = entryCells(row)[cells.length - 1];
       const added = emptyCopy(last);
       if (row === table.rows[0]) added.textContent = String(cells.length + 1);
@@ -135,7 +153,7 @@ export function setUpGrid(loadAnswer) {
 
   /** Checks the form, by loading its URL. */
   function check() {
-    const isTooLong = textField.value.length > Number(textField.dataset.most);
+    const isTooLong = !confirms && textField.value.length > Number(textField.dataset.most);
     textField.setCustomValidity(isTooLong ? (textField.dataset.tooLong ?? '') : '');
     if (!isTooLong) return void loadAnswer(formUrl());
     textField.closest('details')?.setAttribute('open', '');
@@ -143,7 +161,8 @@ export function setUpGrid(loadAnswer) {
   }
 
   table.addEventListener('input', (event) => {
-    if (!(/** @type {InputEvent} */ (event).isComposing)) spread(/** @type {HTMLInputElement} */ (event.target));
+    const input = /** @type {HTMLInputElement} */ (event.target);
+    if (input.type === 'text' && !(/** @type {InputEvent} */ (event).isComposing)) spread(input);
     onGridChanged();
   });
 
@@ -155,28 +174,31 @@ export function setUpGrid(loadAnswer) {
     const target = rowOf(/** @type {HTMLInputElement} */ (event.target));
     const hasName = /^\W*[a-z]|^[^\s,]*[:：]/i.test(pasted);
     const line = hasName ? pasted : `${inputsOf(target)[0].value}: ${pasted.trim()}`;
-    const lines = [...body.rows].map((row) => (row === target ? line : formatRow(row)));
+    const lines = nodeRows().map((row) => (row === target ? line : formatRow(row)));
     textField.value = /[\n\r;；]./s.test(pasted) ? pasted : lines.join('\n');
+    confirms = false;
     check();
   });
 
   table.addEventListener('keydown', (event) => {
     if (event.isComposing || event.shiftKey || event.altKey || event.ctrlKey || event.metaKey) return;
     const input = /** @type {HTMLInputElement} */ (event.target);
+    if (input.type !== 'text') return;
     const row = rowOf(input);
+    const [above, below] = [-1, 1].map((offset) => nodeRows()[nodeRows().indexOf(row) + offset]);
     const cells = inputsOf(row);
     const column = cells.indexOf(input);
-    /** @param {Element|null} other */
+    /** @param {Element|undefined} other */
     const cellIn = (other) => (other ? inputsOf(other)[column] : undefined);
     /** @type {Record<string, HTMLInputElement|undefined>} */
     const moves = {
-      ArrowUp: cellIn(row.previousElementSibling),
-      ArrowDown: cellIn(row.nextElementSibling),
+      ArrowUp: cellIn(above),
+      ArrowDown: cellIn(below),
       ArrowLeft: input.selectionStart === 0 ? cells[column - 1] : undefined,
       ArrowRight: input.selectionEnd === input.value.length ? cells[column + 1] : undefined,
       Backspace: input.value === '' && column > 1 ? cells[column - 1] : undefined,
       ' ': cells[column + 1],
-      Enter: row.nextElementSibling ? inputsOf(row.nextElementSibling)[1] : undefined,
+      Enter: below ? inputsOf(below)[1] : undefined,
     };
     if (!moves[event.key]) return;
     event.preventDefault();
@@ -184,7 +206,7 @@ export function setUpGrid(loadAnswer) {
   });
 
   addButton.addEventListener('click', () => {
-    const names = [...body.rows].map((row) => inputsOf(row)[0].value);
+    const names = nodeRows().map((row) => inputsOf(row)[0].value);
     const row = emptyCopy(body.rows[0]);
     let number = names.length + 1;
     while (names.includes(`S${number}`)) number += 1;
@@ -194,11 +216,26 @@ export function setUpGrid(loadAnswer) {
     if (addButton.disabled) removeButton.focus();
   });
 
-  removeButton.addEventListener('click', () => {
-    body.lastElementChild?.remove();
+  /** Removes a node's row, with its original text. @param {Element|null|undefined} row */
+  function removeRow(row) {
+    if (row?.nextElementSibling?.matches('[data-doubt]')) row.nextElementSibling.remove();
+    row?.remove();
     onGridChanged();
+  }
+
+  removeButton.addEventListener('click', () => {
+    removeRow(nodeRows().at(-1));
     if (removeButton.disabled) addButton.focus();
   });
+
+  for (const button of body.querySelectorAll('[data-doubt] button')) {
+    button.addEventListener('click', () => {
+      if (nodeRows().length > 1) removeRow(button.closest('tr')?.previousElementSibling);
+      /** @type {HTMLElement} */ (form.querySelector('[type=submit]')).focus();
+    });
+  }
+
+  textField.addEventListener('input', () => (confirms = false));
 
   form.addEventListener('input', () => {
     clearAnswer();
@@ -207,7 +244,7 @@ export function setUpGrid(loadAnswer) {
 
   // Edits survive a reload even before they are checked.
   form.addEventListener('focusout', () => {
-    const isEdited = !document.getElementById('answer') && textField.value;
+    const isEdited = wasEdited && !document.querySelector('.possible-answer') && textField.value;
     if (isEdited && textField.value.length <= Number(textField.dataset.most)) history.replaceState(null, '', formUrl());
   });
 

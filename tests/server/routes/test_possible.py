@@ -108,8 +108,6 @@ def test_button_opens_the_run_that_the_story_tells(client: FlaskClient, logs: st
 @pytest.mark.parametrize(
     ("query", "key"),
     [
-        ({"logs": "1 commit=1;1;1"}, "possible.how.proved"),
-        ({"logs": "1 commit=1;1;1"}, "possible.how.commit"),
         ({"logs": "1 40;1;1"}, "possible.how.term"),
         ({"logs": "1;1;1", "election_quorum": "3"}, "possible.how.options"),
         ({"logs": "1;1;2 2;2 3"}, "possible.how.unknown"),
@@ -125,6 +123,11 @@ def test_answer_without_a_run_has_no_button(
     assert translate(key, "en", most=30) in text
     assert (translate("possible.how.unknown", "en") in text) == (query["logs"] == "1;1;2 2;2 3")
     assert translate("possible.watch", "en") not in text
+
+
+def test_small_grid_is_proved_possible_even_without_a_run(client: FlaskClient) -> None:
+    with mock.patch("raftviz.possible.analysis.find_witness", return_value=None):
+        assert translate("possible.how.proved", "en") in answer(client, logs="1 commit=1;1;1")
 
 
 @pytest.mark.parametrize(("logs", "status"), [("1;2;3", 404), ("", 400), ("1 x", 400)])

@@ -1,0 +1,103 @@
+"""The likeliest reading of a grid that cannot be read with confidence, for a student to correct."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from dataclasses import replace
+from typing import NamedTuple
+
+from raftviz.errors import ClusterError, Error
+from raftviz.possible.analysis import MAX_VALUE_CHARACTERS
+from raftviz.possible.grid import Row, read_grid
+from raftviz.possible.grid_layout import ROLE, roles_in
+
+MAX_NAME = 20
+
+_LIMITS = (
+    "grid.long",
+    "grid.entries",
+    "grid.value",
+    "grid.empty",
+    "nodes.count",
+    "grid.leader.terms",
+)
+_NOT_ROWS = ("grid.title.raft", "grid.title.paxos", "grid.zero_header", "grid.total")
+_NAME = re.compile(r"[A-Za-z][A-Za-z0-9_-]*")
+
+
+class Guess(NamedTuple):
+    """Rows that fit the form."""
+
+    rows: list[Row]
+    doubted: list[str]
+    """The names of the rows to check."""
+    left_out: list[str]
+    """The lines that are probably not nodes, quoted."""
+
+
+def guess_grid(text: str, protocol: str, error: Error) -> Guess | None:
+    """Return the likeliest reading of a text that was rejected with `error`.
+
+    Return None if the text is over a limit, has no rows, or is not what the error is about.
+    """
+    if not isinstance(error, ClusterError) or error.kind in _LIMITS:
+        return None
+    if error.kind == "grid.number" and error.params["value"].strip("'").isdecimal():
+        return None  # It is a number, but too large.
+    left_out: list[str] = []
+    try:
+        while True:
+            grid = read_grid(text, protocol, left_out=left_out)
+            titles = [e.params["line"] for e in (*grid.errors, *grid.doubts) if e.kind in _NOT_ROWS]
+            if not titles:
+                break
+            # One at a time: the next line may be a header, or look different without this one.
+            left_out.append(titles[0])
+    except ClusterError:
+        return None
+    lines = {each.params.get("line") for each in (*grid.errors, *grid.doubts, error)}
+    rows, doubted = [], []
+    for number, row in enumerate(grid.rows, 1):
+        fitted = _fit(row, number, [each.name for each in rows], protocol)
+        if fitted != row or row.line in lines or row.name == error.where:
+            fitted = _with_roles(fitted, protocol, [each.name for each in (*rows, *grid.rows)])
+            doubted.append(fitted.name)
+        rows.append(fitted)
+    left_out += sorted(lines - {None, *left_out, *(row.line for row in rows)})
+    return Guess(rows, doubted, left_out) if rows and (doubted or left_out) else None
+
+
+def _fit(row: Row, number: int, taken: Iterable[str], protocol: str) -> Row:
+    """Return a row with a valid and unique name, and only numbers where numbers belong."""
+    name = "".join(_NAME.findall(row.name))[:MAX_NAME] or f"S{number}"
+    while name in taken:
+        name = f"{name[: MAX_NAME - 2]}-{number}"
+        number += 1
+    log = [_leading_number(cell) for cell in row.log if not cell or _leading_number(cell)]
+    fields = {
+        # A ballot such as 3.1 keeps its order as 31.
+        field: cell[:MAX_VALUE_CHARACTERS]
+        if field == "value"
+        else _leading_number(cell.replace(".", "") if protocol == "paxos" else cell)
+        for field, cell in row.fields.items()
+    }
+    return replace(row, name=name, log=tuple(log), fields=fields)
+
+
+def _leading_number(cell: str) -> str:
+    found = re.match(r"[0-9]+", cell)
+    return found[0] if found else ""
+
+
+def _with_roles(row: Row, protocol: str, taken: Iterable[str]) -> Row:
+    """Return a row with the roles that its text names anywhere, as in "S1 down: 1 1"."""
+    if protocol != "raft":
+        return row
+    roles, name = roles_in(row.line), row.name
+    for word in ROLE.findall(row.line):
+        shorter = name.removeprefix(word).removesuffix(word)
+        name = shorter if _NAME.fullmatch(shorter) and shorter not in taken else name
+    return replace(
+        row, name=name, leads=row.leads or "leader" in roles, is_down=row.is_down or "down" in roles
+    )

@@ -1,0 +1,134 @@
+"""Layouts that are read directly, and text whose likeliest reading a student must confirm."""
+
+from __future__ import annotations
+
+import pytest
+
+from raftviz import analyze
+from raftviz.errors import ClusterError
+from raftviz.possible.grid import format_grid, parse_grid, parse_rows
+from raftviz.server.content.possible import build_page
+from tests.errors import is_error
+from tests.possible.typed_grids import type_grid
+from tests.tables import for_each
+
+GRID = "S1: 1 2 commit=2\nS2: 1 2\nS3: 1"
+
+
+def page_of(text, protocol="raft", **settings):
+    return build_page(text, protocol, {}, "en", **settings)
+
+
+@for_each(
+    ("text", "meant"),
+    [
+        ("Server A:\n[1] [3]\nServer B:\n[1]\nServer C:", "ServerA: 1 3;ServerB: 1;ServerC:"),
+        ("S1\n1 1\nS2 (leader):\n1\nS3\n1", "S1: 1 1;S2 (leader): 1;S3: 1"),
+        ("S1:;1 1;S3: 1", "S1:;S2: 1 1;S3: 1"),
+        ("Logs:\n1 1\n", "S1: 1 1"),
+        ("- 1 1 3\n- 1 1\n-", "S1: 1 1 3;S2: 1 1;S3:"),
+        ("- 1; 1; 1", "S1: _ 1;S2: 1;S3: 1"),
+        ("S1: [1][2]   S2 (down): [1], S3: [1]", "S1: 1 2;S2 (down): 1;S3: 1"),
+        ("Leader: 1 2  F1: 1  F2: 1 term: 2", "Leader (leader): 1 2;F1: 1;F2: 1 term=2"),
+        ("Ann: 1 commit index: 1  Bob: 1", "Ann: 1 commit=1;Bob: 1"),
+        ("S1: 1 2 <-- lacks entry 3; slow\nS2: 1 ← far behind (t9)", "S1: 1 2;S2: 1"),
+        ("S1: 1 2 <- ahead;S2: 1 <- term 3", "S1: 1 2;S2: 1 term=3"),
+        ("S1 (Follower, term 2): 1;S2: 1 [candidate]", "S1: 1 term=2;S2: 1"),
+    ],
+)
+def test_layout_is_read_directly(text, meant):
+    assert format_grid(parse_grid(text, "raft"), ";") == meant
+
+
+@for_each(
+    ("text", "meant"),
+    [
+        ("A:\n4 2 X\nB:\npromised=4", "A: promised=4 accepted=2 value=X;B: promised=4"),
+        ("- 4 2 X\n- 4", "S1: promised=4 accepted=2 value=X;S2: promised=4"),
+        ("- 2 X\n- 2 X", "S1: accepted=2 value=X;S2: accepted=2 value=X"),
+        ("A: 4 2 X <- chosen?  B: 4", "A: promised=4 accepted=2 value=X;B: promised=4"),
+    ],
+)
+def test_layout_of_acceptors_is_read_directly(text, meant):
+    assert format_grid(parse_grid(text, "paxos"), ";") == meant
+
+
+def test_ignored_words_are_listed():
+    page = page_of("S1 (follower): 1 <-- slow link\nS2: 1\nS3: 1")
+    assert [row.ignored for row in page.rows] == [("follower", "slow link"), (), ()]
+
+
+@for_each(
+    ("text", "reading", "doubted", "left_out"),
+    [
+        ("Figure 8\nS1: 1 2\nS2: 1\nS3: 1", "S1: 1 2;S2: 1;S3: 1", [], 1),
+        ("0 1 2\n1 1 3\n1 1\n1", "S1: 1 1 3;S2: 1 1;S3: 1", [], 1),
+        ("A,1,1,2\nB,1,1,2\nC,1,1\nTotal,4,4,5", "A: 1 1 2;B: 1 1 2;C: 1 1", [], 1),
+        ("A,1,1\nB,1,1\nC,1\nAll,3,2", "A: 1 1;B: 1 1;C: 1", [], 1),
+        ("S1 down: 1\nS2: 1\nS3: 1", "S1 (down): 1;S2: 1;S3: 1", ["S1"], 0),
+        ("S1: 1 2a x\nS2: 1\nS3: 1 (slow)", "S1: 1 2;S2: 1;S3: 1", ["S1", "S3"], 0),
+        ("S1: 1 2 votes: 2\nS2: 1\nS3: 1", None, ["S1"], 0),
+        ("A: 1\nA: 1\nB: 1", "A: 1;A-2: 1;B: 1", ["A-2"], 0),
+        (f"Option A:\n{GRID}", "OptionA:;S1: 1 2 commit=2;S2: 1 2;S3: 1", ["OptionA"], 0),
+    ],
+)
+def test_doubt_fills_the_form_without_a_verdict(text, reading, doubted, left_out):
+    page = page_of(text)
+    assert (page.status, page.text, page.read, page.outlook) == ("doubt", text, [], None)
+    assert reading in (None, format_grid(page.rows, ";"))
+    assert (page.doubted, len(page.left_out)) == (doubted, left_out)
+    assert page_of(format_grid(page.rows), is_confirmed=True).status in ("possible", "impossible")
+
+
+def test_paxos_rows_are_doubted_and_confirmed_too():
+    page = page_of("A: 4.1 2.1 X\nB: 41 21 x\nC: 41", "paxos")
+    assert (page.status, page.doubted, page.rows[0].fields["accepted"]) == ("doubt", ["A"], "21")
+    assert page_of(format_grid(page.rows), "paxos").status == "doubt"  # Is x the same as X?
+    assert page_of(format_grid(page.rows), "paxos", is_confirmed=True).status == "impossible"
+
+
+@for_each("text", ["1;" * 10, "S1:" + " 1" * 31, "x" * 4001, "S1: 1234567"])
+def test_text_over_a_limit_stays_an_error(text):
+    assert page_of(text).status == page_of(text, is_confirmed=True).status == "invalid"
+
+
+def test_invalid_option_stays_an_error():
+    assert build_page(GRID, "raft", {"learners": "S9"}, "en").status == "invalid"
+
+
+def test_no_typed_grid_ends_at_an_error_and_the_form_reads_back():
+    for seed in range(60):
+        typed = type_grid(seed)
+        page = page_of(typed.text, typed.protocol)
+        assert page.status != "invalid", typed.text
+        assert (page.status == "doubt") >= (typed.read is None), typed.text
+        assert parse_rows(format_grid(page.rows), typed.protocol) == page.rows
+
+
+@for_each(
+    ("text", "kind"),
+    [("0 1 2;1 1;1;1", "zero_header"), ("S1,1,1,2\nS2,1,1,2\nS3,1,1\nTotal,4,4,5", "total")],
+)
+def test_analyze_rejects_a_header_from_zero_and_totals(text, kind):
+    with pytest.raises(ClusterError, check=is_error(f"grid.{kind}")):
+        analyze(text)
+
+
+def test_analyze_keeps_the_verdict_but_warns_of_a_row_that_alone_makes_it_impossible():
+    with pytest.warns(UserWarning, match="Option A"):
+        found = analyze(f"Option A:\n{GRID}")
+    assert (found.verdict, found.doubts) == ("impossible", ("OptionA",))
+
+
+@pytest.mark.filterwarnings("error")
+@for_each(
+    "text",
+    [
+        f"S4:\n{GRID}",  # It is named like the others.
+        "Option A:\nS1: 1\nS2: 1\nS3: 1",  # The grid is possible with it.
+        "Option A:\nS1: 1 3 2\nS2: 1\nS3: 1",  # It is impossible without it too.
+        "Option A: 2 1\nS1: 1\nS2: 1\nS3: 1\nS4: 1",  # The others are an even number.
+    ],
+)
+def test_other_rows_are_not_doubted(text):
+    assert analyze(text).doubts == ()
