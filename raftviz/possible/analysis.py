@@ -174,7 +174,8 @@ def analyze_rows(
     down = tuple(row.name for row in rows if row.is_down)
     if error := next(filter(None, map(_check_row, rows)), None):
         return Analysis(typed, error, None, down=down)
-    passed, failed = [], []
+    passed: list[Analysis] = []
+    failed = []
     for given, is_extra in complete(typed, _COUNTER[protocol]):
         if is_extra and not passed:
             continue

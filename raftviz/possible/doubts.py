@@ -56,15 +56,16 @@ def guess_grid(text: str, protocol: str, error: Error) -> Guess | None:
             left_out.append(titles[0])
     except ClusterError:
         return None
-    lines = {each.params.get("line") for each in (*grid.errors, *grid.doubts, error)}
-    rows, doubted = [], []
+    lines = {each.params.get("line", "") for each in (*grid.errors, *grid.doubts, error)}
+    rows: list[Row] = []
+    doubted = []
     for number, row in enumerate(grid.rows, 1):
         fitted = _fit(row, number, [each.name for each in rows], protocol)
         if fitted != row or row.line in lines or row.name == error.where:
             fitted = _with_roles(fitted, protocol, [each.name for each in (*rows, *grid.rows)])
             doubted.append(fitted.name)
         rows.append(fitted)
-    left_out += sorted(lines - {None, *left_out, *(row.line for row in rows)})
+    left_out += sorted(lines - {"", *left_out, *(row.line for row in rows)})
     return Guess(rows, doubted, left_out) if rows and (doubted or left_out) else None
 
 

@@ -56,12 +56,12 @@ def roles_in(text: str) -> frozenset[str]:
 
 def _split_rows(line: str) -> list[str]:
     """Split a line before each name, if the names are alike. "S1: 1 votes: 2" is one row."""
-    first, *rest = [each for each in _ROW_START.finditer(line) if each[1]] or [None]
-    if first is None or line[: first.start()].strip(" -*•"):
+    found = [each for each in _ROW_START.finditer(line) if each[1]]
+    if not found or line[: found[0].start()].strip(" -*•"):
         return [line]
-    names = [each for each in (first, *rest) if not roles_in(each[1])]
+    names = [each for each in found if not roles_in(each[1])]
     shape = name_shape(names[0][1]) if names else ""
-    starts = [each.start() for each in rest if each in names and name_shape(each[1]) == shape]
+    starts = [each.start() for each in found[1:] if each in names and name_shape(each[1]) == shape]
     return (
         [line[a:b].rstrip(" ,|\t") for a, b in zip((0, *starts), (*starts, None), strict=True)]
         if starts

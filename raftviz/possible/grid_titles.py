@@ -77,14 +77,15 @@ def is_zero_header(line: str) -> bool:
 
 def is_total(name: str, log: Sequence[str], others: Mapping[str, Sequence[str]]) -> bool:
     """Return whether a last row holds totals, by two of three signs: name, sums and cluster size."""
-    if len(others) < 2 or not log or not is_unlike(name, list(others)):
+    says_so = name.lower() in ("total", "totals")
+    if len(others) < 2 or not log or not (says_so or is_unlike(name, list(others))):
         return False
     columns = zip_longest(*others.values(), fillvalue="")
     sums = [
         str(sum(int(cell) for cell in column if re.fullmatch("[0-9]{1,6}", cell)))
         for column in columns
     ]
-    signs = (name.lower() in ("total", "totals"), sums == list(log), len(others) % 2 == 1)
+    signs = (says_so, sums == list(log), len(others) % 2 == 1)
     return sum(signs) >= 2
 
 

@@ -107,7 +107,7 @@ def test_no_typed_grid_ends_at_an_error_and_the_form_reads_back():
 
 @for_each(
     ("text", "kind"),
-    [("0 1 2;1 1;1;1", "zero_header"), ("S1,1,1,2\nS2,1,1,2\nS3,1,1\nTotal,4,4,5", "total")],
+    [("0 1 2;1 1;1;1", "zero_header"), ("Ann,1,1,2\nBob,1,1,2\nCy,1,1\nTotal,4,4,5", "total")],
 )
 def test_analyze_rejects_a_header_from_zero_and_totals(text, kind):
     with pytest.raises(ClusterError, check=is_error(f"grid.{kind}")):

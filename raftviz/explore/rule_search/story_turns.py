@@ -116,8 +116,10 @@ class Turns:
                 self._turn(node, event).commits.append(format_write(data["entry"]))
             case ev.INDEX_CHANGED if data["what"] == "matchIndex":
                 self._matches[node][data["peer"]] = data["to"]
-            case ev.RULE_USED if isinstance(event.payload, context.Decision):
-                self._size = event.payload.inputs["nodes"]
+            case ev.RULE_USED:
+                payload: object = event.payload
+                if isinstance(payload, context.Decision):
+                    self._size = payload.inputs["nodes"]
             case ev.CRASHED:
                 self._open(event, sentence("story.crashes"))
             case ev.RESTARTED:
