@@ -14,14 +14,6 @@ from raftviz.possible.grid_layout import ROLE, roles_in
 
 MAX_NAME = 20
 
-_LIMITS = (
-    "grid.long",
-    "grid.entries",
-    "grid.value",
-    "grid.empty",
-    "nodes.count",
-    "grid.leader.terms",
-)
 _NOT_ROWS = ("grid.title.raft", "grid.title.paxos", "grid.zero_header", "grid.total")
 _NAME = re.compile(r"[A-Za-z][A-Za-z0-9_-]*")
 
@@ -41,10 +33,8 @@ def guess_grid(text: str, protocol: str, error: Error) -> Guess | None:
 
     Return None if the text is over a limit, has no rows, or is not what the error is about.
     """
-    if not isinstance(error, ClusterError) or error.kind in _LIMITS:
+    if not isinstance(error, ClusterError) or _is_cell_too_long(error):
         return None
-    if error.kind == "grid.number" and error.params["value"].strip("'").isdecimal():
-        return None  # It is a number, but too large.
     left_out: list[str] = []
     try:
         while True:
@@ -54,7 +44,7 @@ def guess_grid(text: str, protocol: str, error: Error) -> Guess | None:
                 break
             # One at a time: the next line may be a header, or look different without this one.
             left_out.append(titles[0])
-    except ClusterError:
+    except ClusterError:  # The text is too large.
         return None
     lines = {each.params.get("line", "") for each in (*grid.errors, *grid.doubts, error)}
     rows: list[Row] = []
@@ -67,6 +57,12 @@ def guess_grid(text: str, protocol: str, error: Error) -> Guess | None:
         rows.append(fitted)
     left_out += sorted(lines - {"", *left_out, *(row.line for row in rows)})
     return Guess(rows, doubted, left_out) if rows and (doubted or left_out) else None
+
+
+def _is_cell_too_long(error: ClusterError) -> bool:
+    if error.kind == "grid.number":
+        return str(error.params["value"]).strip("'").isdecimal()
+    return error.kind == "grid.value"
 
 
 def _fit(row: Row, number: int, taken: Iterable[str], protocol: str) -> Row:

@@ -92,6 +92,14 @@ def test_text_over_a_limit_stays_an_error(text):
     assert page_of(text).status == page_of(text, is_confirmed=True).status == "invalid"
 
 
+def test_value_over_the_limit_stays_an_error():
+    assert page_of(f"A: 4 2 {'x' * 21}", "paxos").status == "invalid"
+
+
+def test_mistake_in_the_form_is_an_error_and_not_another_doubt():
+    assert page_of("S1: 1 2a", is_confirmed=True).status == "invalid"
+
+
 def test_invalid_option_stays_an_error():
     assert build_page(GRID, "raft", {"learners": "S9"}, "en").status == "invalid"
 
