@@ -29,6 +29,7 @@ PARTS: dict[str, Callable[[Pair], Iterator[Result]]] = {
     "explore": processes.explore,
     "stages": lab.lab_test,
     "session": rooms.saved_session,
+    "rewind": rooms.rewind,
     "website": website.first_command,
 }
 

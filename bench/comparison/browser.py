@@ -39,7 +39,12 @@ READER = """
     if (!nextButton()) await painted(nextButton);
     nextButton().click();
     const next = await painted(() => visible('.lesson-count', /Step 2 /));
-    return { drawn, next, drawnAt: (performance.timeOrigin + drawn) / 1000 };
+    // The page names the scripts that it cannot work without, and fetches the others when it is idle.
+    const needed = new Set(
+      [...document.querySelectorAll('script[src], link[rel=modulepreload]')].map((each) => each.src ?? each.href));
+    const scripts = performance.getEntriesByType('resource')
+      .filter((each) => needed.has(each.name)).reduce((sum, each) => sum + each.encodedBodySize, 0);
+    return { drawn, next, scripts, drawnAt: (performance.timeOrigin + drawn) / 1000 };
   };
   window.loadTimes = new Promise((resolve, reject) => {
     read().then(resolve, reject);
@@ -94,6 +99,7 @@ def cold_load(pair: Pair) -> Iterator[Result]:
             *lesson_values(direct, kilobytes),
             *lesson_values(*_load_through_relay(browser, url, ROUND_TRIP_MS)),
             _load(browser, f"{url}/sandbox")["drawn"],
+            direct["scripts"] / 1000,
         ]
 
     metrics = [
@@ -108,6 +114,7 @@ def cold_load(pair: Pair) -> Iterator[Result]:
     ]
     sandbox = "cold load of a sandbox until the cluster is drawn, on loopback"
     metrics.append(Metric(sandbox, "ms", min_ratio=1.33))
+    metrics.append(Metric("scripts that a lesson needs before Next responds", "KB", min_ratio=1))
     return _compare(pair, metrics, sample, rounds=9)
 
 

@@ -1,4 +1,4 @@
-"""Comparisons of the time that a stored room or a saved session takes to open."""
+"""Comparisons of the time that a stored room or a saved session takes to open and to rewind."""
 
 from __future__ import annotations
 
@@ -27,6 +27,7 @@ STEP_MS = 10_000
 IDLE_SECONDS = 1
 """How long a new room stays open, as one in use would, before its server stops."""
 TIMEOUT_SECONDS = 600
+REWIND_SEQ = 9_000
 SANDBOX = {"sandbox": {"nodes": 5, "seed": 1}}
 
 _T = TypeVar("_T")
@@ -99,14 +100,19 @@ def reopen(pair: Pair) -> Iterator[Result]:
     yield Result(growth, long.baseline / short.baseline, long.current / short.current)
 
 
+def _save_session(version: Version, file: Path) -> str:
+    """Save a run with steady writes to `file`, and return it as a page would upload it."""
+    run_workload(version, "save", str(file))
+    return base64.b64encode(zlib.compress(file.read_bytes())).decode()
+
+
 def saved_session(pair: Pair) -> Iterator[Result]:
     """Compare opening a session file that the baseline saved, on a server and in Python."""
     on_server = Metric("opening a saved session on the server", "ms", min_ratio=3)
     in_python = Metric("… with `session.loads`", "ms", min_ratio=3)
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder, "session.json")
-        run_workload(pair.baseline, "save", str(file))
-        deflated = base64.b64encode(zlib.compress(file.read_bytes())).decode()
+        deflated = _save_session(pair.baseline, file)
 
         async def upload(url: str) -> float:
             await _time_open(url, SANDBOX)  # A server's first room pays for one-time setup.
@@ -119,3 +125,25 @@ def saved_session(pair: Pair) -> Iterator[Result]:
         yield from pair.compare([on_server], sample, rounds=5)
         load = partial(run_workload, name="open", argument=str(file))
         yield from pair.compare_cpu([in_python], load, rounds=3)
+
+
+def rewind(pair: Pair) -> Iterator[Result]:
+    """Compare the wait for *Now* after a rewind into a run with steady writes."""
+    with tempfile.TemporaryDirectory() as folder:
+        deflated = _save_session(pair.baseline, Path(folder, "session.json"))
+
+    async def ask(url: str) -> float:
+        viewer = await _connect(url)
+        with closing(viewer.writer):
+            room = await viewer.request("open", {"protocol": 1, "deflated": deflated})
+            why = {"branch": room["branch"], "brief": True}
+            await viewer.request("why", {**why, "seq": 1})  # The first one pays for imports.
+            start = time.perf_counter()
+            await viewer.request("why", {**why, "seq": REWIND_SEQ})
+            return 1000 * (time.perf_counter() - start)
+
+    def sample(version: Version) -> list[float]:
+        with tempfile.TemporaryDirectory() as data:
+            return [_with_server(version, Path(data), ask)]
+
+    return pair.compare([Metric("*Now* after a rewind among writes", "ms", min_ratio=5)], sample, 5)

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from typing import Literal
 
 from raftviz.diagnosis.faults import describe_single_cuts, without
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.rules import Rules
 from raftviz.protocols.waits import Situation, Wait, WaitPhrase
@@ -19,6 +20,14 @@ Prospect = Literal["commits", "electing", "blocked", "unsure"]
 - "blocked": nothing commits until the user acts.
 - "unsure": it depends on luck or on timing, or the protocol's guarantees are void.
 """
+
+WRITE_KINDS = frozenset(
+    (
+        *(ev.CLIENT_REQUEST, ev.LOG_APPENDED, ev.PERSISTED, ev.INDEX_CHANGED, ev.APPLIED),
+        *(ev.PROPOSED, ev.ACCEPTED, ev.ACCEPTANCE_COUNTED, ev.CHOSEN, ev.CLIENT_REPLY),
+    )
+)
+"""The events of a write, which do not change a summary whose outlook is "commits"."""
 
 
 @dataclass(frozen=True, slots=True)

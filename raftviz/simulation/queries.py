@@ -13,12 +13,12 @@ from raftviz.checks.linearizability import checking_linearizability
 from raftviz.checks.monitor import CommittedEntries
 from raftviz.diagnosis.answers import IncrementalDiagnosis, WaitAnswer, diagnose
 from raftviz.diagnosis.situation import CommitLookup, situation
-from raftviz.diagnosis.summary import Summary, summarize
+from raftviz.diagnosis.summary import WRITE_KINDS, Summary, summarize
 from raftviz.engine.actions.leader import LEADER
 from raftviz.engine.changes import View, advance, copy_view, empty_view
 from raftviz.engine.core import view as visible
 from raftviz.engine.core.cluster import Cluster
-from raftviz.engine.core.commands import TIME_COMMANDS
+from raftviz.engine.core.commands import ADMIN_COMMANDS, TIME_COMMANDS
 from raftviz.engine.core.events import KINDS, Event
 from raftviz.engine.event_log import EventLog
 from raftviz.engine.journal import CommandLogItem, Journal
@@ -360,17 +360,31 @@ class SimulationQueries:
     ) -> list[tuple[int, Summary | None]]:
         """Return `(seq, summary)` for event `first`, and for each new summary up to event `last`.
 
-        Only the events that satisfy `is_change` are examined. It is not a public interface.
+        Only the events that satisfy `is_change` are examined, except for writes while a leader can
+        commit them. It is not a public interface.
         """
         found = list[tuple[int, Summary | None]]()
+        can_commit = False
+        # A change of membership has the same events as a write.
+        commands = {entry.command.name for entry in self._journal.entries if entry.command}
+        skipped = WRITE_KINDS if commands.isdisjoint(ADMIN_COMMANDS) else ()
+
+        def is_wanted(event: Event) -> bool:
+            nonlocal can_commit
+            if not is_change(event) or (can_commit and event.kind in skipped):
+                return False
+            can_commit = False  # It is unknown until the visit, at the end of the step.
+            return True
 
         def visit(seq: int, cluster: Cluster, then: Cluster | None) -> None:
+            nonlocal can_commit
             yield_point()
             summary = _summarize(cluster, self._monitor.committed(seq), then)
+            can_commit = summary is not None and summary.outlook == "commits"
             if not found or found[-1][1] != summary:
                 found.append((seq, summary))
 
-        walk(self._journal, last, visit, first, is_change)
+        walk(self._journal, last, visit, first, is_wanted)
         return found
 
     def _moment_to_diagnose(self, at: int | None) -> tuple[Cluster, CommitLookup, Cluster | None]:

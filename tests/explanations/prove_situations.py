@@ -10,7 +10,13 @@ from itertools import islice
 import pytest
 
 from raftviz.simulation import PROTOCOLS
-from tests.explanations.situations import FIRST_MEMBERS_SEED, STATES_PER_RUN, false_claims, states
+from tests.explanations.situations import (
+    FIRST_MEMBERS_SEED,
+    STATES_PER_RUN,
+    check_summaries,
+    false_claims,
+    states,
+)
 from tests.explanations.subjects import unnamed_verdicts
 from tests.seeds import batches
 
@@ -44,3 +50,9 @@ def test_every_verdict_names_its_entry(protocol, seeds):
     for seed in seeds:
         for scenario, sim in islice(states(protocol, seed), STATES_PER_RUN):
             assert unnamed_verdicts(sim) == [], scenario
+
+
+def test_skipping_writes_loses_no_summary(protocol, seeds):
+    for seed in seeds[::5]:
+        check_summaries(protocol, seed)
+        check_summaries(protocol, FIRST_MEMBERS_SEED + seed)

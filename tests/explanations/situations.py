@@ -5,8 +5,10 @@ from __future__ import annotations
 import random
 from collections.abc import Iterator
 from itertools import combinations, islice
+from unittest.mock import patch
 
 from raftviz import Simulation
+from raftviz.server.room.situations import is_change
 from tests.explanations.campaign import Finding
 from tests.explanations.facts import Facts
 from tests.explanations.oracle import check_situation
@@ -91,3 +93,12 @@ def false_claims(protocol: str, seed: int) -> list[str]:
         for scenario, sim in islice(states(protocol, seed), STATES_PER_RUN)
         for fault in check_situation(Facts(sim, sim.waiting()))
     ]
+
+
+def check_summaries(protocol: str, seed: int) -> None:
+    """Assert that skipping the events of writes loses no summary in one run."""
+    *_, (scenario, sim) = islice(states(protocol, seed), STATES_PER_RUN)
+    last = len(sim.event_log)
+    found = sim.summaries(1, last, is_change)
+    with patch("raftviz.simulation.queries.WRITE_KINDS", ()):
+        assert found == sim.summaries(1, last, is_change), scenario

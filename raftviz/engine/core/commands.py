@@ -439,6 +439,7 @@ ADMIN_COMMANDS = commands_where(lambda spec: spec.admin)
 CLIENT_COMMANDS = commands_where(lambda spec: spec.request)
 SELECTOR_COMMANDS = commands_where(lambda spec: spec.argument is SELECTOR)
 TIME_COMMANDS = commands_where(lambda spec: spec.runs)
+ADMIN_COMMANDS = commands_where(lambda spec: spec.admin)
 TIMER_COMMANDS = commands_where(lambda spec: spec.fires_timer)
 
 

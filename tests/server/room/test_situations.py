@@ -14,7 +14,8 @@ from raftviz.server.core.auth import ClientRole
 from raftviz.server.room.diagnosis import DiagnosisCache, precompute_waits
 from raftviz.server.room.situations import SituationTracker, is_change, serialize_situation
 from raftviz.server.wire.requests import Do, Fork, HistoryPoint, Play
-from raftviz.simulation import Simulation
+from raftviz.simulation import Simulation, queries
+from tests.explanations.situations import FIRST_MEMBERS_SEED, check_summaries
 from tests.server.room_helpers import RoomHarness, manual, sandbox
 
 PROTOCOLS = ("raft", "multi-paxos", "zab")
@@ -31,7 +32,7 @@ def play_a_second(harness: RoomHarness) -> None:
     harness.play_until(lambda: simulation.now_us >= end_us)
 
 
-def count_calls(monkeypatch: pytest.MonkeyPatch, owner: type, name: str) -> list[object]:
+def count_calls(monkeypatch: pytest.MonkeyPatch, owner: object, name: str) -> list[object]:
     """Return a list that grows with each call of a method."""
     calls: list[object] = []
     method = getattr(owner, name)
@@ -159,6 +160,24 @@ def test_brief_answer_is_exact_throughout_its_range(
         holding = [each for each in found["changes"] if each["seq"] <= seq][-1]
         assert {**holding, "seq": seq} == situation
         assert response["waits"] == [{"about": ["cluster"], "say": situation["headline"]}]
+
+
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_more_writes_need_no_more_summaries(protocol: str, monkeypatch) -> None:
+    sim = Simulation(nodes=5, protocol=protocol, timers="auto")
+    sim.do({"advance": 900})
+    first = len(sim.event_log)
+    for value in range(3):
+        sim.do({"write": {"key": "x", "value": value}})
+        sim.do({"advance": 60})
+    summaries = count_calls(monkeypatch, queries, "summarize")
+    sim.summaries(first, len(sim.event_log), is_change)
+    assert len(summaries) == 1
+
+
+@pytest.mark.parametrize("seed", [2, FIRST_MEMBERS_SEED + 1])
+def test_skipping_writes_loses_no_summary(seed: int) -> None:
+    check_summaries("raft", seed)
 
 
 def test_class_shares_one_replay_until_the_branch_outgrows_it(monkeypatch) -> None:
