@@ -1,5 +1,5 @@
 # A single raftviz process. From the repository root: docker build --file deploy/Dockerfile --tag raftviz .
-FROM python:3.11.13-slim-bookworm
+FROM python:3.11-slim-bookworm
 
 WORKDIR /srv/raftviz
 COPY requirements requirements

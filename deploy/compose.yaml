@@ -21,7 +21,7 @@ x-raftviz: &raftviz
 
 services:
   nginx:
-    image: nginx:1.28.0-alpine
+    image: nginx:1.30-alpine
     restart: unless-stopped
     ports: ["80:80"]
     volumes: ["./nginx.conf:/etc/nginx/nginx.conf:ro"]
@@ -34,7 +34,7 @@ services:
         ipv4_address: 10.57.0.2
 
   redis:
-    image: redis:7.4.2-alpine
+    image: redis:7.4-alpine
     restart: unless-stopped
     # Writes survive a Redis crash, but a power failure can lose the last second.
     # raftviz deletes old rooms at 90% of maxmemory. Redis must not evict keys itself.
@@ -67,7 +67,7 @@ services:
   # Enabled by --profile metrics. Listens only on http://127.0.0.1:9090.
   prometheus:
     profiles: [metrics]
-    image: prom/prometheus:v3.7.1
+    image: prom/prometheus:v3
     restart: unless-stopped
     ports: ["127.0.0.1:9090:9090"]
     volumes: ["./prometheus.yml:/etc/prometheus/prometheus.yml:ro", "prometheus:/prometheus"]

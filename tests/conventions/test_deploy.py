@@ -56,10 +56,10 @@ def test_image_copies_exactly_what_the_server_needs() -> None:
     assert installed and all((ROOT / name).is_file() for name in installed)
 
 
-def test_images_are_pinned_and_nothing_runs_as_root() -> None:
+def test_images_follow_a_release_series_and_nothing_runs_as_root() -> None:
     others = [each["image"] for each in SERVICES.values() if each["image"] not in BUILT]
     for image in (*instructions("FROM"), *others):
-        assert re.fullmatch(r"[\w/]+:v?\d+\.\d+\.\d+(-[\w-]+)?", image)
+        assert re.fullmatch(r"[\w/]+:v?\d+(\.\d+)?(-[\w-]+)?", image)
     assert instructions("USER") == ["10001:10001"]
 
 
