@@ -6,7 +6,7 @@ Each protocol's `waiting` package builds on this module to explain why something
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable, Container, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Sequence
 from copy import copy
 from dataclasses import replace
 from itertools import islice, takewhile
@@ -255,10 +255,12 @@ class Connections:
             revive_command(node_id, why) for why in self.situation.stalled.get(node_id, ())
         )
 
-    def heal_all_commands(self) -> CommandSequence:
-        """Return the commands that revive every node and heal every link."""
-        revivals = (each for node in self.situation.states for each in self.revive_commands(node))
-        heal: CommandSequence = ({"heal": True},) if self.situation.cuts else ()
+    def heal_all_commands(self, among: Collection[NodeId] | None = None) -> CommandSequence:
+        """Return the commands that revive every node and heal every link, or those `among` some."""
+        nodes = [node for node in self.situation.states if among is None or node in among]
+        revivals = (each for node in nodes for each in self.revive_commands(node))
+        is_cut = any(a in nodes and b in nodes for a, b in self.situation.cuts)
+        heal: CommandSequence = ({"heal": True},) if is_cut else ()
         return (*revivals, *heal)
 
     def reconnect_commands(self, sender_id: NodeId, peer: NodeId) -> CommandSequence:

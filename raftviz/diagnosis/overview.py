@@ -88,8 +88,10 @@ class Overview(Electorate):
             summary = self._summarize_leader(leader, busy)
             if request:
                 details.append(phrase("waits.cluster.writing", node=leader, write=_label(request)))
-            if repairs := self._links.heal_all_commands():
-                fixes, over = (repairs,), lambda later: not (later.cuts or later.stalled)
+            # A removed node that is down or cut off is best left that way.
+            members = {leader, *self.followers(leader)}
+            if repairs := self._links.heal_all_commands(members):
+                fixes, over = (repairs,), lambda later: _is_whole(later, members)
         reason = Reason(self._elaborate(summary, details, own), fixes)
         return self._wait(reason, over, summary)
 
@@ -109,14 +111,26 @@ class Overview(Electorate):
     ) -> Summary:
         """Return a summary that begins with `said`, and names the main fault if there is room.
 
-        Stopped nodes are always named if they are the reason why there is no quorum.
+        Stopped nodes are always named if they are the reason why there is no quorum, and so are
+        removed nodes that will depose the next leader.
         """
         faults = _unmentioned(said, self._describe_faults(leader, side))
         said = (*said, *faults)[:2]
         if self._stops_cost_quorum():
             said += tuple(each for each in faults if each.cause in _STOPPED and each not in said)
+        if not leader and self._has_disruptor():
+            said += tuple(each for each in faults if each.cause == "removed" and each not in said)
         stale = tuple(filter(self._links.can_act, self._stranded))
         return Summary(said, outlook, leader, tuple(side), stale)
+
+    def _has_disruptor(self) -> bool:
+        """Return whether a removed node's elections reach a node that could become the leader."""
+        return any(
+            self._links.can_reach(outsider, node) and not self.protection(node)
+            for outsider in self.outsiders()
+            for node in self._winners
+            if node != outsider
+        )
 
     def _stops_cost_quorum(self) -> bool:
         """Return whether there is no quorum, although the cuts alone would leave one."""
@@ -237,7 +251,8 @@ class Overview(Electorate):
             faults.append(phrase("waits.cluster.clock", peers=drifting))
         if outsiders := self.outsiders():
             count = "many" if outsiders[1:] else "one"
-            faults.append(phrase(f"waits.cluster.removed.{count}", peers=outsiders))
+            removed = phrase(f"waits.cluster.removed.{count}", peers=outsiders)
+            faults.insert(0 if not leader and self._has_disruptor() else len(faults), removed)
         if not leader and self._lacks_quorum:
             if not any(self.is_commit_quorum(node, self._working) for node in self._working):
                 faults.sort(key=lambda each: each.cause == "cut")  # Healing would not be enough.
@@ -260,6 +275,12 @@ class Overview(Electorate):
             if is_here and request.operation["op"] == "set":
                 return request
         return None
+
+
+def _is_whole(situation: Situation, members: set[NodeId]) -> bool:
+    return members.isdisjoint(situation.stalled) and not any(
+        map(members.issuperset, situation.cuts)
+    )
 
 
 def _unmentioned(said: Sequence[WaitPhrase], more: Iterable[WaitPhrase]) -> list[WaitPhrase]:

@@ -40,7 +40,8 @@ class Summary:
     said: tuple[WaitPhrase, ...]
     """The headline of the answer about the cluster, and then the main fault or obstacle.
 
-    Any further phrases name the stopped nodes without which there is no quorum.
+    Any further phrases name the stopped nodes without which there is no quorum, or the removed
+    nodes that will depose the next leader.
     """
     outlook: Prospect = "unsure"
     leader: NodeId | None = None
@@ -92,9 +93,10 @@ def _cluster_wait(rules: Rules, situation: Situation) -> Wait | None:
 
 
 def _find_blame(rules: Rules, situation: Situation, wait: Wait | None) -> WaitPhrase | None:
-    """Return a fault without which the headline would differ, unless the summary names one.
+    """Return the fault that matters most to the headline, unless the summary names it already.
 
-    It only reads the same states again without each fault, and runs no copy of the cluster.
+    A fault that changes the headline's kind beats one that only changes the nodes in it. This only
+    reads the same states again without each fault, and runs no copy of the cluster.
     """
     if not isinstance(wait, ClusterWait) or wait.reason.said[0].cause:
         return None
@@ -102,9 +104,11 @@ def _find_blame(rules: Rules, situation: Situation, wait: Wait | None) -> WaitPh
     faults = [*named, *wait.faults, *describe_single_cuts(situation)] if named else []
     if all(each == named[0] for each in faults):
         return None
-    for position, fault in enumerate(faults):
-        if fault not in faults[:position]:
-            other = _cluster_wait(rules, without(situation, fault))
-            if other is None or other.reason.said[0] != wait.reason.said[0]:
-                return fault if position > 0 else None
-    return None
+    headline, minor = wait.reason.said[0], []
+    for fault in (each for at, each in enumerate(faults) if each not in faults[:at]):
+        other = _cluster_wait(rules, without(situation, fault))
+        if other is None or other.reason.said[0].key != headline.key:
+            return None if fault == named[0] else fault
+        if other.reason.said[0] != headline:
+            minor.append(fault)
+    return minor[0] if minor and minor[0] != named[0] else None

@@ -29,7 +29,7 @@ def summary_faults(facts: Facts, answer: WaitAnswer) -> Iterator[str]:
         yield "headline differs from the summary"
     if facts.sim.protocol not in LED:
         return
-    if any(each.cause not in ("down", "paused", "disk") for each in summary.said[2:]):
+    if any(each.cause not in ("down", "paused", "disk", "removed") for each in summary.said[2:]):
         yield "summary is too long"
     if not _is_outlook_true(facts, summary):
         yield f"false outlook {summary.outlook}"

@@ -189,3 +189,34 @@ def test_zab_node_that_hears_nobody_is_repaired_rather_than_outraced():
 def test_cluster_without_a_quorum_needs_a_repair_although_its_last_write_commits():
     sim = playing(WRITE, {"advance": 21}, {"crash": ["node3", "node4", "node5"]})
     assert any("restart" in command for command in sim.waiting()[0].advice[1])
+
+
+@pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
+def test_paused_leader_is_named_rather_than_a_crashed_follower(protocol):
+    sim = playing({"crash": "node5"}, {"pause": "node1"}, protocol=protocol)
+    assert sim.summary().said[1].params["peers"] == ["node1"]
+
+
+@pytest.mark.parametrize("option", ["pre_vote", "leader_stickiness"])
+def test_option_on_the_leader_alone_does_not_protect_it(option):
+    sim = playing({"option": {option: True, "node": "node1"}}, {"cut": ["node1", "node2"]}, nodes=3)
+    assert keys(sim.summary().said)[0] == "leads.cut"
+
+
+def test_removed_node_is_named_between_leaders_despite_another_fault():
+    sim = playing({"crash": "node5"}, WRITE, {"advance": 100}, {"remove_node": "node2"})
+    sim.do({"advance": 600})
+    seen = []
+    for _ in range(20):
+        sim.do({"advance": 50})
+        seen.append(keys(sim.summary().said))
+    assert any("leaderless" in each for each in seen)
+    assert all("removed" in "".join(each) for each in seen)
+
+
+@pytest.mark.parametrize("remedy", ["crash", "isolate"])
+def test_advice_does_not_bring_a_removed_node_back(remedy):
+    wait = {"advance": 100}
+    sim = playing(WRITE, wait, {"remove_node": "node2"}, wait, {remedy: "node2"})
+    sim.do({"advance": 1000})
+    assert not {"restart", "heal"} & {name for each in sim.waiting()[0].advice[1] for name in each}

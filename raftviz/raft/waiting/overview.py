@@ -48,10 +48,11 @@ class _RaftOverview(Overview):
         return self._nodes[node].options.tracks_leader_contact
 
     def protection(self, leader: NodeId) -> Protection | None:
-        options = self._nodes[leader].options
-        return (
-            "pre_vote" if options.pre_vote else "stickiness" if options.leader_stickiness else None
-        )
+        # One node without the option is enough to vote for a challenger, or to be one.
+        options = [node.options for node in self._nodes.values()]
+        if all(each.pre_vote for each in options):
+            return "pre_vote"
+        return "stickiness" if all(each.leader_stickiness for each in options) else None
 
     def outsiders(self) -> list[NodeId]:
         # The most up-to-date log has every committed configuration.

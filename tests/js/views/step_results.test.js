@@ -23,6 +23,8 @@ const IN_MOMENTS = {
   phase_changed: /campaign|elected/,
   vote_changed: /campaign/,
   index_changed: /commit/,
+  chosen: /commit/,
+  client_reply: /commit[\w.]*\.ok/,
   snapshot_taken: /snapshot/,
   snapshot_installed: /snapshot/,
   log_appended: /members/,

@@ -116,7 +116,7 @@ export function createCaption(root, dispatch) {
   const ask = (/** @type {string} */ about) => dispatch({ type: 'ask', about });
   const lastWords = createLastLine();
   const joint = html('span', { class: 'stage-joint', hidden: true }, [
-    t('stage.joint'),
+    html('span', { text: t('stage.joint') }),
     'C',
     html('sub', { text: 'old,new' }),
   ]);

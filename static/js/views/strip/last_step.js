@@ -43,7 +43,7 @@ const COVERED = {
   campaign: ['role_changed', 'phase_changed', 'vote_changed'],
   elected: ['role_changed', 'phase_changed'],
   step_down: ['role_changed'],
-  commit: ['index_changed'],
+  commit: ['index_changed', 'chosen'],
   snapshot: ['snapshot_taken', 'snapshot_installed'],
   members: ['log_appended', 'configuration_changed'],
 };
@@ -202,6 +202,9 @@ export function withDecisions(run, step, { about, say }, text) {
   const covered = Object.entries(COVERED).flatMap(([name, kinds]) =>
     keys.includes(`"story.moment.${name}`) ? kinds : [],
   );
+  // One reply is the moment's "replies OK". If there are several, each names its client.
+  if (/"story\.moment\.commit[\w.]*\.ok/.test(keys) && decisions.filter(ofKind('client_reply')).length === 1)
+    covered.push('client_reply');
   const isTold = (/** @type {WireEvent} */ each) =>
     text.includes(run.explain(each)?.text ?? '') ||
     (!run.explain(each)?.holdsBack &&
