@@ -174,6 +174,10 @@ def analyze_rows(
     down = tuple(row.name for row in rows if row.is_down)
     if error := next(filter(None, map(_check_row, rows)), None):
         return Analysis(typed, error, None, down=down)
+    if search and not options and (crashed := _crash_early(rows, typed)) != list(rows):
+        early = analyze_rows(crashed, protocol, options)
+        if early.run is not None:
+            return early
     passed: list[Analysis] = []
     failed = []
     for given, is_extra in complete(typed, _COUNTER[protocol]):
@@ -204,6 +208,16 @@ def analyze_rows(
         _check_spelling(rows)
     require_all_tried(typed)
     return failed[-1]
+
+
+def _crash_early(rows: Sequence[Row], typed: Given) -> list[Row]:
+    """Put the followers that are down in the term of their last entry, so that a crash explains their logs."""
+    return [
+        replace(row, fields={**row.fields, "term": str(max(1, last_term(typed[row.name])))})
+        if row.is_down and not (row.leads or row.fields["term"])
+        else row
+        for row in rows
+    ]
 
 
 def _as_typed(given: Given, typed: Given) -> Given:

@@ -5,14 +5,18 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 from dataclasses import replace
+from itertools import dropwhile, takewhile
 from typing import NamedTuple
 
+from raftviz.engine.core.settings import MAX_NODES
 from raftviz.errors import ClusterError, Error
 from raftviz.possible.analysis import MAX_VALUE_CHARACTERS
 from raftviz.possible.grid import Row, read_grid
 from raftviz.possible.grid_layout import ROLE, roles_in
 
 MAX_NAME = 20
+SPARE_ROWS = 3
+"""A full cluster may come with a title, a header and a row of totals."""
 
 _NOT_ROWS = ("grid.title.raft", "grid.title.paxos", "grid.zero_header", "grid.total")
 _NAME = re.compile(r"[A-Za-z][A-Za-z0-9_-]*")
@@ -38,13 +42,15 @@ def guess_grid(text: str, protocol: str, error: Error) -> Guess | None:
     left_out: list[str] = []
     try:
         while True:
-            grid = read_grid(text, protocol, left_out=left_out)
+            grid = read_grid(text, protocol, left_out=left_out, spare=SPARE_ROWS)
             titles = [e.params["line"] for e in (*grid.errors, *grid.doubts) if e.kind in _NOT_ROWS]
             if not titles:
                 break
             # One at a time: the next line may be a header, or look different without this one.
             left_out.append(titles[0])
     except ClusterError:  # The text is too large.
+        return None
+    if len(grid.rows) > MAX_NODES:
         return None
     lines = {each.params.get("line", "") for each in (*grid.errors, *grid.doubts, error)}
     rows: list[Row] = []
@@ -71,7 +77,11 @@ def _fit(row: Row, number: int, taken: Iterable[str], protocol: str) -> Row:
     while name in taken:
         name = f"{name[: MAX_NAME - 2]}-{number}"
         number += 1
-    log = [_leading_number(cell) for cell in row.log if not cell or _leading_number(cell)]
+    # The log starts after a label, such as "for term 8:", and ends at a remark.
+    has_label = row.log and not _is_entry(row.log[0])
+    label = next((at + 1 for at, cell in enumerate(row.log) if has_label and ":" in cell), 0)
+    cells = dropwhile(lambda cell: not _is_entry(cell), row.log[label:])
+    log = map(_leading_number, takewhile(_is_entry, cells))
     fields = {
         # A ballot such as 3.1 keeps its order as 31.
         field: cell[:MAX_VALUE_CHARACTERS]
@@ -82,16 +92,22 @@ def _fit(row: Row, number: int, taken: Iterable[str], protocol: str) -> Row:
     return replace(row, name=name, log=tuple(log), fields=fields)
 
 
+def _is_entry(cell: str) -> bool:
+    return not cell or bool(_leading_number(cell))
+
+
 def _leading_number(cell: str) -> str:
     found = re.match(r"[0-9]+", cell)
     return found[0] if found else ""
 
 
 def _with_roles(row: Row, protocol: str, taken: Iterable[str]) -> Row:
-    """Return a row with the roles that its text names anywhere, as in "S1 down: 1 1"."""
+    """Return a row with the roles and the term that its text names anywhere, as in "S1 down: 1"."""
     if protocol != "raft":
         return row
-    roles, name = roles_in(row.line), row.name
+    if term := re.search(r"(?i)\bterm +([0-9]{1,6})", row.line):
+        row = replace(row, fields={**row.fields, "term": row.fields["term"] or term[1]})
+    roles, name = roles_in(re.sub(r"(?i)\bnot (?:the )?\w+", "", row.line)), row.name
     for word in ROLE.findall(row.line):
         shorter = name.removeprefix(word).removesuffix(word)
         name = shorter if _NAME.fullmatch(shorter) and shorter not in taken else name

@@ -104,10 +104,10 @@ def parse_grid(text: str, protocol: str) -> list[Row]:
     return rows
 
 
-def read_grid(text: str, protocol: str, *, left_out: Collection[str] = ()) -> Grid:
+def read_grid(text: str, protocol: str, *, left_out: Collection[str] = (), spare: int = 0) -> Grid:
     """Split `text` into rows, and return its doubts instead of raising them.
 
-    The lines whose quoted text is in `left_out` are skipped.
+    The lines whose quoted text is in `left_out` are skipped. There may be `spare` rows too many.
     """
     text = _clean(text)
     if "\n" in text.strip():  # A semicolon in a remark separates nothing.
@@ -117,10 +117,10 @@ def read_grid(text: str, protocol: str, *, left_out: Collection[str] = ()) -> Gr
     pieces = [p for p in lay_out(lines, protocol) if Line(p.original, "").quoted not in left_out]
     if [each.text for each in pieces] != lines:
         text = "\n".join(each.text for each in pieces)
-    grid = _read(text, protocol, keep_notes=False, pieces=pieces)
+    grid = _read(text, protocol, keep_notes=False, pieces=pieces, spare=spare)
     if protocol == "raft" and grid.rows:
         *others, last = grid.rows
-        if is_total(last.name, last.log, {row.name: row.log for row in others}):
+        if is_total(last.name, last.log, last.line, {row.name: row.log for row in others}):
             grid.doubts.append(ClusterError(kind="grid.total", where="logs", line=last.line))
         first = grid.rows[0]
         if others and is_zero_header(" ".join(first.log)) and first.name not in first.line:
@@ -145,7 +145,9 @@ def _clean(text: str) -> str:
     return text
 
 
-def _read(text: str, protocol: str, *, keep_notes: bool, pieces: Sequence[Piece] | None) -> Grid:
+def _read(
+    text: str, protocol: str, *, keep_notes: bool, pieces: Sequence[Piece] | None, spare: int = 0
+) -> Grid:
     """Read a text with one row per line. `pieces` has what `lay_out` took out of those lines."""
     sources = _split_lines(text, protocol, has_markers=False, has_pairs=False)
     columns = _parse_header([_format_plain(each.tokens) for each in sources], protocol)
@@ -158,7 +160,7 @@ def _read(text: str, protocol: str, *, keep_notes: bool, pieces: Sequence[Piece]
         _doubt("note", Line(each.typed, ""), protocol) for each in _find_stray_markers(sources)
     ]
     sources = [each for each in sources if each.tokens]
-    _check_row_count(len(sources))
+    _check_row_count(len(sources) - spare)
     notes = NoteReader([each.tokens for each in sources], protocol, bool(columns))
     lines, taken, errors, remaining = [], [], list[ClusterError](), iter(pieces or ())
     for typed, _, tokens in sources:

@@ -26,7 +26,7 @@ _ROW_START = re.compile(
 )
 _UNNAMED = re.compile(rf"\W*(?:t?\d+\b(?! *[:=]|[.)] )|(?:{ANY_LABEL}|logs?)\b)", re.I)
 _TERM_NOTE = re.compile(r"\([^\W\d][^()]*\)(?= *:)")
-_DASH = re.compile(r" *[-*•](?: +|$)")
+_DASH = re.compile(r" *[-–—*•](?: +|$)")
 
 
 class Piece(NamedTuple):
@@ -43,7 +43,7 @@ def lay_out(lines: Sequence[str], protocol: str) -> list[Piece]:
     """Return the rows in `lines`, which are not empty."""
     rows = [row for line in lines for row in _split_rows(line)]
     pieces = [_take_notes(row, has_roles=protocol == "raft") for row in rows]
-    return _drop_dashes(_join_names(pieces), protocol)
+    return _drop_dashes(_join_names(pieces, protocol), protocol)
 
 
 def roles_in(text: str) -> frozenset[str]:
@@ -75,6 +75,8 @@ def _take_notes(row: str, *, has_roles: bool) -> Piece:
     if remark and re.search(r"[^\W\d_]", NAMED_CELL.sub("", remark[1])):
         text = row[: remark.start()].rstrip()
         ignored.append(remark[1].strip())
+    elif remark and re.search(r"\d", NAMED_CELL.sub("", remark[1])):
+        text = f"{row[: remark.start()]} ← {remark[1]}"  # Unlike "<-", it cannot pass for a hole.
     for note in list(_NOTE.finditer(text))[::-1] if has_roles else ():
         rest = ROLE.sub("", note[1]).strip(" ,/")
         is_name = not text[: note.start()].strip() and not split_name(text[note.end() :].strip())[0]
@@ -91,7 +93,7 @@ def _take_notes(row: str, *, has_roles: bool) -> Piece:
     return Piece(text, row, roles, tuple(ignored))
 
 
-def _join_names(pieces: Sequence[Piece]) -> list[Piece]:
+def _join_names(pieces: Sequence[Piece], protocol: str) -> list[Piece]:
     """Join each name with the log below it, if every log is laid out that way."""
     names = [split_name(" ".join(each.text.split())) for each in pieces]
     logs = [at for at, each in enumerate(pieces) if at and _UNNAMED.match(each.text)]
@@ -108,7 +110,8 @@ def _join_names(pieces: Sequence[Piece]) -> list[Piece]:
     joined = list(pieces)
     for at in reversed(logs):
         name, log = joined[at - 1 : at + 1]
-        text = f"{name.text.rstrip(': ')}: {log.text.strip()}"
+        dash = _DASH.match(log.text) if protocol == "raft" else None  # No log starts with a hole.
+        text = f"{name.text.rstrip(': ')}: {log.text[dash.end() if dash else 0 :].strip()}"
         original = f"{name.original} {log.original}"
         joined[at - 1 : at + 1] = [
             Piece(text, original, name.roles | log.roles, name.ignored + log.ignored)

@@ -75,18 +75,19 @@ def is_zero_header(line: str) -> bool:
     return _counts_up(line) and line.lstrip(" \t,|").startswith("0")
 
 
-def is_total(name: str, log: Sequence[str], others: Mapping[str, Sequence[str]]) -> bool:
+def is_total(name: str, log: Sequence[str], line: str, others: Mapping[str, Sequence[str]]) -> bool:
     """Return whether a last row holds totals, by two of three signs: name, sums and cluster size."""
     says_so = name.lower() in ("total", "totals")
-    if len(others) < 2 or not log or not (says_so or is_unlike(name, list(others))):
+    is_unlabeled = log[:1] == ("",)  # The cell for its name is empty.
+    stands_out = ":" not in line and (is_unlabeled or is_unlike(name, list(others)))
+    if len(others) < 2 or not log or not (says_so or stands_out):
         return False
     columns = zip_longest(*others.values(), fillvalue="")
     sums = [
         str(sum(int(cell) for cell in column if re.fullmatch("[0-9]{1,6}", cell)))
         for column in columns
     ]
-    signs = (says_so, sums == list(log), len(others) % 2 == 1)
-    return sum(signs) >= 2
+    return sum((says_so, sums == list(filter(None, log)), len(others) % 2 == 1)) >= 2
 
 
 def _is_like_rows(line: str, word: re.Match[str], position: int, rows: Sequence[str]) -> bool:

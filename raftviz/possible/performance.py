@@ -67,12 +67,12 @@ class _Performer:
 
     def end_term(self, term: int, restarts: Sequence[NodeId]) -> None:
         """Lose a term's remaining messages, and crash the nodes that must restart or stay down."""
-        self.run.drop_messages()
         for node, goal in self.goals.items():
-            if node in restarts:
-                self.run.reboot(node)
-            elif goal.is_down and goal.term == term:
-                self._crash(node)
+            if goal.is_down and goal.term == term and node not in restarts:
+                self._crash(node)  # This alone explains what it misses.
+        self.run.drop_messages()
+        for node in restarts:
+            self.run.reboot(node)
 
     def finish(self) -> None:
         """Bring each node to its final term, and crash those that are down."""

@@ -25,8 +25,10 @@ class _Term:
     logs: dict[str, list[int]] = field(default_factory=dict)
     successor: str | None = None
     """The first node to time out afterward."""
-    is_deposed: bool = False
-    """Whether the leader steps down, however much later, because it sees a later term."""
+    deposed_by: int = 0
+    """The later term that makes the leader step down, if it ever hears of one."""
+    unreached: set[str] = field(default_factory=set)
+    """The running nodes to which a message from the leader is lost."""
 
 
 def tell_story(run: Simulation, *, with_commits: bool = False) -> list[Text]:
@@ -68,6 +70,7 @@ def _divide(run: Simulation) -> tuple[dict[int, _Term], list[Event]]:
     logs: dict[str, list[int]] = {node: [] for node in run.node_ids}
     current: _Term | None = None
     rest: list[Event] = []
+    down: set[str] = set()
     for event in yield_between(run.events):
         node, data = event.node or "", event.data
         if event.kind == ev.LOG_APPENDED:
@@ -76,7 +79,12 @@ def _divide(run: Simulation) -> tuple[dict[int, _Term], list[Event]]:
             current = terms[data["term"]] = _Term(data["term"], node)
             rest = []
         elif event.kind == ev.ROLE_CHANGED and data["from"] == "leader":
-            next(each for each in reversed(terms.values()) if each.leader == node).is_deposed = True
+            led = next(each for each in reversed(terms.values()) if each.leader == node)
+            led.deposed_by = data["term"]
+        elif event.kind in (ev.CRASHED, ev.RESTARTED):
+            down ^= {node}
+        elif event.kind == ev.MESSAGE_DROPPED and current and data["from"] == current.leader:
+            current.unreached |= {data["to"]} - down
         elif current and _is_timeout(event):
             current.successor, current = node, None
         (current.events if current else rest).append(event)
@@ -95,8 +103,8 @@ def _tell_term(run: Simulation, term: _Term, with_commits: bool) -> Iterator[Tex
         if nodes := [each.node for each in crashes if _stays_down(run, each) == stays_down]:
             yield Text(key, nodes=nodes)
     if term.successor and all(each.node != term.leader for each in crashes):
-        key = "story.end.deposed" if term.is_deposed else "story.end"
-        yield Text(key, node=term.successor, leader=term.leader)
+        key = "story.end.deposed" if term.deposed_by else "story.end"
+        yield Text(key, node=term.successor, leader=term.leader, later=term.deposed_by)
 
 
 def _tell_replication(run: Simulation, term: _Term) -> Iterator[Text]:
@@ -110,13 +118,8 @@ def _tell_replication(run: Simulation, term: _Term) -> Iterator[Text]:
     for (first, last), nodes in receivers.items():
         entries = Text("story.entry" if first == last else "story.entries", first=first, last=last)
         yield Text("story.receives", nodes=nodes, entries=entries)
-    dropped = {
-        each.data["to"]
-        for each in term.events
-        if each.kind == ev.MESSAGE_DROPPED and each.data["from"] == term.leader
-    }
     log = term.logs[term.leader]
-    if behind := [node for node in run.node_ids if term.logs[node] != log and node in dropped]:
+    if behind := [n for n in run.node_ids if term.logs[n] != log and n in term.unreached]:
         key = (
             "story.lost.later"
             if any({*behind} & {*each} for each in receivers.values())

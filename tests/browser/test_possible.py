@@ -108,6 +108,13 @@ def test_history_is_typed_pasted_and_drawn(context, server):
     assert page.locator("textarea").evaluate("field => field.validity.customError")
 
 
+def test_double_click_removes_one_row(context, server):
+    page = context().new_page()
+    page.goto(f"{server.url}/possible?logs=S1: 1 x;S2: 1 y;S3: 1 z;S4: 1;S5: 1")
+    page.get_by_role("button", name="Remove row").first.dblclick()
+    expect(page.locator("[data-doubt]")).to_have_count(2)
+
+
 def test_doubtful_rows_are_corrected_in_the_form_and_the_verdict_is_in_view(context, server):
     page = context(viewport={"width": 390, "height": 664}).new_page()
     page.goto(f"{server.url}/possible?logs=Option A:;S1 (leader): 1 2 commit=2;S2: 1 2;S3: 1")

@@ -48,6 +48,12 @@ def test_no_node_crashes_if_the_grid_does_without(text: str) -> None:
     assert not check_witness(text) & {"story.restart", "story.crash"}
 
 
+@pytest.mark.parametrize("log", ["1", "1 term=1", ""])
+def test_crash_alone_explains_what_a_node_that_is_down_lacks(log: str) -> None:
+    keys = check_witness(f"S1 (leader): 1 2; S2: 1 2; S3 (down): {log}")
+    assert "story.crash" in keys and not keys & {"story.lost", "story.lost.later"}
+
+
 def test_story_of_a_healthy_cluster_has_no_failure() -> None:
     assert check_witness("1 1; 1 1; 1 1") == {"possible.story", "story.receives"}
 

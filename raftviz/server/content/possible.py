@@ -196,9 +196,14 @@ def _describe_state(
     for warning in page.quorums.warnings:
         page.sentences += explain_error(warning, None, language)
     counter = FIELDS[simulation.protocol][0]
-    if omitted := [row.name for row in page.rows if not (row.fields[counter] or row.leads)]:
-        number = analysis.given[omitted[0]][counter]
-        page.sentences.append(translate(f"possible.assumed.{counter}", language, number=number))
+    omitted = [row.name for row in page.rows if not (row.fields[counter] or row.leads)]
+    for node in (each for each in omitted if each in analysis.down):
+        number = analysis.given[node][counter]
+        page.sentences.append(translate("possible.down.term", language, node=node, number=number))
+    if running := [node for node in omitted if node not in analysis.down]:
+        number = analysis.given[running[0]][counter]
+        key = f"possible.assumed.{counter}" + (".other" if running != omitted else "")
+        page.sentences.append(translate(key, language, number=number))
     if PROTOCOLS[simulation.protocol].has_outlook:
         page.outlook = simulation.outlook()
         page.votes = {

@@ -229,7 +229,9 @@ export function setUpGrid(loadAnswer) {
   });
 
   for (const button of body.querySelectorAll('[data-doubt] button')) {
-    button.addEventListener('click', () => {
+    button.addEventListener('click', (event) => {
+      // The next row's button moves under the pointer, and would take the second half of a double click.
+      if (/** @type {MouseEvent} */ (event).detail > 1) return;
       if (nodeRows().length > 1) removeRow(button.closest('tr')?.previousElementSibling);
       /** @type {HTMLElement} */ (form.querySelector('[type=submit]')).focus();
     });
