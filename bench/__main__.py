@@ -80,7 +80,10 @@ def _measure(wanted: list[str]) -> str:
 def main(argv: list[str]) -> int:
     """Run the named benchmarks (all by default), print the results, and return the exit code."""
     parser = argparse.ArgumentParser(prog="python -m bench")
-    parser.add_argument("names", nargs="*", metavar="NAME", help="a benchmark (default: all)")
+    shortcuts = "; ".join(f"{name} runs {' '.join(command)}" for name, command in ALIASES.items())
+    parser.add_argument(
+        "names", nargs="*", metavar="NAME", help=f"a benchmark (default: all); {shortcuts}"
+    )
     parser.add_argument("--baseline", metavar="COMMIT", help="compare the working tree with this")
     parser.add_argument(
         "--rounds", type=int_in_range(1, 100), help="samples per version, with --baseline"

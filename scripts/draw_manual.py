@@ -12,6 +12,7 @@ from typing import Literal
 
 from find_browser import FLAGS, find_browser
 from playwright.sync_api import Browser, Page, ViewportSize, sync_playwright
+from readme_animation import DEMO_SIZE, encode_gif, play_split_brain
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from bench.page import wait_until
@@ -109,22 +110,6 @@ def follow_tutorial(page: Page) -> None:
     save_picture(page, "why", "body")
 
 
-def export_animation(page: Page) -> None:
-    """Export the partition lesson as a GIF, from just before the links fail until the commit."""
-    wait_until(page, "!raftviz.model().playing")
-    page.keyboard.press("s")
-    dialog = page.get_by_role("dialog", name="Export")
-    for choice in ("GIF", "Cluster", "0.75×", "Custom"):
-        dialog.get_by_role("radio", name=choice, exact=True).check()
-    dialog.get_by_role("checkbox").uncheck()  # The legend.
-    dialog.get_by_role("spinbutton", name="From").fill("36")
-    dialog.get_by_role("spinbutton", name="to").fill("190")
-    dialog.get_by_role("combobox", name="Speed").select_option("1/50×")
-    with page.expect_download(timeout=180_000) as download:
-        dialog.get_by_role("button", name="Save GIF").click()
-    download.value.save_as(DOCS / "partition.gif")
-
-
 def main() -> None:
     """Start a server and a browser, and save every picture in `docs/`."""
     with running_server() as url, sync_playwright() as playwright:
@@ -135,9 +120,10 @@ def main() -> None:
             with open_page(browser, url + path, SIZE) as page:
                 page.locator(awaited).first.wait_for()
                 save_picture(page, name, "#stage")
-        # A step's highlights would show in every frame, and the last step has none.
-        with open_page(browser, f"{url}/lesson/partition?step=22", SIZE) as page:
-            export_animation(page)
+        with open_page(browser, f"{url}/sandbox?seed=1", DEMO_SIZE) as page:
+            frames = play_split_brain(page)
+        with browser.new_page() as page:
+            (DOCS / "partition.gif").write_bytes(encode_gif(frames, page))
         with open_page(browser, f"{url}/sandbox?seed=1", TUTORIAL_SIZE) as page:
             follow_tutorial(page)
         browser.close()

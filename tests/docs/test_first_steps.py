@@ -5,8 +5,6 @@ from __future__ import annotations
 import re
 from textwrap import dedent
 
-import pytest
-
 from raftviz.lessons import library
 from raftviz.server.app import create_http_app
 from raftviz.server.content.library import LessonLibrary
@@ -15,10 +13,9 @@ from raftviz.server.manager.registry import RoomRegistry
 from tests.conventions.files import ROOT
 
 
-@pytest.mark.parametrize("page", ["README.md", "docs/tutorial.md"])
-def test_state_lines_come_from_the_reference_walkthrough(page: str) -> None:
+def test_state_lines_come_from_the_reference_walkthrough() -> None:
     reference = (ROOT / "tests/lessons/document.txt").read_text("utf-8")
-    states = re.findall(r"(?: +node\d: \{.*\n){3}", (ROOT / page).read_text("utf-8"))
+    states = re.findall(r"(?: +node\d: \{.*\n){3}", (ROOT / "docs/tutorial.md").read_text("utf-8"))
     assert states
     assert [state for state in states if dedent(state) not in reference] == []
 

@@ -152,11 +152,8 @@ def test_every_command_is_listed_by_purpose() -> None:
 
 
 def test_documented_public_names_exist() -> None:
-    module = None
-    for cell, names, _ in rows(
-        section(DOCS / "python.md", "Public modules").replace("| |", "|  |")
-    )[1:]:
-        module = importlib.import_module(cell.strip("`")) if cell else module
+    for cell, names, _ in rows(section(DOCS / "python.md", "Public modules"))[1:]:
+        module = importlib.import_module(cell.strip("`"))
         assert [name for name in code_spans(names) if not hasattr(module, name)] == []
 
 
