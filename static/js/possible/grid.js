@@ -3,6 +3,7 @@
  * the server parses and analyzes.
  */
 
+import { firstClickOnly } from '../lib/dom.js';
 import { fetchWhenIdle } from '../lib/idle.js';
 
 /** Characters that end a cell, including those of a Chinese keyboard. */
@@ -229,12 +230,11 @@ export function setUpGrid(loadAnswer) {
   });
 
   for (const button of body.querySelectorAll('[data-doubt] button')) {
-    button.addEventListener('click', (event) => {
-      // The next row's button moves under the pointer, and would take the second half of a double click.
-      if (/** @type {MouseEvent} */ (event).detail > 1) return;
+    const remove = () => {
       if (nodeRows().length > 1) removeRow(button.closest('tr')?.previousElementSibling);
       /** @type {HTMLElement} */ (form.querySelector('[type=submit]')).focus();
-    });
+    };
+    button.addEventListener('click', firstClickOnly(remove));
   }
 
   textField.addEventListener('input', () => (confirms = false));
