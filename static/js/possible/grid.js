@@ -234,7 +234,7 @@ export function setUpGrid(loadAnswer) {
       if (nodeRows().length > 1) removeRow(button.closest('tr')?.previousElementSibling);
       /** @type {HTMLElement} */ (form.querySelector('[type=submit]')).focus();
     };
-    button.addEventListener('click', firstClickOnly(remove));
+    /** @type {HTMLElement} */ (button).addEventListener('click', firstClickOnly(remove));
   }
 
   textField.addEventListener('input', () => (confirms = false));
