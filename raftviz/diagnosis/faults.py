@@ -73,16 +73,16 @@ def _named_links(situation: Situation, fault: WaitPhrase) -> list[set[NodeId]]:
     params: Any = fault.params
     nodes, peers = list(situation.states), params.get("peers", ())
     ends: list[tuple[Sequence[NodeId], Sequence[NodeId]]]
-    match fault.key.split(".")[3]:
-        case "sides":
+    match fault.key:
+        case "waits.cluster.cut.sides":
             ends = list(combinations(params["sides"], 2))
-        case "off":
+        case "waits.cluster.cut.off.one" | "waits.cluster.cut.off.many":
             ends = [(peers, [node for node in nodes if node not in peers])]
-        case "link" | "links":
+        case "waits.cluster.cut.link" | "waits.cluster.cut.links":
             ends = [([params["a"]], [params["b"]])]
-        case "one_way":
+        case "waits.cluster.cut.one_way":
             ends = [(params["sources"], params["targets"])]
-        case "node":
+        case "waits.cluster.cut.node":
             ends = [([params["node"]], peers)]
         case _:
             ends = [(peers or nodes, nodes)]

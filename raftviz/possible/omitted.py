@@ -68,13 +68,14 @@ def _leader_terms(typed: Given) -> dict[NodeId, list[int]]:
     """Return the terms to try for each leader without one. Those between two known terms are alike."""
     leaders = [name for name, state in typed.items() if "state" in state and "term" not in state]
     written = {term for state in typed.values() for term in state.get("log", ())}
-    known = {0, *written, *(state["term"] for state in typed.values() if "term" in state)}
-    free = {term + step for term in known for step in range(len(leaders) + 1)} - {0, *written}
+    known = sorted({0, *written, *(state["term"] for state in typed.values() if "term" in state)})
+    near = {term + step for term in known for step in range(len(leaders) + 1)}
+    free = sorted(near - {0, *written})
     top = max(known)
     found = {}
     for name in leaders:
         own = last_term(typed[name])
-        terms = {term for term in (own, *free) if term >= max(own, 1)}
+        terms = [term for term in (own, *free) if term >= max(own, 1)]
         # A current leader is likelier than a stale one.
         found[name] = sorted(terms, key=lambda term: (term < top, abs(term - top)))
     return found

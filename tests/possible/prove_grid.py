@@ -1,7 +1,7 @@
 """A generated grid is read as it is meant, and is rejected only if no release could read it.
 
 Run this after you change how a grid of logs is read. It needs Git and the project's history,
-because it compares the grids with 0.5.0 and 0.6.0.
+because it compares the grids with 0.5.0 and later releases.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from tests.possible.typed_grids import assert_read_or_rejected, read, type_grid
 SHORT_CASE = "test_grids_that_a_release_read_correctly_read_the_same[HEAD-few]"
 """A shallow clone has no earlier commit."""
 
-RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "HEAD": "HEAD"}
+RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "0.7.0": "25d3bfde", "HEAD": "HEAD"}
 READER = """
 import json, sys
 from raftviz import Error
