@@ -65,6 +65,8 @@ class SavedProgress(Place):
     parked: Place | None
     layers: NotRequired[list[Layer]]
     visits: NotRequired[dict[str, Visit]]
+    carried: NotRequired[list[int]]
+    """The polls that were open when the detour began. If it is missing, any of them may have been."""
 
 
 class LessonKey(NamedTuple):
@@ -100,6 +102,8 @@ class Progress:
         self._layers = saved.get("layers", []) if saved else []
         """The layers that cover the lesson, from the bottom up."""
         self._visits = saved.get("visits", {}) if saved else {}
+        polls = [each for each in self._layers if isinstance(each, int)]
+        self._carried = saved.get("carried", polls) if saved else []
         questions.shown = questions.find(saved["shown"] if saved else None)
         self.json = self._to_json()
         """The committed state for clients. It is cached, because every vote causes an update."""
@@ -115,6 +119,7 @@ class Progress:
             "parked": self._parked,
             "layers": self._layers,
             "visits": self._visits,
+            "carried": self._carried,
         }
 
     def infer_layers(self, in_challenge: bool) -> None:
@@ -125,6 +130,7 @@ class Progress:
             self._layers.append("challenge")
         if shown and shown.step is None:
             self._layers.append(shown.id)
+            self._carried = [shown.id]
 
     def infer(self, polls: Sequence[Question], place: Position) -> None:
         """Rebuild the progress of a class that was stored with only its polls and position."""
@@ -356,7 +362,9 @@ class Progress:
 
     def start_detour(self, keep: bool) -> None:
         """Park the lesson under a detour. Without `keep`, other layers stay on top of the detour."""
-        self._parked = self._parked or Place(screen=self.screen, polls=self._polls)
+        if not self._parked:
+            self._parked = Place(screen=self.screen, polls=self._polls)
+            self._carried = [each for each in self._layers if isinstance(each, int)]
         self._hide_results()
         self.screen, self._polls = screen_at(None), {}
         _discard(self._layers, "detour")
@@ -364,11 +372,11 @@ class Progress:
         self.show_top()
 
     def close_detour_polls(self, nodes: Collection[str]) -> None:
-        """Close the polls on top of the detour that name its `nodes`. Their votes are kept."""
+        """Close the polls that began on the detour and name its `nodes`. Their votes are kept."""
         if "detour" in self._layers:
             above = self._layers[self._layers.index("detour") :]
             for poll in self._own_polls:
-                if poll.id in above and poll.names_any(nodes):
+                if poll.id in above and poll.id not in self._carried and poll.names_any(nodes):
                     poll.open = False
 
     def end_detour(self) -> None:
