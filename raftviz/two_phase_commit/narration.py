@@ -49,11 +49,15 @@ def _prior_knowledge(event: Event, data: Any, lookup: Lookup) -> str:
         if is_wipe(earlier) or earlier.kind == ev.DISK_RESTORED:
             break
         is_progress = earlier.kind in (events.DECIDED, events.PREPARED, events.VOTE_RECEIVED)
-        if not is_progress or earlier.data["transaction"] != data["transaction"]:
+        if (
+            not is_progress
+            or earlier.data_as(events.PREPARED)["transaction"] != data["transaction"]
+        ):
             continue
         if earlier.kind == events.DECIDED:
             return ".decided"
-        if data["type"] == "VoteRequest" and earlier.data.get("by", data["from"]) == data["from"]:
+        vote = earlier.data_if(events.VOTE_RECEIVED)
+        if data["type"] == "VoteRequest" and (vote is None or vote["by"] == data["from"]):
             return ".counted" if data["reply"] else ".voted"
     return ""
 

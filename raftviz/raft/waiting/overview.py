@@ -55,6 +55,8 @@ class _RaftOverview(Overview):
         return "stickiness" if all(each.leader_stickiness for each in options) else None
 
     def outsiders(self) -> list[NodeId]:
+        if self._now.voided:  # After force_new_cluster, for example, the logs are unrelated.
+            return []
         # The most up-to-date log has every committed configuration.
         latest = max(self._nodes.values(), key=log_end)
         log = latest.state.persistent.log
