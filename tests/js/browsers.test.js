@@ -35,6 +35,8 @@ const OPTIONAL = Object.freeze({
   'break-after: avoid': 'affects only printing',
   'break-before: avoid': 'affects only printing',
   '@page': 'affects only printing',
+  size: 'a descriptor of @page',
+  'scrollbar-gutter': 'a preview narrows when its scroll bar appears',
   'box-decoration-break': 'prefixed in those browsers',
   'line-clamp': 'prefixed in those browsers',
   VideoEncoder: 'videos are recorded while they play',

@@ -18,7 +18,7 @@ export async function withStart({ model, journal: known }, ask) {
     if (events.at(-1)?.seq !== journal.first - 1) break;
     journal = journal.with(events, stateBefore(snapshot), snapshot?.moments);
   }
-  // Presentation time counts from a journal's first event.
+  // The presentation time counts from a journal's first event.
   const shift = journal.pOf(model.last) - known.pOf(model.last);
   const { p0, p1 } = model.timeWindow;
   return {
