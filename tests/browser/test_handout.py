@@ -70,7 +70,8 @@ def test_sandbox_handout_follows_the_checked_moments_and_the_layout_on_screen(op
 def test_step_that_compares_protocols_has_both_figures(open_room):
     room = open_room("/lesson/two-phase-commit?screen=handout")
     compared = room.model("lesson.steps.filter((step) => step.beside).length")
-    expect(handout_dialog(room.page).locator("figcaption")).to_have_count(2 * compared)
+    # The diagram of the run names its protocol too.
+    expect(handout_dialog(room.page).locator("figcaption")).to_have_count(2 * compared + 1)
 
 
 @pytest.mark.slow

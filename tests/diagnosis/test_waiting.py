@@ -459,6 +459,9 @@ EXTRA_SCENARIOS = [
                 "node2": {"term": 2, "snapshot": {"index": 1, "term": 1}}}}, []),
     ({}, [{"crash": ["node1", "node2", "node3"]}]),
     ({"options": {"commit_quorum": 2, "election_quorum": 3}}, [*elected(), {"isolate": "node1"}]),
+    *(({}, [*elected(), *({"pause": {"disk": node}} for node in stalled), *written()])
+      for stalled in (["node2"], ["node2", "node3"])),
+    ({}, [*elected(), *written(), {"remove_node": "node1"}]),
     *quorum_waits.SCENARIOS,
 ]  # fmt: skip
 
@@ -497,5 +500,6 @@ def test_every_diagnosis_phrase_is_used():
     # test_instability.py covers these.
     others += ("waits.unstable.", "timer.retry", "timer.election.quorum")
     others += ("timer.election.only", "timer.election.winner")
+    others += ("help.clock", "help.loss")  # See tests/explanations/test_deciding_facts.py.
     others += ("help.subject", "help.verdict.")  # See tests/explanations/test_subjects.py.
     assert [key for key in missing if not key.startswith(others)] == []

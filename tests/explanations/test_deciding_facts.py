@@ -11,6 +11,7 @@ from raftviz.narrate import describe_resolution
 from tests.explanations.facts import Facts
 from tests.explanations.oracle import check_claims, check_resolutions, check_situation
 from tests.explanations.situations import FIRST_MEMBERS_SEED, false_claims
+from tests.narrate.sentences import keys_of
 
 WRITE = {"write": {"key": "x", "value": 1}}
 DEAF_FOLLOWER = {"cut": {"from": "node1", "to": "node2"}}
@@ -143,7 +144,13 @@ def test_fast_clock_that_defeats_elections_is_named_with_a_remedy():
     answer = sim.waiting()[0]
     assert "unstable.clock" in keys(answer.reason.said)
     assert answer.helps == ({"clock": {"node": "node2", "rate": 1}},)
-    assert describe_resolution(*answer.advice)
+    assert "help.clock" in keys_of(describe_resolution(*answer.advice))
+
+
+def test_message_loss_that_defeats_elections_has_a_remedy():
+    answer = playing({"network": {"loss": 0.7}}, {"advance": 3000}, nodes=3, seed=7).waiting()[0]
+    assert answer.helps == ({"network": {"loss": 0}},)
+    assert "help.loss" in keys_of(describe_resolution(*answer.advice))
 
 
 def test_leader_in_joint_consensus_is_said_to_need_both_majorities():
