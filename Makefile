@@ -61,7 +61,7 @@ test-all: test-tools firefox go ## Run all tests, including those that need brow
 	@$(call run_tests,,--all)
 
 # A single file can take longer than all others together, so the workers share each file's cases.
-proof: build/proof firefox ## Run every case of the proofs and sweeps (ARGS="-k name", RESUME=yes after an interruption)
+proof: build/proof firefox ## Run the proofs and the whole sweeps (ARGS="-k name", ALL_SEEDS=yes, RESUME=yes after an interruption)
 	@$(BIN)/python scripts/find_go.py --install --etcd || true
 	@$(PYTEST) --proof --dist worksteal --continue-on-collection-errors --each-file $(if $(filter yes,$(RESUME)),--resume) $(ARGS)
 

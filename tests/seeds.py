@@ -1,11 +1,18 @@
-"""Batches of seeds for a proof, so that CI can run a short one and workers can share the rest."""
+"""The seeds of a proof: how many to run, and their batches, which CI samples and workers share."""
 
 from __future__ import annotations
 
+import math
+import os
 from itertools import pairwise
 from typing import Any
 
 import pytest
+
+
+def seed_count(full: int) -> int:
+    """Return a tenth of a long campaign's `full` number of seeds, or all with `ALL_SEEDS=yes`."""
+    return full if os.environ.get("ALL_SEEDS") == "yes" else math.ceil(full / 10)
 
 
 def batches(count: int, size: int) -> list[Any]:

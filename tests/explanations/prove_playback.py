@@ -1,4 +1,4 @@
-"""The strip, the side labels and *Why?* stay true while 500 sequences of a sandbox's buttons play.
+"""The strip, the side labels and *Why?* stay true while sequences of a sandbox's buttons play.
 
 Run this after you change the strip, the side labels, the *Why?* panel or the pace of playback. It needs
 Node, which runs the sequences in tests/js/playback, at a constant speed and at *Narrated*.
@@ -13,13 +13,13 @@ from pathlib import Path
 
 import pytest
 
-from tests.seeds import batches
+from tests.seeds import batches, seed_count
 
 SHORT_CASE = "test_words_stay_true_during_playback[0..0-constant]"
 
 
 ROOT = Path(__file__).parents[2]
-SEQUENCES = 500
+SEQUENCES = seed_count(500)
 BATCH = 100
 
 

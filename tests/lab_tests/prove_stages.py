@@ -12,6 +12,7 @@ from raftviz.lab_runner import stages
 from raftviz.lab_runner.grading import Settings, run_stages
 from raftviz.lab_runner.reproduce import Reproduction, shorten
 from tests.lab_tests import nodes
+from tests.seeds import seed_count
 
 SHORT_CASE = "test_scenes_find_the_bug_in_another_style_of_node[vote-twice-sticky+slow]"
 
@@ -67,7 +68,7 @@ def test_legal_variation_passes(name: str) -> None:
     assert failure is None, failure.text()
 
 
-@pytest.mark.parametrize("seed", range(1, 21))
+@pytest.mark.parametrize("seed", range(1, seed_count(20) + 1))
 def test_correct_node_passes_every_stage(seed: int) -> None:
     failure = first_failure("correct", Settings(seed))
     assert failure is None, failure.text()
