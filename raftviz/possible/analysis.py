@@ -27,7 +27,7 @@ MAX_NUMBER = 999_999
 MAX_VALUE_CHARACTERS = 20
 
 MAX_SEARCHES = 3
-"""For how many guesses at the omitted terms a run is looked for."""
+"""The maximum number of searches for a run, each with a different guess at the omitted terms."""
 
 _NUMBER = re.compile(r"[0-9]{1,6}")
 _DOTTED_BALLOT = re.compile(r"\d+\.\w+")

@@ -18,7 +18,7 @@ Commits = Mapping[NodeId, int]
 
 @dataclass(frozen=True, slots=True)
 class PlannedCommits:
-    """What a term adds to the commit indexes."""
+    """The changes to the commit indexes that are planned for one term."""
 
     indexes: Commits
     """Every node's commit index once the term's heartbeats have arrived."""
