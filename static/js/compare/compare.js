@@ -12,6 +12,7 @@ import { createChooser } from './chooser.js';
 import { modelOfOtherRun } from './other_model.js';
 import { changesUpTo, createAligner, fetchMore, fetchOtherRun, hasPendingEvents, isBehind } from './other_run.js';
 import { RETRY_DELAY, createPollThrottle } from './pace.js';
+import { protocolName, ruleSetName, runName } from './texts.js';
 import {
   branchTarget,
   protocolTarget,
@@ -19,11 +20,8 @@ import {
   isRuleSet,
   otherProtocols,
   parseProtocolTarget,
-  protocolName,
-  ruleSetName,
   ruleSetsOf,
-  runName,
-} from './texts.js';
+} from './targets.js';
 import { createTwoStages } from './two_stages.js';
 
 /** @import { Dispatch, Model } from '../types.js' */

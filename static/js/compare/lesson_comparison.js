@@ -3,7 +3,7 @@
  * A comparison that the user selected is left open.
  */
 
-import { protocolTarget } from './texts.js';
+import { protocolTarget } from './targets.js';
 
 /**
  * @typedef {object} LessonComparison

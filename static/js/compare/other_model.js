@@ -2,7 +2,7 @@
 
 import { modelAt } from '../export/model_at.js';
 import { violationAt } from '../store/violations.js';
-import { parseProtocolTarget } from './texts.js';
+import { parseProtocolTarget } from './targets.js';
 
 /** @import { Model } from '../types.js' */
 

@@ -2,7 +2,7 @@
 
 import { urlOf } from '../lib/urls.js';
 import { language, t } from '../lib/i18n.js';
-import { parseRunFragment, unpack } from '../export/links.js';
+import { parseRunFragment, unpack } from '../export/packing.js';
 
 /**
  * @param {string} fragment

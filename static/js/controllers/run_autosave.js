@@ -10,7 +10,7 @@ import { language, t } from '../lib/i18n.js';
 import { RequestError } from '../net/protocol.js';
 import { deleteRun, recordSuccessor, storeRun, storedRun, successorOf } from '../net/stored_runs.js';
 import { parseRun, hasUserCommands } from '../store/saved_run.js';
-import { MAX_SESSION_BYTES, fitToServer } from '../export/links.js';
+import { MAX_SESSION_BYTES, fitToServer } from '../export/packing.js';
 
 /** @import { SavedRun } from '../store/saved_run.js' */
 /** @import { SavedPosition } from '../net/reload_memory.js' */

@@ -3,7 +3,7 @@
  * visit ended.
  */
 
-import { parseBranchTarget } from '../compare/texts.js';
+import { parseBranchTarget } from '../compare/targets.js';
 import { t } from '../lib/i18n.js';
 
 /** @import { SavedPosition } from '../net/reload_memory.js' */

@@ -7,7 +7,8 @@ import { readText } from '../lib/text_file.js';
 import { urlOf } from '../lib/urls.js';
 import { messageOf } from '../lib/error_text.js';
 import { t } from '../lib/i18n.js';
-import { MAX_SESSION_BYTES, pack, runLink } from './links.js';
+import { runLink } from './links.js';
+import { MAX_SESSION_BYTES, pack } from './packing.js';
 import { isSolution, solutionPath } from './solution_file.js';
 
 /**

@@ -6,7 +6,8 @@ import { isSite, sharedBaseUrl } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { editionToLink } from '../lib/lesson_editions.js';
 import { createCopyRow } from './copy_row.js';
-import { MAX_LINK_LENGTH, liveLink, momentLink, pack, runLink, withVerdict } from './links.js';
+import { MAX_LINK_LENGTH, liveLink, momentLink, runLink, withVerdict } from './links.js';
+import { pack } from './packing.js';
 import { downloadSession } from './session_file.js';
 
 /** @import { Model } from '../types.js' */

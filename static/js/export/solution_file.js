@@ -3,7 +3,7 @@
 import { t } from '../lib/i18n.js';
 import { readText } from '../lib/text_file.js';
 import { urlOf } from '../lib/urls.js';
-import { pack } from './links.js';
+import { pack } from './packing.js';
 
 /** @typedef {{raftviz_solution: number, challenge: string, commands: unknown[]}} Solution */
 

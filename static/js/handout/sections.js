@@ -2,7 +2,8 @@
 
 import { modelOfOtherRun } from '../compare/other_model.js';
 import { createAligner, fetchOtherRun } from '../compare/other_run.js';
-import { protocolName, protocolTarget } from '../compare/texts.js';
+import { protocolName } from '../compare/texts.js';
+import { protocolTarget } from '../compare/targets.js';
 import { modelAt } from '../export/model_at.js';
 import { momentText } from '../lib/moments.js';
 import { findStep, isAction, runOf } from '../lib/steps.js';

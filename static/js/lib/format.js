@@ -150,3 +150,11 @@ export function branchName(name) {
   if (number) return t('branch.whatif', { number });
   return name === 'Main' ? t('branch.main') : name === 'The lesson' ? t('branch.lesson') : name;
 }
+
+/**
+ * Joins names as the narration does, such as "node1, node2 and node3". Intl.ListFormat would add a serial comma.
+ * @param {string[]} ids
+ * @param {'list.and'|'list.or'} [last] The phrase that adds the last name.
+ */
+export const nodeList = (ids, last = 'list.and') =>
+  ids.reduce((a, b, i) => (i === 0 ? b : t(i === ids.length - 1 ? last : 'list.more', { a, b })), '');

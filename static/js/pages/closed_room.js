@@ -8,7 +8,8 @@ import { urlOf } from '../lib/urls.js';
 import { language, t } from '../lib/i18n.js';
 import { storedRun, successorOf } from '../net/stored_runs.js';
 import { parseRun } from '../store/saved_run.js';
-import { MAX_SESSION_BYTES, fitToServer, pack, runLink } from '../export/links.js';
+import { runLink } from '../export/links.js';
+import { MAX_SESSION_BYTES, fitToServer, pack } from '../export/packing.js';
 import { downloadSession } from '../export/session_file.js';
 
 /** @import { SavedRun } from '../store/saved_run.js' */

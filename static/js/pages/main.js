@@ -13,6 +13,7 @@ import { createSituationFetcher } from '../controllers/situation_fetcher.js';
 import { createLastPicture } from '../controllers/last_picture.js';
 import { createLessonUrlSync } from '../controllers/lesson_url.js';
 import { openNextLesson } from '../controllers/next_lesson.js';
+import { createObserverSlot } from '../controllers/observer_slot.js';
 import { wireRoom } from '../controllers/wiring.js';
 import { isUnderWay } from '../lib/class_activity.js';
 import { createDispatch } from '../lib/dispatch.js';
@@ -51,7 +52,6 @@ import { createCursors } from '../store/cursors.js';
 import { createLessonPlayer } from '../store/lesson_player.js';
 import { fetchLessonTranslation } from '../store/lesson_texts.js';
 import { INSPECT_KEY, createModel, createUiState } from '../store/model.js';
-import { createObserverModel } from '../store/observer.js';
 import { createPlayer } from '../store/player.js';
 import { createStore } from '../store/store.js';
 import { createAnnouncer, shownSituation, shownSuggestion } from '../ui/announce.js';
@@ -173,7 +173,7 @@ const model = () => createModel(store, player, lessonPlayer, uiState, explain);
 const pageTime = createPageTime();
 const pageNow = () => pageTime.at(wallNow());
 
-const asObserved = createObserverModel();
+const asObserved = createObserverSlot(changed);
 
 /**
  * Advances playback and updates all views if anything changed. Returns whether another frame is needed.

@@ -1,6 +1,6 @@
 /** Connects a room to the draft or published lesson that it shows: reads the page's link, and builds links to share. */
 
-import { unpack } from '../export/links.js';
+import { unpack } from '../export/packing.js';
 import { messageOf } from '../lib/error_text.js';
 import { t } from '../lib/i18n.js';
 import { sharedBaseUrl, urlOf } from '../lib/urls.js';

@@ -1,6 +1,7 @@
 /** Searches for a failure under the rules being edited, shows the verdict, and offers to replay it. */
 
-import { FAILURE_BRANCH, unpack } from '../export/links.js';
+import { FAILURE_BRANCH } from '../export/links.js';
+import { unpack } from '../export/packing.js';
 import { clusterAddress, startDetour } from '../lib/detour.js';
 import { attr, createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
 import { errorReporter, messageOf } from '../lib/error_text.js';

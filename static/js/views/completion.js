@@ -4,7 +4,7 @@ import { classActivity } from '../lib/class_activity.js';
 import { attr, createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
 import { keepTextFitted } from '../lib/fit_text.js';
 import { t } from '../lib/i18n.js';
-import { nextLessonTitle } from '../lib/lesson_plan.js';
+import { nextLessonTitle } from '../lib/next_lesson_title.js';
 import { currentProgress, gradeAnswers, scoreOf, unansweredText } from '../lib/lesson_progress.js';
 import { LESSON_RULES } from '../lib/lesson_rules.js';
 import { ruleSandboxUrl } from '../lib/rule_editing.js';

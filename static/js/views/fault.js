@@ -2,7 +2,7 @@
 
 import { createButton, hide, html, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
-import { sourceEvent } from './parts/causes.js';
+import { sourceEvent } from './parts/why_question.js';
 import { faultMessage } from './parts/program_output.js';
 
 /** The faults whose message already quotes the program's last words. */

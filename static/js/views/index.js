@@ -9,13 +9,11 @@ import { createBackToNow, createPastBanner } from './back_to_now.js';
 import { createDesk } from './desk.js';
 import { createCaption } from './strip/caption.js';
 import { createCountdown } from './strip/countdown.js';
-import { createFault } from './fault.js';
 import { createHeader } from './header.js';
 import { createLegend } from './strip/legend.js';
 import { createLesson } from './lesson.js';
 import { createBugNotice } from './bug_notice.js';
 import { createChangedRulesNotice } from './changed_rules_notice.js';
-import { createObserverBanner } from './observer.js';
 import { skipBetweenEvents } from './parts/between_events.js';
 import { createQuorumNotice } from './quorum_notice.js';
 import { createScrub } from './scrub.js';
@@ -79,12 +77,29 @@ function createHistorySlot(root) {
   };
 }
 
-/** Shows the completion screen after a lesson's last step. It is loaded lazily. @type {ViewFactory} */
-const createCompletionSlot = (desk, dispatch) =>
-  createWhenIdle(
-    async () => (await import('./completion.js')).createCompletion(desk, dispatch),
-    (/** @type {Model} */ { ended }) => ended,
-  );
+/**
+ * Returns a factory for a view that is loaded when the browser is idle, or as soon as it has something to show.
+ * @param {(model: Model) => boolean} isNeeded
+ * @param {() => Promise<ViewFactory>} load
+ * @returns {ViewFactory}
+ */
+const lazyView = (isNeeded, load) => (root, dispatch) =>
+  createWhenIdle(async () => (await load())(root, dispatch), isNeeded);
+
+const createCompletionSlot = lazyView(
+  ({ ended }) => ended,
+  async () => (await import('./completion.js')).createCompletion,
+);
+
+const createFaultSlot = lazyView(
+  ({ nodes, view }) => nodes.some((id) => view.nodes[id]?.fault),
+  async () => (await import('./fault.js')).createFault,
+);
+
+const createObserverBannerSlot = lazyView(
+  ({ observer }) => observer !== null,
+  async () => (await import('./observer.js')).createObserverBanner,
+);
 
 /** @type {ReadonlyArray<[id: string, create: ViewFactory]>} */
 const VIEWS = Object.freeze([
@@ -97,9 +112,9 @@ const VIEWS = Object.freeze([
   ['stage-notes', createBugNotice],
   ['stage-notes', createChangedRulesNotice],
   ['stage-notes', createQuorumNotice],
-  ['stage-observer', createObserverBanner],
+  ['stage-observer', createObserverBannerSlot],
   ['violation', createViolation],
-  ['fault', createFault],
+  ['fault', createFaultSlot],
   ['caption', createCaption],
   ['countdown', createCountdown],
   ['lesson', createLesson],

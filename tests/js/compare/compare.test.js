@@ -2,13 +2,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 import { countAt, countLabel, countText } from '../../../static/js/compare/counts.js';
-import {
-  differenceTexts,
-  parseProtocolTarget,
-  ruleSetName,
-  ruleSetsOf,
-  skippedText,
-} from '../../../static/js/compare/texts.js';
+import { differenceTexts, ruleSetName, skippedText } from '../../../static/js/compare/texts.js';
+import { parseProtocolTarget, ruleSetsOf } from '../../../static/js/compare/targets.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import {

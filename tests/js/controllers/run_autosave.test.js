@@ -4,7 +4,7 @@ import test from 'node:test';
 import { recordSuccessor, successorOf, deleteRun, storeRun, storedRun } from '../../../static/js/net/stored_runs.js';
 import { withAncestorsOnly, parseRun, savedRun, hasUserCommands } from '../../../static/js/store/saved_run.js';
 import { createStore } from '../../../static/js/store/store.js';
-import { MAX_SESSION_BYTES, fitToServer } from '../../../static/js/export/links.js';
+import { MAX_SESSION_BYTES, fitToServer } from '../../../static/js/export/packing.js';
 import { openLinkedRun } from '../../../static/js/controllers/linked_run.js';
 import { offerSavedRun } from '../../../static/js/pages/closed_room.js';
 import { useFakeDom } from '../fake_dom.js';

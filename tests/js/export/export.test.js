@@ -7,16 +7,8 @@ import { openLinkedRun } from '../../../static/js/controllers/linked_run.js';
 import { bothRuns } from '../../../static/js/export/compared_run.js';
 import { FRAMES_PER_SECOND, frameAt, frameCount } from '../../../static/js/export/video.js';
 import { fileName } from '../../../static/js/export/session_file.js';
-import {
-  liveLink,
-  momentLink,
-  pack,
-  parseRunFragment,
-  runLink,
-  fromBase64,
-  toBase64,
-  unpack,
-} from '../../../static/js/export/links.js';
+import { liveLink, momentLink, runLink } from '../../../static/js/export/links.js';
+import { pack, parseRunFragment, fromBase64, toBase64, unpack } from '../../../static/js/export/packing.js';
 import {
   FONT_FAMILIES,
   shorten,

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import { unpack, withVerdict } from '../../../static/js/export/links.js';
+import { withVerdict } from '../../../static/js/export/links.js';
+import { unpack } from '../../../static/js/export/packing.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { createFinding } from '../../../static/js/rules/finding.js';
 import { linkedVerdict, replayUrl } from '../../../static/js/rules/finding_link.js';

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
+import { createObserverSlot } from '../../../static/js/controllers/observer_slot.js';
 import { createKnowledge, learn, NO_KNOWLEDGE } from '../../../static/js/store/knowledge.js';
 import { knownMatchIndex, createObserverModel } from '../../../static/js/store/observer.js';
 import { event, journalOf, recorded } from '../recorded.js';
@@ -177,6 +178,16 @@ test("a node's view contains only information that reached it", () => {
   );
   assert.equal(roles.node1[0].p, Infinity);
   assert.equal(veil(at(140, 'node3')).view.nodes, view.nodes, 'cached until something is learned');
+});
+
+test("the whole cluster is not shown as a node's view while that view's code loads", async () => {
+  let asObserved;
+  await new Promise((redraw) => {
+    asObserved = createObserverSlot(redraw, () => {});
+    assert.equal(asObserved(at(140, 'node3')).observer, null);
+  });
+  const { observer, flights } = asObserved(at(140, 'node3'));
+  assert.deepEqual([observer, flights], ['node3', []]);
 });
 
 test("infers an acceptor's value from the slot and ballot that it accepted", () => {

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
-import { causesOf, sourceEvent, questionText } from '../../../static/js/views/parts/causes.js';
+import { causesOf } from '../../../static/js/views/parts/causes.js';
+import { questionText, sourceEvent } from '../../../static/js/views/parts/why_question.js';
 import { journalOf, recorded } from '../recorded.js';
 
 /** @typedef {import('../../../static/js/types.js').Model} Model */

@@ -4,13 +4,14 @@
  */
 
 import { changesRule, differsFromRaft } from '../../lib/changed_rules.js';
-import { entryLabel } from '../../lib/format.js';
+import { entryLabel, nodeList } from '../../lib/format.js';
 import { isAsking, kindOf, supportersOf } from '../../lib/protocol.js';
 import { quorumSize } from '../../lib/quorums.js';
-import { COUNTING_EVENTS, causesOf, decisionsBehind, inOrder, withRuleUses } from './causes.js';
+import { COUNTING_EVENTS, causesOf, inOrder } from './causes.js';
+import { decisionsBehind, withRuleUses } from './rule_causes.js';
 import { explainCommit } from './commit_answer.js';
 import { requestText } from './request_text.js';
-import { electorateOf, faultBehind, isSilenced, nodeList } from './run_facts.js';
+import { electorateOf, faultBehind, isSilenced } from './run_facts.js';
 import { explainStepDown } from './step_down_answer.js';
 
 /** @import { Model, WireEvent } from '../../types.js' */

@@ -1,11 +1,11 @@
 /** Answers "why?" for a commit by naming the quorum that stored the entry. */
 
-import { entryLabel } from '../../lib/format.js';
+import { entryLabel, nodeList } from '../../lib/format.js';
 import { entryAt } from '../../lib/log.js';
 import { termText } from '../../lib/protocol.js';
 import { quorumSize } from '../../lib/quorums.js';
-import { sourceEvent } from './causes.js';
-import { electorateOf, latestEvent, nodeList } from './run_facts.js';
+import { sourceEvent } from './why_question.js';
+import { electorateOf, latestEvent } from './run_facts.js';
 
 /** @import { Entry, NodeView, WireEvent } from '../../types.js' */
 /** @import { Reason, Run, Summary } from './answers.js' */

@@ -1,20 +1,11 @@
 /** Looks up the facts about a run that the answers to "why?" share. */
 
-import { t } from '../../lib/i18n.js';
 import { isVoter } from '../../lib/quorums.js';
 
 /** @import { View, WireEvent } from '../../types.js' */
 /** @import { Run } from './answers.js' */
 
 const FAULTS = new Set(['crashed', 'paused', 'link_changed']);
-
-/**
- * Joins names as the narration does, such as "node1, node2 and node3". Intl.ListFormat would add a serial comma.
- * @param {string[]} ids
- * @param {'list.and'|'list.or'} [last] The phrase that adds the last name.
- */
-export const nodeList = (ids, last = 'list.and') =>
-  ids.reduce((a, b, i) => (i === 0 ? b : t(i === ids.length - 1 ? last : 'list.more', { a, b })), '');
 
 /** @param {View} view @param {string} from @param {string} to @returns {boolean} Whether `to` cannot hear `from`. */
 export const isSilenced = ({ nodes, links }, from, to) =>

@@ -2,7 +2,8 @@
 
 import { isLeading, termText } from '../../lib/protocol.js';
 import { quorumSize } from '../../lib/quorums.js';
-import { commandBehind, electorateOf, faultBehind, latestEvent, nodeList } from './run_facts.js';
+import { commandBehind, electorateOf, faultBehind, latestEvent } from './run_facts.js';
+import { nodeList } from '../../lib/format.js';
 
 /** @import { View, WireEvent } from '../../types.js' */
 /** @import { Reason, Run } from './answers.js' */

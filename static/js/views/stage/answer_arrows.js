@@ -5,7 +5,7 @@ import { html, svg } from '../../lib/dom.js';
 import { milliseconds } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { answerFor } from '../parts/answers.js';
-import { sourceEvent } from '../parts/causes.js';
+import { sourceEvent } from '../parts/why_question.js';
 import { headPath } from './message_arrows.js';
 
 /** @import { Model, WireEvent } from '../../types.js' */

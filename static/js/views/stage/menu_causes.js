@@ -3,7 +3,8 @@
 import { createButton, html } from '../../lib/dom.js';
 import { whyTopic } from '../../lib/why_topic.js';
 import { t } from '../../lib/i18n.js';
-import { causesOf, withRuleUses } from '../parts/causes.js';
+import { causesOf } from '../parts/causes.js';
+import { withRuleUses } from '../parts/rule_causes.js';
 import { sourceCitations } from '../parts/comparison_table.js';
 
 /** @import { Model } from '../../types.js' */

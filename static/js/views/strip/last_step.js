@@ -1,12 +1,11 @@
 /** Narrates the step that ends at a paused cursor, with the sentence of each of its decisions. */
 
-import { milliseconds } from '../../lib/format.js';
+import { milliseconds, nodeList } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { isHeartbeat } from '../../lib/messages.js';
 import { isLeading } from '../../lib/protocol.js';
 import { isRoutine } from '../../lib/routine.js';
 import { eventsOfPress, findStep, findStop, idleLeader, isRejection, isStop } from '../../lib/steps.js';
-import { nodeList } from '../parts/run_facts.js';
 
 /** @import { Message, Model, StoryMoment, WireEvent } from '../../types.js' */
 /** @import { Run, Step } from '../../lib/steps.js' */
