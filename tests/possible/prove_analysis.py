@@ -18,6 +18,10 @@ from tests.possible.exhaustive_models import Sizes, paxos_states, raft_states
 SHORT_CASE = "test_raft_rules_are_exact[GridSize(terms=2, entries=1, logs_only=True)]"
 
 
+# The largest case analyzes 62,000 grids, and searches for a run to each possible one.
+pytestmark = pytest.mark.timeout(1800)
+
+
 @pytest.mark.parametrize("size", [GridSize(2, 1, logs_only=True), *COMPARED["raft"]], ids=str)
 def test_raft_rules_are_exact(size):
     assert compare.disagreements(compare.raft_grids(*size), "raft") == []
