@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.classroom import close_dialog, join, start_class
+from tests.browser.layout import PHONE
 from tests.browser.room import Room, elected
 from tests.browser.sharing import dialog, handout_dialog, open_handout, printed_pages
 
@@ -109,3 +110,11 @@ def test_printout_of_a_question_has_its_choices_and_its_step(open_room):
     sheet = room.page.locator(".print-sheet")
     expect(sheet.locator(".print-question li")).to_have_text(question["choices"])
     expect(sheet.locator("svg")).to_contain_text(re.compile(r"\b6 of \d+"))
+
+
+def test_export_keeps_its_close_button_beside_the_title_on_a_phone(open_room):
+    sheet = dialog(open_room("/lesson/partition", viewport=PHONE))
+    title = sheet.get_by_role("heading", name="Export").bounding_box()
+    close = sheet.locator("header .icon.quiet").bounding_box()
+    assert close["y"] < title["y"] + title["height"] and close["x"] > PHONE["width"] / 2
+    expect(sheet.get_by_role("button", name="Handout")).to_be_in_viewport(ratio=1)

@@ -64,7 +64,7 @@ export function createDialogs(source, dispatch, store) {
     () => import('../export/print.js'),
     ({ createPrint }) => createPrint({ ...source, comparedRun, handoutSheet: () => handoutDialog?.sheet() ?? null }),
   );
-  /** Few pages need it, so it is not prefetched. @type {import('../handout/dialog.js').Handout|undefined} */
+  /** @type {import('../handout/dialog.js').Handout|undefined} */
   let handoutDialog;
 
   /** The latest request made while a preview was shown without its room. @type {(() => void)|null} */

@@ -78,9 +78,7 @@ export function createExportDialog(source) {
   const dialog = html('dialog', { class: 'takeaway', 'aria-labelledby': 'takeaway-title' }, [
     html('header', { class: 'takeaway-head' }, [
       html('h2', { id: 'takeaway-title', text: t('takeaway.title') }),
-      handout,
-      editButton,
-      print,
+      html('div', { class: 'takeaway-links' }, [handout, editButton, print]),
       close,
     ]),
     html('div', { class: 'takeaway-body' }, [html('div', { class: 'takeaway-sheet' }, [preview, noPreview]), form]),
