@@ -158,7 +158,7 @@ def test_is_this_possible_keeps_one_engine_and_shows_links_as_text(page: Page) -
     page.locator(".possible-tabs a").first.click()
     page.locator("[data-entry] input").first.fill("1")
     page.locator("[type=submit]").click()
-    expect(page.locator("#answer")).to_be_focused()
+    expect(page.locator("#verdict")).to_be_focused()
     expect(page.locator("#answer a")).to_have_attribute("href", re.compile(r"^/full/sandbox/\?"))
     page.locator("#watch").click()
     expect(page.locator(".watch .node").first).to_be_visible()
