@@ -130,7 +130,7 @@ def test_ui_offers_every_rule_set_for_comparison() -> None:
     offered = re.findall(r"'(\w+)'", listed[1])
     assert_no_violations(
         [
-            f"{name}: raftviz/variants/rule_sets.py and RULE_SETS in static/js/compare/texts.js differ"
+            f"{name}: raftviz/variants/rule_sets.py and RULE_SETS in static/js/compare/targets.js differ"
             for name in {*offered} ^ {*RULE_SETS}
         ]
     )
