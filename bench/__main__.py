@@ -66,8 +66,7 @@ def _load_warning() -> str | None:
 def _run_alias(name: str) -> int:
     """Run the command that `name` stands for, and return its exit code."""
     print(f"{name} runs python -m {' '.join(ALIASES[name])}", file=sys.stderr, flush=True)
-    environment = os.environ | {"ALL_SEEDS": "yes"}
-    return subprocess.call([sys.executable, "-m", *ALIASES[name]], cwd=ROOT, env=environment)
+    return subprocess.call([sys.executable, "-m", *ALIASES[name]], cwd=ROOT)
 
 
 def _measure(wanted: list[str]) -> str:

@@ -13,13 +13,12 @@ from tests.paxos.storms import (
     check_multi_paxos_stays_safe_and_recovers,
     check_single_decree_paxos_stays_safe_and_decides,
 )
-from tests.seeds import seed_count
 from tests.zab.storms import check_zab_stays_safe_and_recovers
 
 SHORT_CASE = "test_protocol_stays_safe_and_recovers[zab-0]"
 
 
-@pytest.mark.parametrize("seed", range(seed_count(1000)))
+@pytest.mark.parametrize("seed", range(1000))
 @pytest.mark.parametrize(
     "storm",
     [

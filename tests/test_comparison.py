@@ -36,7 +36,7 @@ def test_an_alias_runs_its_target_and_reports_failure(
     name: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     commands: list[list[str]] = []
-    monkeypatch.setattr(subprocess, "call", lambda command, **_: commands.append(command) or 1)
+    monkeypatch.setattr(subprocess, "call", lambda command, cwd: commands.append(command) or 1)
     assert runner.main([name]) == 1
     ((*_, target),) = commands
     assert target in runner.comparison.PARTS or (runner.ROOT / target).is_file()

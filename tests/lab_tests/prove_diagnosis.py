@@ -18,7 +18,6 @@ from raftviz.lab_runner.schedules import ProgramTarget, ProgramTrial
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes.clocked import Clocked
 from tests.lab_tests.scenes import TruncatesEagerly, VotesForLeader, program
-from tests.seeds import seed_count
 
 SHORT_CASE = "test_legal_node_is_never_blamed[correct-1]"
 
@@ -46,7 +45,7 @@ def assert_never_blamed(subject: lab.Program, seed: int) -> None:
         assert mistake is None, mistake.sentence.localize("en")
 
 
-@pytest.mark.parametrize("seed", range(1, seed_count(2) + 1))
+@pytest.mark.parametrize("seed", [1, 2])
 @pytest.mark.parametrize("node", [*nodes.LEGAL, TruncatesEagerly, VotesForLeader])
 def test_legal_node_is_never_blamed(node: str | type[nodes.Node], seed: int) -> None:
     assert_never_blamed(program(node), seed)

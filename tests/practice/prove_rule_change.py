@@ -1,7 +1,6 @@
 """The searches behind the rule changes that are said to be correct or safe.
 
-Run this after you change a protocol's rules, `explore`, or the pool of rule changes. The
-searches have the size that the questions state only with `ALL_SEEDS=yes`.
+Run this after you change a protocol's rules, `explore`, or the pool of rule changes.
 """
 
 from __future__ import annotations
@@ -13,15 +12,15 @@ from raftviz.explore.recovery import LIVENESS_PROPERTIES
 from raftviz.explore.schedule import explore
 from raftviz.practice.kinds.rule_change import SEARCH_RUNS
 from tests.practice.rule_changes import changes, search_config
-from tests.seeds import batches, seed_count
+from tests.seeds import batches
 
 SHORT_CASE = "test_search_of_the_stated_size_finds_nothing[one-entry-0..0]"
 
 
-SAFETY_RUNS = seed_count(300)
+SAFETY_RUNS = 300
 
 
-@pytest.mark.parametrize("runs", batches(seed_count(SEARCH_RUNS), SEARCH_RUNS))
+@pytest.mark.parametrize("runs", batches(SEARCH_RUNS, SEARCH_RUNS))
 @pytest.mark.parametrize("name", changes("correct"))
 def test_search_of_the_stated_size_finds_nothing(name: str, runs: range) -> None:
     config = search_config(changes("correct")[name])

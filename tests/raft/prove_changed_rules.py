@@ -12,7 +12,6 @@ import pytest
 from raftviz.raft.rulebook import RULES
 from tests.protocols.random_expressions import check_noise, check_value
 from tests.raft import rule_runs
-from tests.seeds import seed_count
 
 SHORT_CASE = "test_equivalent_rules_give_the_same_run[0]"
 
@@ -20,17 +19,17 @@ SHORT_CASE = "test_equivalent_rules_give_the_same_run[0]"
 REPLICATION = [name for name, rule in RULES.items() if rule.group == "replication"]
 
 
-@pytest.mark.parametrize("seed", range(seed_count(400)))
+@pytest.mark.parametrize("seed", range(400))
 def test_random_rules_crash_nothing(seed: int) -> None:
     rule_runs.check_random_rules(seed, steps=90)
 
 
-@pytest.mark.parametrize("seed", range(seed_count(400)))
+@pytest.mark.parametrize("seed", range(400))
 def test_equivalent_rules_give_the_same_run(seed: int) -> None:
     rule_runs.check_equivalent_rules(seed, steps=150)
 
 
-@pytest.mark.parametrize("seed", range(seed_count(1600)))
+@pytest.mark.parametrize("seed", range(1600))
 def test_random_replication_rules_end_every_exchange(seed: int) -> None:
     rng = random.Random(seed)
     sim = rule_runs.random_cluster(rng, rule_runs.random_rules(rng, REPLICATION))
