@@ -124,8 +124,8 @@ def test_ui_catalog_covers_every_option_and_bug() -> None:
 
 
 def test_ui_offers_every_rule_set_for_comparison() -> None:
-    texts_js = ROOT / "static" / "js" / "compare" / "texts.js"
-    listed = re.search(r"RULE_SETS = [^\[]*\[([^]]*)\]", code_of(texts_js))
+    targets_js = ROOT / "static" / "js" / "compare" / "targets.js"
+    listed = re.search(r"RULE_SETS = [^\[]*\[([^]]*)\]", code_of(targets_js))
     assert listed
     offered = re.findall(r"'(\w+)'", listed[1])
     assert_no_violations(
