@@ -10,7 +10,7 @@ import pytest
 from tests.explanations.campaign import findings
 from tests.explanations.scenarios import FIRST_ROLES_SEED
 from tests.paxos.exams import assert_safe_and_live, random_run
-from tests.seeds import batches, seed_count
+from tests.seeds import batches
 
 SHORT_CASE = "test_random_runs_stay_safe_and_recover[0..0-multipaxos]"
 
@@ -24,6 +24,6 @@ def test_random_runs_stay_safe_and_recover(protocol: str, seeds: range) -> None:
         assert_safe_and_live(random_run(protocol, seed))
 
 
-@pytest.mark.parametrize("seed", range(FIRST_ROLES_SEED, FIRST_ROLES_SEED + seed_count(40)))
+@pytest.mark.parametrize("seed", range(FIRST_ROLES_SEED, FIRST_ROLES_SEED + 40))
 def test_explanations_are_true(protocol: str, seed: int) -> None:
     assert [str(each) for each in findings(protocol, seed)][:1] == []

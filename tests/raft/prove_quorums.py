@@ -10,7 +10,6 @@ import pytest
 from tests.explanations.campaign import findings
 from tests.explanations.scenarios import FIRST_ROLES_SEED
 from tests.raft.quorum_runs import check_run, random_run
-from tests.seeds import seed_count
 
 SHORT_CASE = "test_explanations_are_true[0]"
 
@@ -20,6 +19,6 @@ def test_random_runs_are_safe_and_linearizable(first):
     assert sum(check_run(random_run(seed)) for seed in range(first, first + 10)) > 0
 
 
-@pytest.mark.parametrize("number", range(seed_count(100)))
+@pytest.mark.parametrize("number", range(100))
 def test_explanations_are_true(number):
     assert [str(each) for each in findings("raft", FIRST_ROLES_SEED + number)][:1] == []
