@@ -135,14 +135,16 @@ def _reportable_count(events: Sequence[Event]) -> int:
     for count, event in enumerate(events, start=1):
         if event.kind in IMPLIES_PERSISTED:
             written = count
-    if any(event.kind in NEEDS_PERSISTING and _changes_state(event) for event in events[written:]):
+    if any(map(_waits_for_disk, events[written:])):
         return written
     return len(events)
 
 
-def _changes_state(event: Event) -> bool:
-    """Return whether `event` changed the visible state. A denied vote, for example, does not."""
-    return bool(event.changes)
+def _waits_for_disk(event: Event) -> bool:
+    """Return whether a disk write follows `event`. It follows a repeated vote, but not a denied one."""
+    if (vote := event.data_if(ev.VOTED)) and vote["granted"]:
+        return True
+    return event.kind in NEEDS_PERSISTING and bool(event.changes)
 
 
 def _nodes(step: AtomicStep, actions: list[TlaRecord]) -> list[str]:

@@ -258,6 +258,25 @@ def test_custom_node_names_are_preserved() -> None:
     assert [s["votedFor"] for s in accepted(sim)[-1]["state"].values()] == ["anna", "anna"]
 
 
+@pytest.mark.parametrize(
+    ("ending", "action"),
+    [
+        ({"resume": {"disk": "node2"}}, "HandleRequestVoteRequest"),
+        ({"crash": "node2"}, "DropMessage"),
+    ],
+)
+def test_repeated_vote_waits_for_a_stalled_disk(ending, action) -> None:
+    sim = Simulation(3)
+    sim.do({"timeout": "node1"})
+    sim.do({"duplicate": {"to": "node2"}})
+    sim.do({"deliver": {"id": 1}})
+    sim.do({"pause": {"disk": "node2"}})
+    sim.do({"deliver": {"to": "node2"}})
+    assert accepted(sim)[-1]["actions"] == []
+    sim.do(ending)
+    assert accepted(sim)[-1]["actions"][0]["name"] == action
+
+
 def test_step_blocked_by_stalled_disk_is_traced_on_resume() -> None:
     sim = Simulation(3, timing={"latency": [10, 10]})
     for command in (
