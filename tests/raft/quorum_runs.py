@@ -129,6 +129,8 @@ def _repairs(sim: Simulation) -> Iterator[Command]:
 
 def check_run(sim: Simulation) -> int:
     """Heal a run, check everything about it, and return how many reads its followers served."""
+    # `heal` leaves links lossy, and CheckQuorum could then depose the last leader.
+    sim.do({"network": {"loss": 0, "duplicate": 0, "latency": "usual"}})
     for command in (*_repairs(sim), {"advance": 3000}, write(-1, "leader"), {"advance": 1000}):
         with suppress(Error):
             sim.do(command)

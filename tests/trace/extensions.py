@@ -18,6 +18,7 @@ from tests.trace.world import (
     World,
     clear_role_variables,
     follow,
+    last_index,
     log_ok_for_vote,
     need,
     term_at,
@@ -164,6 +165,15 @@ def handle_install_snapshot_response(w: World, a: Record) -> None:
     if m["mrequestTerm"] == m["mterm"] and m["mlastIncludedIndex"] > s["matchIndex"][j]:
         s["matchIndex"][j] = m["mlastIncludedIndex"]
         s["nextIndex"][j] = max(s["nextIndex"][j], m["mlastIncludedIndex"] + 1)
+    # With pipelining, nextIndex may include a probe that is still in flight.
+    lowest = s["nextIndex"][j]
+    new = a.get("nextIndex", lowest)
+    need(
+        lowest <= new <= max(lowest, last_index(s) + 1),
+        "nextIndex follows from what is matched",
+        new,
+    )
+    s["nextIndex"][j] = new
 
 
 def add_server(w: World, a: Record) -> None:
