@@ -47,7 +47,8 @@ class WaitAnswer:
 
     `passes` means that the wait resolves without intervention. Otherwise, `helps` lists commands
     that resolve it when run in order, letting messages settle after each; it is empty if no fix is
-    known. `main` means that it also explains why the cluster as a whole makes no progress.
+    known, or if the messages in flight are enough.
+    `main` means that it also explains why the cluster as a whole makes no progress.
     `verdict` is the fate of every entry in the topic's range, or None for other topics.
 
     `fault_lasts` means that `reason` names a fault that only a command can end. An election may

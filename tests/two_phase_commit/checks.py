@@ -85,3 +85,23 @@ def assert_blocked_nodes_stay_uncertain(sim):
         for field in ("phase", "transaction"):
             assert later.state(node)[field] == sim.state(node)[field]
     return len(blocked)
+
+
+def assert_every_wait_can_end(sim):
+    """Check that each wait passes, has a fix or needs only the messages in flight.
+
+    The last holds only for the cluster, whose wait never counts as passing while a fault lasts.
+    """
+    for answer in sim.waiting():
+        if answer.passes or answer.helps:
+            continue
+        assert answer.about == ("cluster",) and answer.fault_lasts, answer
+        later = sim.fork()
+        later.do(SETTLE)
+        headline = answer.reason.said[0]
+        node = headline.params["node"]
+        if headline.key == "2pc.waits.idle":
+            assert later.state(node)["transaction"] != sim.state(node)["transaction"], answer
+        else:
+            decided = {(each["node"], each["transaction"]) for each in later.records("decided")}
+            assert (node, headline.params["transaction"]) in decided, answer

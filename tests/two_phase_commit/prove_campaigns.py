@@ -11,6 +11,7 @@ from tests.seeds import batches
 from tests.two_phase_commit.checks import (
     assert_all_apply_the_same_commits_in_order,
     assert_blocked_nodes_stay_uncertain,
+    assert_every_wait_can_end,
     narrated_keys,
     random_run,
 )
@@ -29,8 +30,7 @@ def test_random_runs_end_alike_and_are_explained_truthfully():
     for seed in range(600):
         sim = random_run(seed, length=20 + seed % 120)
         blocked += assert_blocked_nodes_stay_uncertain(sim)
-        for each in sim.waiting():
-            assert each.passes or each.helps, (seed, each)
+        assert_every_wait_can_end(sim)
         assert_all_apply_the_same_commits_in_order(sim)
     assert blocked > 20
 
