@@ -7,6 +7,7 @@ from collections.abc import Callable
 from tests.trace.spec import (
     append_entries,
     append_response,
+    check_next_index,
     sent_ahead,
     vote_request,
     vote_response,
@@ -18,7 +19,6 @@ from tests.trace.world import (
     World,
     clear_role_variables,
     follow,
-    last_index,
     log_ok_for_vote,
     need,
     term_at,
@@ -162,18 +162,14 @@ def handle_install_snapshot_response(w: World, a: Record) -> None:
     w.discard(m)
     if s["state"] != "Leader" or j not in s["nextIndex"]:
         return
-    if m["mrequestTerm"] == m["mterm"] and m["mlastIncludedIndex"] > s["matchIndex"][j]:
-        s["matchIndex"][j] = m["mlastIncludedIndex"]
-        s["nextIndex"][j] = max(s["nextIndex"][j], m["mlastIncludedIndex"] + 1)
-    # With pipelining, nextIndex may include a probe that is still in flight.
+    if m["mrequestTerm"] != m["mterm"]:
+        return
     lowest = s["nextIndex"][j]
-    new = a.get("nextIndex", lowest)
-    need(
-        lowest <= new <= max(lowest, last_index(s) + 1),
-        "nextIndex follows from what is matched",
-        new,
-    )
-    s["nextIndex"][j] = new
+    if m["mlastIncludedIndex"] > s["matchIndex"][j]:
+        s["matchIndex"][j] = m["mlastIncludedIndex"]
+        lowest = max(lowest, m["mlastIncludedIndex"] + 1)
+    s["nextIndex"][j] = a.get("nextIndex", lowest)
+    check_next_index(s, s["nextIndex"][j], lowest)
 
 
 def add_server(w: World, a: Record) -> None:

@@ -256,6 +256,12 @@ def first_missing(s: Record, m: Record) -> tuple[int, Record | None]:
     return 0, None
 
 
+def check_next_index(s: Record, new: int, lowest: int) -> None:
+    """Check nextIndex after an acknowledgment. With pipelining, it may include a probe in flight."""
+    highest = max(lowest, last_index(s) + 1)
+    need(lowest <= new <= highest, "nextIndex follows from what is matched", new)
+
+
 def handle_append_entries_response(w: World, a: Record) -> None:
     s, m, j = w.of(a["i"]), a["m"], a["j"]
     need(m["mterm"] == s["currentTerm"], "a response of the current term is counted", m)
@@ -267,9 +273,7 @@ def handle_append_entries_response(w: World, a: Record) -> None:
     if m["msuccess"]:
         news = m["mmatchIndex"] >= match or new > old
         need(news, "matchIndex never falls", m)
-        # With pipelining, nextIndex may include a probe that is still in flight.
-        lowest, highest = max(old, m["mmatchIndex"] + 1), last_index(s) + 1
-        need(lowest <= new <= max(lowest, highest), "nextIndex follows from what is matched", new)
+        check_next_index(s, new, lowest=max(old, m["mmatchIndex"] + 1))
         s["matchIndex"][j] = max(match, m["mmatchIndex"])
     else:
         lower = match < new < old or new == old == 1

@@ -438,6 +438,14 @@ def test_step_violating_rule_is_rejected(rule: str) -> None:
     assert caught.value.rule == (rule if " " in rule else f"{rule} {A_VARIABLE_CHANGES}")
 
 
+@for_each("index", [0, 99])
+def test_wrong_next_index_after_a_snapshot_is_rejected(index: int) -> None:
+    tamper = change_action(nextIndex=index)
+    with pytest.raises(RuleViolationError) as caught:
+        check_step(*tampered_transition("HandleInstallSnapshotResponse", tamper, always))
+    assert caught.value.rule == "nextIndex follows from what is matched"
+
+
 @pytest.mark.parametrize("rule", INITIAL_TAMPERINGS)
 def test_initial_state_violating_rule_is_rejected(rule: str) -> None:
     first = next(iter(trace(rollback().events)))
