@@ -41,7 +41,7 @@ INSTALL_GO = ("conda install -c conda-forge go-nocgo", "brew install go")
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--all", action="store_true", help="run all tests, and one case of each proof")
     parser.addoption("--rest", action="store_true", help="run the other tests, sampling the sweeps")
-    parser.addoption("--proof", action="store_true", help="run every case of the proofs and sweeps")
+    parser.addoption("--proof", action="store_true", help="run the proofs and the whole sweeps")
     parser.addoption("--quick", action="store_true", help="run only tests of the default suite")
     parser.addoption("--left-out-file", type=Path, help="write the last line to this file instead")
 

@@ -1,4 +1,4 @@
-"""The answer about the cluster makes no false claim in 5,000 states.
+"""The answer about the cluster makes no false claim in random states.
 
 Run this after you change an answer of *Why?*.
 """
@@ -18,7 +18,7 @@ from tests.explanations.situations import (
     states,
 )
 from tests.explanations.subjects import unnamed_verdicts
-from tests.seeds import batches
+from tests.seeds import batches, seed_count
 
 SHORT_CASE = "test_answer_about_the_cluster_is_true[raft-0..0]"
 
@@ -30,7 +30,7 @@ pytestmark = pytest.mark.parametrize(
     [
         pytest.param(protocol, *batch.values, id=f"{protocol}-{batch.id}")
         for protocol, count in STATES.items()
-        for batch in batches(count // STATES_PER_RUN, 50)
+        for batch in batches(seed_count(count // STATES_PER_RUN), 50)
     ],
 )
 

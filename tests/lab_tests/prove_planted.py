@@ -17,8 +17,10 @@ import yaml
 from find_go import find_recent_go
 
 from raftviz.cli import main
+from raftviz.lab_runner.grading import Settings
 from raftviz.lab_runner.mit import cache
 from raftviz.lab_runner.mit.hints import HINT_FILE
+from tests.seeds import seed_count
 
 SHORT_CASE = "test_a_vote_that_is_saved_only_in_a_new_term_fails_a_scene"
 
@@ -128,7 +130,8 @@ def test_a_bug_that_the_course_fails_is_failed(lab_test, tmp_path, name):
 
 @pytest.mark.parametrize("name", VARIATIONS)
 def test_a_harmless_variation_passes_every_stage(lab_test, tmp_path, name):
-    status, stages = lab_test(plant(VARIATIONS[name]["edits"], tmp_path))
+    package = plant(VARIATIONS[name]["edits"], tmp_path)
+    status, stages = lab_test(package, f"--schedules={seed_count(Settings().schedules)}")
     assert [stage["status"] for stage in stages] == ["passed"] * len(STAGES)
     assert status == 0
 

@@ -14,6 +14,7 @@ import pytest
 from bench.comparison.versions import unpack
 from tests.conventions.files import ROOT
 from tests.possible.typed_grids import assert_read_or_rejected, read, type_grid
+from tests.seeds import seed_count
 
 SHORT_CASE = "test_grids_that_a_release_read_correctly_read_the_same[HEAD-few]"
 """A shallow clone has no earlier commit."""
@@ -35,7 +36,7 @@ for text, protocol, *_ in json.load(open(sys.argv[1])):
 """
 
 
-@pytest.mark.parametrize("seeds", [range(50), range(50, 20_000)], ids=["few", "many"])
+@pytest.mark.parametrize("seeds", [range(50), range(50, seed_count(20_000))], ids=["few", "many"])
 @pytest.mark.parametrize("release", RELEASES)
 def test_grids_that_a_release_read_correctly_read_the_same(
     release: str, seeds: range, tmp_path: Path

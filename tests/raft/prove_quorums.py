@@ -10,11 +10,12 @@ import pytest
 from tests.explanations.campaign import findings
 from tests.explanations.scenarios import FIRST_ROLES_SEED
 from tests.raft.quorum_runs import check_run, random_run
+from tests.seeds import seed_count
 
 SHORT_CASE = "test_explanations_are_true[0]"
 
 
-@pytest.mark.parametrize("first", range(0, 300, 10))
+@pytest.mark.parametrize("first", range(0, seed_count(300), 10))
 def test_random_runs_are_safe_and_linearizable(first):
     assert sum(check_run(random_run(seed)) for seed in range(first, first + 10)) > 0
 
