@@ -134,8 +134,10 @@ class Electorate(ABC):
 
     def _held_by(self, leader: NodeId) -> list[NodeId]:
         """Return the nodes whose election timers a leader's heartbeats will keep resetting."""
-        if not self._lasts(leader):
-            return []
+        return self._reached_by(leader) if self._lasts(leader) else []
+
+    def _reached_by(self, leader: NodeId) -> list[NodeId]:
+        """Return the nodes that receive and accept a leader's heartbeats."""
         reached = (node for node in self.followers(leader) if self._links.can_reach(leader, node))
         return [node for node in reached if node != leader and not self._rejects(node, leader)]
 
@@ -214,13 +216,22 @@ class Electorate(ABC):
     def _in_use(self, links: Iterable[Link]) -> list[Link]:
         return [link for link in links if all(map(self._links.can_act, link))]
 
+    def _is_heartbeat_late(self, leader: NodeId) -> bool:
+        """Return whether a follower may time out before a leader's next heartbeat arrives.
+
+        It may have been cut off until just now, or `settle` may have left both timers overdue.
+        """
+        heartbeat_us = self._now.due_us.get((leader, HEARTBEAT))
+        if heartbeat_us is None:
+            return False
+        arrival_us = max(heartbeat_us, self._now.now_us) + DELIVERY_US
+        reached = self._reached_by(leader)
+        deadlines = self._links.election_deadlines().items()
+        return any(node in reached and due_us < arrival_us for node, due_us in deadlines)
+
     def _is_hold_firm(self, leader: NodeId) -> bool:
         """Return whether a leader's followers will neither time out nor be taken by a candidate."""
-        heartbeat_us = self._now.due_us.get((leader, HEARTBEAT))
-        deadlines = self._links.election_deadlines()
-        due = (deadlines[node] for node in self._held_by(leader) if node in deadlines)
-        # A follower that was cut off until just now may time out before the next heartbeat.
-        if heartbeat_us is not None and any(each < heartbeat_us + DELIVERY_US for each in due):
+        if self._is_heartbeat_late(leader):
             return False
         free = [node for node in self._working if node not in self._held]
         return not any(

@@ -168,6 +168,8 @@ class Overview(Electorate):
             return phrase("waits.cluster.leads", node=leader)
         if self._rejecting(leader):
             return phrase(_REJECTED, node=leader)
+        if not self.is_election_quorum(leader, side) and self._is_heartbeat_late(leader):
+            return phrase("waits.cluster.leads", node=leader)  # Its side could not reelect it.
         if not self._is_challenged(leader) or self._is_protected(leader):
             return None
         has_faulty_link = any(leader in link for link in (*now.cuts, *now.lossy))

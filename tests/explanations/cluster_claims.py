@@ -60,14 +60,30 @@ def _wins(future: Future) -> list[str]:
 
 
 def elects(facts: Facts, nodes: Sequence[str]) -> bool:
-    """Return whether the nodes are a connected quorum, and timers alone get a leader elected."""
+    """Return whether the nodes are a connected quorum, and timers alone get a leader elected.
+
+    The claim is about the present logs, so it also holds if only entries in flight prevent that.
+    """
+    return _is_quorum(facts, nodes) and (
+        _has_winner(automatic_future(facts)) or _has_winner(_without_entries_in_flight(facts))
+    )
+
+
+def _without_entries_in_flight(facts: Facts) -> Future:
     future = automatic_future(facts)
+    for message in facts.sim.view()["messages"].values():
+        if message["type"] == "AppendEntries" and message.get("entries"):
+            future.do({"drop": {"id": message["id"]}})
+    return future
+
+
+def _has_winner(future: Future) -> bool:
     longest_ms = max((timer.high_us for timer in future.cluster.timers.values()), default=0) // 1000
     step_ms = max(300, longest_ms // 4)
     for _ in range(0, longest_ms + ELECTION_MS, step_ms):
         future.do({"advance": step_ms})
         if _wins(future):
-            return _is_quorum(facts, nodes)
+            return True
     return False
 
 

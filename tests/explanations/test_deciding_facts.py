@@ -227,3 +227,38 @@ def test_advice_does_not_bring_a_removed_node_back(remedy):
     sim = playing(WRITE, wait, {"remove_node": "node2"}, wait, {remedy: "node2"})
     sim.do({"advance": 1000})
     assert not {"restart", "heal"} & {name for each in sim.waiting()[0].advice[1] for name in each}
+
+
+@pytest.mark.parametrize("protocol", ["raft", "multipaxos"])
+@pytest.mark.parametrize(("delay", "outlook"), [(1, "commits"), (400, "unsure")])
+def test_side_that_cannot_elect_is_promised_no_commit_before_a_timeout(protocol, delay, outlook):
+    sim = playing(
+        {"heartbeat": "node1"},
+        {"delay": {"messages": {"to": "node5"}, "by": delay}},
+        {"settle": True},  # It holds back the timers, which can leave them overdue.
+        {"partition": [["node1", "node2"], ["node3", "node4", "node5"]]},
+        protocol=protocol,
+        election_quorum=4,
+        commit_quorum=2,
+    )
+    assert sim.summary().outlook == outlook
+
+
+def test_entry_waits_for_no_heartbeat_from_a_leader_that_is_handing_over():
+    sim = playing(
+        {"settle": True},
+        WRITE,
+        {"transfer": {"to": "node2"}},
+        {"deliver": {"to": "node2"}},
+        nodes=2,
+    )
+    reasons = [keys(each.reason.said) for each in sim.waiting() if each.about[0] == "entry"]
+    assert reasons
+    assert all("leader.transfer" in said and "timer.heartbeat" not in said for said in reasons)
+
+
+def test_crashed_leaders_entry_prevents_an_election_once_it_arrives():
+    # Only node3 has the links to win, and the entry is on its way to all the others.
+    faults = ({"cut": ["node2", "node4"]}, WRITE, {"drop": {"to": "node3"}}, {"crash": "node1"})
+    assert playing(*faults, nodes=4).summary().outlook == "electing"
+    assert playing(*faults, {"settle": True}, nodes=4).summary().outlook == "blocked"

@@ -127,10 +127,8 @@ def _explain_catch_up(
         outside = phrase("waits.outside.left", node=node.id, leader=leader.id)
         return Reason((summary, outside), ((*reconnect, {"add_node": node.id}),))
     heartbeats = (heartbeat_command(leader.id), heartbeat_command(leader.id))
-    view = cluster.toward(leader.id, commit_goal(read_index))
-    return Reason(
-        (summary, *view.explain_awaited(leader.id, [node.id])), ((*reconnect, *heartbeats),)
-    )
+    obstacles = cluster.explain_replication(leader, commit_goal(read_index), [node.id])
+    return Reason((summary, *obstacles), ((*reconnect, *heartbeats),))
 
 
 def _explain_read(

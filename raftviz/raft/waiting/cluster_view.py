@@ -7,6 +7,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from raftviz.diagnosis.connections import (
     MAX_EXCHANGE_STEPS,
     Connections,
+    Goal,
     heartbeat_command,
     peers_phrase,
     sent_messages,
@@ -97,6 +98,19 @@ class ClusterView(Connections):
         if "agree" not in outcomes.values():
             return phrases
         return (*phrases, *self.explain_next_heartbeat(leader))
+
+    def explain_replication(
+        self, leader: Core, goal: Goal, peers: Iterable[NodeId]
+    ) -> tuple[WaitPhrase, ...]:
+        """Return phrases that explain why a leader has not yet reached `goal` with each peer.
+
+        A leader that is transferring leadership may step down first, so no message is promised.
+        """
+        state = leader.state.leader
+        if state is None or state.transfer_to is None:
+            return self.toward(leader.id, goal).explain_awaited(leader.id, peers)
+        transfer = phrase("waits.leader.transfer", node=leader.id, term=current_term(leader))
+        return (*self.without_messages().explain_obstacles(leader.id, peers), transfer)
 
     def _simulate_heartbeats(self, leader: NodeId, peer: NodeId) -> str:
         """Simulate heartbeats between copies of a leader and a peer, and return the outcome.

@@ -231,8 +231,9 @@ def _explain_undeleted(
     if last_index_matching_leader(cluster.situation, log, leader_log) == last < index:
         stays = phrase("waits.entry.stays", leader=leader.id, last=last, next=last + 1)
         return (stays, *cluster.without_messages().explain_obstacles(leader.id, [node.id]))
-    view = cluster.toward(leader.id, lambda _, peer: not _has_entry(cluster, peer, index, term))
-    return view.explain_awaited(leader.id, [node.id])
+    return cluster.explain_replication(
+        leader, lambda _, peer: not _has_entry(cluster, peer, index, term), [node.id]
+    )
 
 
 def _explain_unannounced(cluster: ClusterView, node: Core, leader: Core, index: Index) -> Reason:
@@ -244,10 +245,7 @@ def _explain_unannounced(cluster: ClusterView, node: Core, leader: Core, index: 
         return Reason((outside,), (({"add_node": node.id}, *heartbeats),))
     summary = phrase(f"waits.entry.news{suffix}", node=node.id, leader=leader.id)
     return Reason(
-        (
-            summary,
-            *cluster.toward(leader.id, commit_goal(index)).explain_awaited(leader.id, [node.id]),
-        ),
+        (summary, *cluster.explain_replication(leader, commit_goal(index), [node.id])),
         ((*cluster.reconnect_commands(leader.id, node.id), *heartbeats),),
     )
 
@@ -351,8 +349,8 @@ def explain_at_leader(cluster: ClusterView, leader: Core, index: Index, subject:
         if not held:  # Faults still matter, but no message can commit the entry before a write.
             explanation += cluster.without_messages().explain_obstacles(leader.id, missing)
     else:
-        view = cluster.toward(leader.id, partial(_is_acknowledged, target))
-        explanation += view.explain_awaited(leader.id, missing)
+        goal = partial(_is_acknowledged, target)
+        explanation += cluster.explain_replication(leader, goal, missing)
     shown = _replica_tallies(cluster, leader, index)
     return Reason(
         tuple(explanation),
