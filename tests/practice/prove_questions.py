@@ -9,6 +9,7 @@ import pytest
 from raftviz.practice.catalog import VERSION, VERSIONS
 from tests.practice import sample, shortcuts
 from tests.practice.oracles import ORACLES
+from tests.seeds import seed_count
 
 SHORT_CASE = "test_the_key_is_the_oracles[2-vote-20]"
 
@@ -24,7 +25,7 @@ def latest(kind):
     return sample.questions(kind, SEEDS, VERSION)
 
 
-@pytest.mark.parametrize("count", [20, SEEDS])
+@pytest.mark.parametrize("count", [20, seed_count(SEEDS)])
 @each_kind
 @each_version
 def test_the_key_is_the_oracles(kind, version, count):
