@@ -25,6 +25,7 @@ def commits(facts: Facts, nodes: Sequence[str], times_out: bool = False) -> bool
 
     With `times_out`, manual election timers expire whenever none of them leads.
     """
+    nodes = [*nodes, *_other_proposers(facts, nodes)]
     future, clients = Future(facts.sim), []
     for number in range(ROUNDS):
         leading = [node for node in nodes if future.node(node)["state"] == "leader"]
@@ -39,6 +40,19 @@ def commits(facts: Facts, nodes: Sequence[str], times_out: bool = False) -> bool
         if any(each and each.outcome == "ok" and each.to in nodes for each in sent):
             return True
     return False
+
+
+def _other_proposers(facts: Facts, side: Sequence[str]) -> list[str]:
+    """Return the proposers that may take over a side, which omits them because they do not vote."""
+    if facts.sim.protocol != "multipaxos":
+        return []
+    others = (node for node in facts.nodes if node not in (*side, *facts.sim.quorums.voters))
+    return [
+        node
+        for node in others
+        if facts.nodes[node]["state"] == "preparing"
+        and not any(facts.is_cut(node, each) or facts.is_cut(each, node) for each in side)
+    ]
 
 
 def automatic_future(facts: Facts) -> Future:

@@ -262,3 +262,9 @@ def test_crashed_leaders_entry_prevents_an_election_once_it_arrives():
     faults = ({"cut": ["node2", "node4"]}, WRITE, {"drop": {"to": "node3"}}, {"crash": "node1"})
     assert playing(*faults, nodes=4).summary().outlook == "electing"
     assert playing(*faults, {"settle": True}, nodes=4).summary().outlook == "blocked"
+
+
+def test_side_still_commits_if_a_proposer_without_a_vote_takes_over():
+    roles = {"proposers": ["node1", "node3"], "acceptors": ["node1", "node2"]}
+    sim = playing({"timeout": "node3"}, protocol="multipaxos", nodes=3, **roles)
+    assert sim.summary().outlook == "commits"
