@@ -13,6 +13,8 @@ from typing import Any, NamedTuple
 
 import pytest
 
+from tests.seeds import wants_all_seeds
+
 SLOWEST_FILES = 10
 
 
@@ -95,7 +97,8 @@ class Recorder:
 
     def __init__(self, config: pytest.Config, path: Path) -> None:
         self._config, self._path = config, path
-        self._commit = _current_commit(config.rootpath)
+        # A case can keep its name with more seeds, so a shorter run must not count as its result.
+        self._commit = _current_commit(config.rootpath) + ("+all" if wants_all_seeds() else "")
         self._running: dict[str, Result] = {}
         earlier = read_record(path)
         self._results = {

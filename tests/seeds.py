@@ -10,9 +10,14 @@ from typing import Any
 import pytest
 
 
+def wants_all_seeds() -> bool:
+    """Return whether the long campaigns run in full."""
+    return os.environ.get("ALL_SEEDS") == "yes"
+
+
 def seed_count(full: int) -> int:
     """Return a tenth of a long campaign's `full` number of seeds, or all with `ALL_SEEDS=yes`."""
-    return full if os.environ.get("ALL_SEEDS") == "yes" else math.ceil(full / 10)
+    return full if wants_all_seeds() else math.ceil(full / 10)
 
 
 def batches(count: int, size: int) -> list[Any]:

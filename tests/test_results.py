@@ -68,6 +68,13 @@ def test_results_of_another_commit_are_not_resumed(tmp_path):
     assert prove(tmp_path, "--resume") == (0, "012")
 
 
+def test_results_with_fewer_seeds_are_not_resumed_with_all(tmp_path):
+    (tmp_path / "prove_b.py").write_text(PROOF)
+    assert prove(tmp_path, ALL_SEEDS="") == (0, "012")
+    assert prove(tmp_path, "--resume", ALL_SEEDS="yes") == (0, "012")
+    assert prove(tmp_path, "--resume", ALL_SEEDS="yes") == (0, "")
+
+
 def test_report_counts_earlier_failures_and_the_cases_that_remain(tmp_path):
     (tmp_path / "prove_b.py").write_text(PROOF)
     options = ["--proof", "--each-file", "--record=record.tsv"]
