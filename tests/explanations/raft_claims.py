@@ -325,6 +325,7 @@ CLAIMS: dict[str, Claim] = {
     "waits.leader.paused": all_of(acts_as_leader, lambda s: s.node["paused"]),
     "waits.leader.disk": all_of(acts_as_leader, lambda s: s.node["stalled"]),
     "waits.leader.transfer": all_of(leads("node", "term"), lambda s: s.node["transferTo"]),
+    "waits.leader.handover": lambda s: s.node["state"] == "leader" and s.node["transferTo"],
     "waits.leader.idle": all_of(leads("node"), lambda s: "heartbeat" in s.node["timers"]),
     "waits.leader.leaving": all_of(acts_as_leader, lambda s: s["node"] not in s.node["members"]),
     "waits.leader.alone.joint": lambda s: s.node["state"] == "leader" and s.node["oldMembers"],

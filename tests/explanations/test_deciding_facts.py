@@ -254,7 +254,7 @@ def test_entry_waits_for_no_heartbeat_from_a_leader_that_is_handing_over():
     )
     reasons = [keys(each.reason.said) for each in sim.waiting() if each.about[0] == "entry"]
     assert reasons
-    assert all("leader.transfer" in said and "timer.heartbeat" not in said for said in reasons)
+    assert all("leader.handover" in said and "timer.heartbeat" not in said for said in reasons)
 
 
 def test_crashed_leaders_entry_prevents_an_election_once_it_arrives():

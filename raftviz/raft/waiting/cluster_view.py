@@ -109,7 +109,7 @@ class ClusterView(Connections):
         state = leader.state.leader
         if state is None or state.transfer_to is None:
             return self.toward(leader.id, goal).explain_awaited(leader.id, peers)
-        transfer = phrase("waits.leader.transfer", node=leader.id, term=current_term(leader))
+        transfer = phrase("waits.leader.handover", node=leader.id)
         return (*self.without_messages().explain_obstacles(leader.id, peers), transfer)
 
     def _simulate_heartbeats(self, leader: NodeId, peer: NodeId) -> str:
