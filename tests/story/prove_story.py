@@ -1,4 +1,4 @@
-"""The stories of 2,000 button sequences make no false claim, and leave out nothing important.
+"""The stories of random button sequences make no false claim, and leave out nothing important.
 
 Run this after you change a moment, or a protocol's events.
 """
@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.seeds import batches
+from tests.seeds import batches, seed_count
 from tests.story.oracle import findings
 
 SHORT_CASE = "test_story_is_true_and_complete[raft-0..0]"
@@ -20,7 +20,7 @@ SEQUENCES = {"raft": 900, "multipaxos": 550, "zab": 550}
     [
         pytest.param(protocol, *batch.values, id=f"{protocol}-{batch.id}")
         for protocol, count in SEQUENCES.items()
-        for batch in batches(count, 50)
+        for batch in batches(seed_count(count), 50)
     ],
 )
 def test_story_is_true_and_complete(protocol, seeds):
