@@ -39,23 +39,12 @@ from tests.server.process import DEADLINE, Client, Server
 SHORT_CASE = "test_term_before_a_log_is_read_as_before[HEAD]"
 """A shallow clone has no earlier commit."""
 
-PREVIOUS_RELEASE = "25d3bfde"
+PREVIOUS_RELEASE = "61e4e4f4"
 
 RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "0.7.0": "25d3bfde"}
 """The commits of the releases that some checks need, whatever the baseline is."""
 
-INTENDED: dict[str, str] = {
-    r"\[say\]\[0\] was '[\w.]*delivered.*, and is '[\w.]*delivered\.": "A delivery says what it changes.",
-    r"\[say\]\[0\] was .*, and is 'message_sent\.\w+\.again'$": "A repeated reply says so.",
-    r"\[say\]\[1\]\[(accepted|index|lastIncludedIndex|matchIndex|name|round|term|type|vote)\] is missing": (
-        "Those sentences have other placeholders."
-    ),
-    r"\[cluster\]\[corrected\] had 8 items, and has 9": "A new run lists the fix `restored-entries`.",
-    r"^\[/api/search/.*\[body\] was ": "Lessons are reworded.",
-    r"\[scenes\] had 17 items, and has 18": "Stage 1 has a new scene.",
-    r"\[scenes\]\[16\]\[name\] was 'search', and is 'refused-candidate'": "It comes before the search.",
-    r"\[results\.xml\] had 40 items, and has 42": "That scene is a test case.",
-}
+INTENDED: dict[str, str] = {}
 """Patterns of differences that break nothing, with the reason. Empty this after a release."""
 
 PROSE = {

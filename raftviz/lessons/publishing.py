@@ -18,7 +18,7 @@ from raftviz.utils.yielding import yield_between
 _FIXES = "# raftviz-fixes: "
 """The start of a published lesson's last line. It is a comment, so earlier versions accept it."""
 
-_VERSION_LINE = f"# raftviz-version: {VERSION}\n"
+_VERSION = "# raftviz-version: "
 """Lets a later version keep the defaults that a lesson was written for. It is new in 0.8.0."""
 
 
@@ -47,7 +47,7 @@ def publishing(
         fixes = [fix for fix in known if fix not in disabled_fixes(lesson)]
         last_line = f"{_FIXES}{', '.join(fixes)}\n"
         # Sharing a link publishes its lesson again, so one that fit without the version still must.
-        for text in (source + _VERSION_LINE + last_line, source + last_line):
+        for text in (source + _version_line(lesson.tree.text) + last_line, source + last_line):
             if len(text.encode()) <= max_bytes:
                 return text
     raise LessonError(kind="publish.large", file=lesson.file, most=max_bytes)
@@ -57,6 +57,13 @@ def recorded_fixes(source: str) -> list[str] | None:
     """Return the fixes that a lesson was published with, or None if it does not list them."""
     found = re.search(f"^{_FIXES}(.*)", source, re.MULTILINE)
     return found[1].strip().split(", ") if found else None
+
+
+def _version_line(source: str) -> str:
+    """Return the line that names the version which first published a lesson, if that is known."""
+    if found := re.search(rf"^{_VERSION}[\w.+-]+", source, re.MULTILINE | re.ASCII):
+        return f"{found[0]}\n"
+    return "" if recorded_fixes(source) else f"{_VERSION}{VERSION}\n"
 
 
 def _without_notes(lesson: Lesson) -> LessonDocument:

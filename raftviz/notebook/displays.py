@@ -30,7 +30,7 @@ Table = tuple[str, Sequence[Row]]
 
 
 def display(result: object) -> dict[str, str]:
-    """Return a result's display by media type, or its `repr` if a user's changes prevent one."""
+    """Return a result's display by media type, or its `repr` if it was changed or its run is gone."""
     lang = system_language()
     match result:
         case CausedEvents(simulation=Simulation() as simulation) if _holds(result, Event):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import weakref
 from bisect import bisect_left
 from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
 from itertools import chain, takewhile
@@ -63,11 +64,23 @@ class Displayable:
         printer.text(self._repr_mimebundle_()["text/plain"])
 
 
-class CausedEvents(Displayable, list[Event]):
+class SimulationResult(Displayable):
+    """A result whose display needs its simulation."""
+
+    __slots__ = ()
+    source: weakref.ref[SimulationQueries]
+    """The reference is weak, so that keeping a small result does not keep the whole run."""
+
+    @property
+    def simulation(self) -> SimulationQueries | None:
+        """The simulation that returned this result, or None if it no longer exists."""
+        return self.source()
+
+
+class CausedEvents(SimulationResult, list[Event]):
     """The events of one command. Copies and pickles are plain lists, without the simulation."""
 
-    __slots__ = ("simulation",)
-    simulation: SimulationQueries
+    __slots__ = ("source",)
 
     def __reduce__(self) -> tuple[object, ...]:
         return list, (list(self),)
@@ -79,10 +92,9 @@ class Story(Displayable, list["StoryMoment"]):
     __slots__ = ()
 
 
-class Waits(Displayable, tuple[WaitAnswer, ...]):
+class Waits(SimulationResult, tuple[WaitAnswer, ...]):
     """The waits after event `seq`. Copies and pickles are plain tuples, without the simulation."""
 
-    simulation: SimulationQueries
     seq: int
 
     def __reduce__(self) -> tuple[object, ...]:
@@ -337,7 +349,7 @@ class SimulationQueries:
         there is no such event.
         """
         waits = Waits(self.iter_waiting(at))
-        waits.simulation, waits.seq = self, len(self._events) if at is None else at
+        waits.source, waits.seq = weakref.ref(self), len(self._events) if at is None else at
         return waits
 
     def iter_waiting(self, at: int | None = None) -> Iterator[WaitAnswer]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import weakref
 from collections.abc import Callable, Generator, Mapping, Sequence
 from itertools import compress
 from typing import Self
@@ -333,7 +334,7 @@ class Simulation(SimulationQueries):
 
     def _displayable(self, events: list[Event]) -> CausedEvents:
         caused = CausedEvents(events)
-        caused.simulation = self
+        caused.source = weakref.ref(self)
         return caused
 
     def doing(

@@ -72,3 +72,10 @@ def test_version_is_recorded_unless_the_lesson_would_no_longer_fit() -> None:
     assert line in source
     assert publish(source) == source
     assert publish(text, len(source) - 1) == source.replace(line, "")
+
+
+@pytest.mark.parametrize("line", ["# raftviz-version: 0.8.0\n", ""])
+@pytest.mark.parametrize("newline", ["\n", "\r\n"])
+def test_lesson_that_is_shared_again_keeps_its_recorded_version(line: str, newline: str) -> None:
+    earlier = publish(HEAD + "steps: [title: A]").replace(f"# raftviz-version: {VERSION}\n", line)
+    assert publish(earlier.replace("\n", newline)) == earlier

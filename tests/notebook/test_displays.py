@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import copy
+import gc
 import json
 import pickle
+import weakref
 from dataclasses import replace
 from html import escape, unescape
 from typing import Any
@@ -126,8 +128,20 @@ def test_results_behave_as_lists_and_tuples() -> None:
         assert b"raftviz.session" not in pickled, "the simulation stays behind"
 
 
+def test_results_do_not_keep_their_simulation_and_then_show_their_repr() -> None:
+    sim = elected()
+    results = [sim.do({"crash": "node1"}), sim.run_to(sim.now_us + 1000), sim.waiting()]
+    assert not any(shown(each) == repr(each) for each in results)
+    reference = weakref.ref(sim)
+    del sim
+    gc.collect()
+    assert reference() is None
+    assert [shown(each) for each in results] == [repr(each) for each in results]
+
+
 def test_a_changed_list_can_still_be_shown() -> None:
-    events: list[Any] = elected().do({"crash": "node1"})
+    sim = elected()
+    events: list[Any] = sim.do({"crash": "node1"})
     events.clear()
     assert "node1" not in shown(events)
     events.append("a note")
