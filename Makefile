@@ -1,6 +1,6 @@
 # `make run` starts raftviz, `make test` tests it, and `make help` lists all targets.
 .DEFAULT_GOAL := help
-.PHONY: help setup run quick test test-newest test-rest test-slow test-all proof test-tools firefox go check format build site bench vendor clean
+.PHONY: help setup run test test-rest test-all proof test-tools firefox go check format build site bench vendor clean
 
 HOST ?= $(or $(RAFTVIZ_HOST),127.0.0.1)
 PORT ?= $(or $(RAFTVIZ_PORT),5000)
@@ -22,11 +22,10 @@ unexport PYTHONDONTWRITEBYTECODE
 
 PYTEST = $(BIN)/python -m pytest -n $(JOBS) --record="$(RECORD)"
 
-# $(call run_tests,JS ARGS,PYTEST ARGS) runs both suites at once, and fails if either does.
-run_tests = log=$$(mktemp); left_out=$$(mktemp); scripts/test_js.sh $(1) >"$$log" 2>&1 & js=$$!; \
-	$(PYTEST) --left-out-file="$$left_out" $(2) $(ARGS); status=$$?; \
-	if wait $$js; then echo "The JavaScript tests passed."; else cat "$$log"; status=1; fi; \
-	cat "$$left_out"; rm -f "$$log" "$$left_out"; exit $$status
+# $(call run_tests,SUITE,PYTEST COMMAND) runs a suite's Python and JavaScript tests at once, and fails if either part does.
+run_tests = log=$$(mktemp); scripts/test_js.sh $(1) >"$$log" 2>&1 & js=$$!; \
+	$(2); status=$$?; \
+	wait $$js || status=1; cat "$$log"; rm -f "$$log"; exit $$status
 
 help: ## List the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/make \1#\2/p' $(firstword $(MAKEFILE_LIST)) | awk -F'#' '{printf "  %-15s %s\n", $$1, $$2}'
@@ -39,31 +38,26 @@ run: ## Start the server and open it in a browser (HOST=, PORT=, OPEN=auto|yes|n
 	@scripts/environment.sh run
 	@RAFTVIZ_HOST=$(HOST) RAFTVIZ_PORT=$(PORT) RAFTVIZ_OPEN=$(OPEN) exec $(BIN)/python app.py
 
-quick: ## Run the default Python suite, as `pytest` does
+# On a fresh clone, pytest's rewriting of assertions would take a fifth of the time. It only serves to show a failed
+# assertion's values, so a second run does it for just the failed tests. That run cannot change the exit code.
+default_tests = $(PYTEST) --suite=default --assert=plain --tb=short $(ARGS) || { \
+	[ $$? -eq 1 ] && $(BIN)/python -m pytest -q --suite=default $(ARGS) -n 0 --lf --lfnf=none; false; }
+
+test: ## Run the short default suite (ARGS="-k name" for pytest, JOBS=4 workers)
 	@scripts/environment.sh test
-	@$(PYTEST) $(ARGS)
+	@$(call run_tests,default,$(default_tests))
 
-test: ## Run the default Python and JavaScript suites (ARGS="-k name" for pytest, JOBS=4 workers)
-	@scripts/environment.sh test
-	@scripts/node_modules.sh
-	@$(call run_tests,--quick)
+test-all: test-tools firefox go ## Run all tests, with a sample of each sweep; needs browsers, Redis and Go
+	@$(call run_tests,all,$(PYTEST) --suite=all $(ARGS))
 
-test-newest: ## Run the default Python suite on the newest supported Python
-	@scripts/test_newest.sh
-
-test-rest: test-tools firefox go ## Run the tests that `make test` and `make check` leave out, with a sample of each sweep
-	@$(call run_tests,--rest,--rest --ignore=tests/conventions)
-
-test-slow: test-tools firefox ## Run only the slow tests: campaigns, fault series, sweeps and long browser scenarios
-	@$(PYTEST) -m slow $(ARGS)
-
-test-all: test-tools firefox go ## Run all tests, including those that need browsers, Redis or Go
-	@$(call run_tests,,--all)
+# For CI: the part of `make test-all` that `make test` and `make check` leave out.
+test-rest: test-tools firefox go
+	@$(call run_tests,rest,$(PYTEST) --suite=rest --ignore=tests/conventions $(ARGS))
 
 # A single file can take longer than all others together, so the workers share each file's cases.
 proof: build/proof firefox ## Run the proofs and the whole sweeps (ARGS="-k name", ALL_SEEDS=yes, RESUME=yes after an interruption)
 	@$(BIN)/python scripts/find_go.py --install --etcd || true
-	@$(PYTEST) --proof --dist worksteal --continue-on-collection-errors --each-file $(if $(filter yes,$(RESUME)),--resume) $(ARGS)
+	@$(PYTEST) --suite=proof --dist worksteal --continue-on-collection-errors $(if $(filter yes,$(RESUME)),--resume) $(ARGS)
 
 build/proof: requirements/proof.txt
 	@scripts/environment.sh test

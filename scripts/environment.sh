@@ -54,7 +54,8 @@ fi
 
 rm -f "$stamp"
 echo "Installing the packages of $last into .venv ..."
-if ! PIP_DISABLE_PIP_VERSION_CHECK=1 "$(bin)/python" -m pip install -qq --no-input -r "$last"; then
+# Python compiles a module on its first import, and most modules are never imported.
+if ! PIP_DISABLE_PIP_VERSION_CHECK=1 "$(bin)/python" -m pip install -qq --no-input --no-compile -r "$last"; then
     echo "The packages of $last could not be installed (pip's message is above); a network or a package mirror is needed once." >&2
     exit 1
 fi

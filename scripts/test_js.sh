@@ -1,12 +1,24 @@
 #!/bin/sh
-# Run the JavaScript unit tests. --quick leaves out the slow ones, and --rest runs only those.
-# Each test's result and duration are recorded in build/js-results-*.txt.
+# Run a suite of the JavaScript unit tests: default, rest (the slow ones) or all.
+# Each test's result and duration are recorded in build/js-results-SUITE.txt.
 set -eu
 cd "$(dirname "$0")/.."
 PATH="$PWD/.venv/bin:$PWD/.venv/Scripts:$PATH"
+export SUITE="${1:-all}"
+record=build/js-results-$SUITE.txt
 mkdir -p build
-suite=${1:---all}
+scripts/node_modules.sh
+
 # The tests allocate many short-lived objects, so a larger young generation saves most garbage collections.
-exec node --min-semi-space-size=64 --max-semi-space-size=64 --no-warnings \
+if ! output=$(node --min-semi-space-size=64 --max-semi-space-size=64 --no-warnings \
     --test-reporter=dot --test-reporter-destination=stdout \
-    --test-reporter=spec --test-reporter-destination="build/js-results-${suite#--}.txt" tests/js/run.js "$@"
+    --test-reporter=spec --test-reporter-destination="$record" tests/js/run.js 2>&1); then
+    printf '%s\nThe JavaScript tests failed.\n' "$output"
+    exit 1
+fi
+echo "The JavaScript tests passed."
+
+# Much of their work happens in a Python process, so their budget is in elapsed time, on cores that pytest also uses.
+if [ -n "${CI:-}" ] && [ "$SUITE" = default ]; then
+    awk -F'(' '/ms\)$/ && $NF + 0 > 500 { print "Over 500 ms: shorten, or mark as slow: " $0 }' "$record"
+fi

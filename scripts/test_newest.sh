@@ -24,4 +24,7 @@ copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
 trap 'exit 130' INT TERM
 tar -cf - --exclude=./.git --exclude=./.venv --exclude=./node_modules --exclude=./build --exclude=__pycache__ . | tar -xf - -C "$copy"
-PYTHON=$python make --no-print-directory -C "$copy" quick RECORD="$PWD/build/test-results-$version.tsv"
+record=$PWD/build/test-results-$version.tsv
+cd "$copy"
+PYTHON=$python scripts/environment.sh test
+.venv/bin/python -m pytest --record="$record"

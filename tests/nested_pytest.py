@@ -8,7 +8,7 @@ from tests.conventions.files import ROOT
 
 
 def run_pytest(folder, *arguments, **environment):
-    plugins = ["-p", "tests.selection", "-p", "tests.results", "-p", "xdist"]
+    plugins = ["-p", "tests.selection", "-p", "tests.results", "-p", "tests.budget", "-p", "xdist"]
     path = os.pathsep.join([str(ROOT), str(ROOT / "scripts")])
     return subprocess.run(
         [sys.executable, "-m", "pytest", *plugins, "-o", "python_files=*_*.py", *arguments],

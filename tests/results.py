@@ -37,7 +37,6 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
         "--resume", action="store_true", help="leave out the tests that passed at this commit"
     )
-    parser.addoption("--each-file", action="store_true", help="list every file's time and result")
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -45,8 +44,8 @@ def pytest_configure(config: pytest.Config) -> None:
         return
     if path := config.getoption("record"):
         config.pluginmanager.register(Recorder(config, path), "recorder")
-    elif config.getoption("resume") or config.getoption("each_file"):
-        raise pytest.UsageError("--resume and --each-file need --record=FILE")
+    elif config.getoption("resume"):
+        raise pytest.UsageError("--resume needs --record=FILE")
 
 
 @pytest.hookimpl(trylast=True)
@@ -149,7 +148,7 @@ class Recorder:
             session.exitstatus = pytest.ExitCode.OK
 
     def pytest_terminal_summary(self, terminalreporter: Any, exitstatus: int) -> None:
-        each_file = self._config.getoption("each_file")
+        each_file = self._config.getoption("suite") == "proof"
         title = "files" if each_file else "slowest files"
         terminalreporter.section(f"{title} (every test is in {self._path})")
         for line in _file_lines(self._results.values())[: None if each_file else SLOWEST_FILES]:

@@ -1,6 +1,7 @@
 """A pytest plugin that selects a suite. The default one is short and needs only Python.
 
-CI adds `--rest`, which has a fixed sample of each sweep and each proof's `SHORT_CASE`. `--proof` has all their cases.
+CI adds the suite `rest`, which has a fixed sample of each sweep and each proof's `SHORT_CASE`.
+The suite `all` is both of these, and `proof` has every case of the sweeps and the proofs.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ NOT_COLLECTED = ("browser", "conventions", "docs", "fuzz", "test_comparison.py")
 """Entries of `tests` with nothing for the default suite. Some import packages that it lacks."""
 
 SAMPLE_STRIDE = 7
-"""`--rest` runs every seventh case of a sweep. A prime keeps all parameters of a product varying."""
+"""CI runs every seventh case of a sweep. A prime keeps all parameters of a product varying."""
 
 EXTERNAL_FIXTURES = {"chrome", "firefox"}
 
@@ -39,11 +40,11 @@ INSTALL_GO = ("conda install -c conda-forge go-nocgo", "brew install go")
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--all", action="store_true", help="run all tests, and one case of each proof")
-    parser.addoption("--rest", action="store_true", help="run the other tests, sampling the sweeps")
-    parser.addoption("--proof", action="store_true", help="run the proofs and the whole sweeps")
-    parser.addoption("--quick", action="store_true", help="run only tests of the default suite")
-    parser.addoption("--left-out-file", type=Path, help="write the last line to this file instead")
+    parser.addoption(
+        "--suite",
+        choices=("default", "rest", "all", "proof"),
+        help="the tests to run; without this, the default suite or the files and markers you name",
+    )
 
 
 def _named_paths(config: pytest.Config) -> set[Path]:
@@ -53,10 +54,10 @@ def _named_paths(config: pytest.Config) -> set[Path]:
 
 def _selects_default(config: pytest.Config) -> bool:
     """Return whether to run the default suite. A marker or a named file asks for specific tests."""
-    if any(map(config.getoption, ("all", "rest", "proof"))):
-        return False
+    if suite := config.getoption("suite"):
+        return suite == "default"
     named = any(path.is_file() or _is_not_collected(path) for path in _named_paths(config))
-    return config.getoption("quick") or not (named or config.getoption("markexpr"))
+    return not (named or config.getoption("markexpr"))
 
 
 def _is_proof(path: Path) -> bool:
@@ -71,7 +72,7 @@ def _is_not_collected(path: Path) -> bool:
 def _is_default(item: pytest.Item) -> bool:
     return (
         EXTERNAL_FIXTURES.isdisjoint(getattr(item, "fixturenames", ()))
-        and {"slow", "integration"}.isdisjoint(mark.name for mark in item.iter_markers())
+        and {"slow", "sweep", "integration"}.isdisjoint(mark.name for mark in item.iter_markers())
         and not _is_not_collected(item.path)
     )
 
@@ -102,12 +103,12 @@ def _function(item: pytest.Item) -> str:
 
 
 def _sample(items: list[pytest.Item]) -> list[pytest.Item]:
-    """Thin out each test function's slow cases, always keeping the function's first case."""
+    """Thin out each test function's `sweep` cases, always keeping the function's first case."""
     seen: Counter[str] = Counter()
     kept = []
     for item in items:
         function = _function(item)
-        is_swept = item.get_closest_marker("slow") and not _is_proof(item.path)
+        is_swept = item.get_closest_marker("sweep") and not _is_proof(item.path)
         if not is_swept or seen[function] % SAMPLE_STRIDE == 0:
             kept.append(item)
         seen[function] += 1
@@ -117,11 +118,12 @@ def _sample(items: list[pytest.Item]) -> list[pytest.Item]:
 def _select(config: pytest.Config, items: list[pytest.Item]) -> list[pytest.Item]:
     if _selects_default(config):
         return [item for item in items if _is_default(item)]
-    if config.getoption("proof"):
+    suite = config.getoption("suite")
+    if suite == "proof":
         sweeps = {_function(item) for item in set(items) - set(_sample(items))}
         return [item for item in items if _is_proof(item.path) or _function(item) in sweeps]
-    if config.getoption("rest"):
-        items = [item for item in _sample(items) if not _is_default(item)]
+    if suite:
+        items = [item for item in _sample(items) if suite == "all" or not _is_default(item)]
     named = _named_paths(config)
     return [
         item
@@ -149,11 +151,7 @@ def pytest_testnodedown(node: Any) -> None:
 def pytest_unconfigure(config: pytest.Config) -> None:
     """Say what the default suite left out, after pytest's own summary."""
     if LEFT_OUT in config.stash and _selects_default(config) and not hasattr(config, "workerinput"):
-        line = left_out_line(config.stash[LEFT_OUT])
-        if path := config.getoption("left_out_file"):
-            path.write_text(line + "\n", "utf-8")
-        else:
-            print(line)
+        print(left_out_line(config.stash[LEFT_OUT]))
 
 
 def left_out_line(count: int) -> str:
@@ -164,7 +162,7 @@ def left_out_line(count: int) -> str:
         find_recent_go()
     except NoBrowserError:
         missing.append(f"Go 1.25 or later (`{INSTALL_GO[platform]}`)")
-    marked = f"{count:,} slow and integration tests (Redis, Go, sweeps), and " if count else ""
+    marked = f"{count:,} tests that are slow or need other tools, and " if count else ""
     return (
         f"Left out: {marked}the tests of browsers, conventions, the manual and fuzzing. "
         "`make test-all` runs them"

@@ -34,7 +34,7 @@ def test_case(number):
 def prove(folder, *arguments, **environment):
     """Run the proofs in a folder, and return the exit code and the cases that ran."""
     (folder / "ran").write_text("")
-    options = ["--proof", "--continue-on-collection-errors", "--each-file", "--record=record.tsv"]
+    options = ["--suite=proof", "--continue-on-collection-errors", "--record=record.tsv"]
     done = run_pytest(folder, *options, *arguments, **environment)
     return done.returncode, (folder / "ran").read_text()
 
@@ -77,7 +77,7 @@ def test_results_with_fewer_seeds_are_not_resumed_with_all(tmp_path):
 
 def test_report_counts_earlier_failures_and_the_cases_that_remain(tmp_path):
     (tmp_path / "prove_b.py").write_text(PROOF)
-    options = ["--proof", "--each-file", "--record=record.tsv"]
+    options = ["--suite=proof", "--record=record.tsv"]
     assert "1 failed, 2 not run, 1 passed" in run_pytest(tmp_path, *options, FAULTS="1").stdout
     assert "1 failed, 3 passed " in run_pytest(tmp_path, *options, "--resume", "-k", "case").stdout
 
@@ -96,7 +96,7 @@ def test_passed_cases_run_again_without_resume_or_after_a_commit(tmp_path):
 
 
 def test_mended_file_loses_its_collection_error_and_an_empty_run_fails(tmp_path):
-    options = ["--proof", "--resume", "--record=new/record.tsv"]
+    options = ["--suite=proof", "--resume", "--record=new/record.tsv"]
     (tmp_path / "prove_a.py").write_text("import missing_module")
     assert "1 collection error" in run_pytest(tmp_path, *options).stdout
     (tmp_path / "prove_a.py").write_text("SHORT_CASE = None")

@@ -14,12 +14,13 @@ from tests.campaigns import campaign
 @pytest.mark.parametrize("seed", campaign(range(10), fast=2))
 def test_campaign(seed): pass
 
-@pytest.mark.slow
+@pytest.mark.sweep
 @pytest.mark.parametrize("size", "ab")
 def test_sweep(size): pass
 
 @pytest.mark.slow
-def test_scenario(): pass
+@pytest.mark.parametrize("run", "ab")
+def test_scenario(run): pass
 
 @pytest.mark.integration
 @pytest.mark.parametrize("tool", "ab")
@@ -33,7 +34,7 @@ def test_short(): pass
 """
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_suites_cover_every_function_and_the_proof_every_other_case(tmp_path):
     def collected(*arguments):
         done = run_pytest(tmp_path, "--collect-only", "-q", *arguments)
@@ -44,29 +45,32 @@ def test_suites_cover_every_function_and_the_proof_every_other_case(tmp_path):
     (tmp_path / "prove_b.py").write_text(PROOF)
     (tmp_path / "prove_c.py").write_text("SHORT_CASE = None\ndef test_special(): pass")
     sweeps = {"sweep[a]", "sweep[b]", *(f"campaign[{seed}]" for seed in range(10))}
-    unswept = {"scenario", "tool[a]", "tool[b]", "short"}
-    assert collected() == {"campaign[0]", "campaign[1]"}
-    assert collected("--rest") == {"campaign[7]", "sweep[a]", *unswept}
-    assert collected("--all") == sweeps | unswept
-    assert collected("--proof") == {*sweeps, "short", "long", "special"}
+    unswept = {"scenario[a]", "scenario[b]", "tool[a]", "tool[b]", "short"}
+    default, rest = {"campaign[0]", "campaign[1]"}, {"campaign[7]", "sweep[a]", *unswept}
+    assert collected() == collected("--suite=default", "test_a.py") == default
+    assert collected("--suite=rest") == rest
+    assert collected("--suite=all") == default | rest
+    assert collected("--suite=proof") == {*sweeps, "short", "long", "special"}
     assert collected("test_a.py", "prove_b.py") == {*sweeps, *unswept, "long"}
 
 
-@pytest.mark.integration
-def test_sample_ignores_a_keyword_and_keeps_a_slow_short_case(tmp_path):
+@pytest.mark.slow
+def test_sample_ignores_a_keyword_and_keeps_a_swept_short_case(tmp_path):
     (tmp_path / "test_a.py").write_text(TESTS)
     (tmp_path / "prove_b.py").write_text(f"SHORT_CASE = 'test_sweep[b]'{TESTS}")
-    done = run_pytest(tmp_path, "--collect-only", "-q", "--rest", "-k", "sweep and not sweep[a]")
+    done = run_pytest(
+        tmp_path, "--collect-only", "-q", "--suite=rest", "-k", "sweep and not sweep[a]"
+    )
     assert [line for line in done.stdout.splitlines() if "::" in line] == [
         "prove_b.py::test_sweep[b]"
     ]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_proof_without_a_short_case_is_rejected_and_a_broken_one_keeps_its_error(tmp_path):
     (tmp_path / "prove_a.py").write_text("def test_long(): pass")
     (tmp_path / "prove_b.py").write_text("import missing_module")
-    done = run_pytest(tmp_path, "--proof")
+    done = run_pytest(tmp_path, "--suite=proof")
     assert done.returncode == pytest.ExitCode.INTERRUPTED
     assert "ERROR prove_a.py" in done.stdout
     assert "missing_module" in done.stdout

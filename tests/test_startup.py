@@ -25,7 +25,7 @@ def modules_after(code: str) -> set[str]:
 
 
 @pytest.mark.parametrize("argument", ["--help", "--version", "--port=0"])
-@pytest.mark.integration
+@pytest.mark.slow
 def test_help_and_the_server_launcher_import_no_heavy_modules(argument: str) -> None:
     loaded = modules_after(f"""
 import contextlib, os, subprocess
@@ -38,7 +38,7 @@ with contextlib.suppress(SystemExit):
     assert loaded & HEAVY == set()
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_lazy_names_and_submodules_resolve_after_a_plain_import() -> None:
     modules_after("""
 import raftviz
@@ -64,7 +64,7 @@ def test_the_cli_still_lists_its_formats() -> None:
     assert (run.FORMAT_NAMES, tuple(replay.FORMATS)) == (cli.FORMATS, cli.REPLAY_FORMATS)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_the_home_page_loads_no_lesson_and_no_optional_package() -> None:
     loaded = modules_after("""
 import app, gc
@@ -83,6 +83,7 @@ assert load_builtin.cache_info().currsize == 1
     assert loaded & {"redis", "requests", "websocket"} == set()
 
 
+@pytest.mark.slow
 def test_a_websites_raft_sandbox_imports_only_what_it_uses() -> None:
     loaded = modules_after("""
 import json
@@ -99,13 +100,13 @@ for name, message in [
     assert loaded & {*DEFERRED_MODULES, "raftviz.explore"} == set()
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_the_server_imports_at_startup_what_a_website_defers() -> None:
     loaded = modules_after("from raftviz.server import create_app; create_app()")
     assert set(DEFERRED_MODULES) - loaded == set()
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_the_server_starts_silently_with_one_lock_that_eventlet_cannot_replace() -> None:
     script = """
 import os, sys, threading

@@ -35,7 +35,7 @@ def _without_its_status(route: Route) -> None:
         ("/embed?lesson=nothing", "h1"),
     ),
 )
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_pages_outside_the_room_are_accessible(
     context: Callable[..., BrowserContext], server: Server, path: str, ready: str
 ) -> None:
@@ -60,7 +60,7 @@ def test_pages_outside_the_room_are_accessible(
         ("/possible?history=", "h1"),
     ],
 )
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_simple_pages_are_accessible(
     context: Callable[..., BrowserContext], server: Server, path: str, ready: str
 ) -> None:
@@ -70,7 +70,6 @@ def test_simple_pages_are_accessible(
     assert axe_violations(page) == []
 
 
-@pytest.mark.slow
 def test_live_cluster_and_folded_sections_of_the_home_page_are_accessible(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:
@@ -110,7 +109,6 @@ def test_lesson_panels_and_comparison_are_accessible(open_room: Open) -> None:
     page.keyboard.press("x")
 
 
-@pytest.mark.slow
 def test_definition_and_misconception_are_accessible(open_room: Open) -> None:
     page = open_room("/lesson/election").page
     page.locator(".glossary-term").first.focus()
@@ -124,7 +122,6 @@ def test_definition_and_misconception_are_accessible(open_room: Open) -> None:
     assert axe_violations(page, "#lesson") == []
 
 
-@pytest.mark.slow
 def test_question_and_lesson_summary_are_accessible(open_room: Open) -> None:
     steps = lessons.run(lessons.find("partition")).steps
     asking = next(step for step in steps if step.ask or step.predict)
@@ -139,7 +136,6 @@ def test_question_and_lesson_summary_are_accessible(open_room: Open) -> None:
     assert axe_violations(room.page, ".completion", phone=True) == []
 
 
-@pytest.mark.slow
 def test_sandbox_and_its_dialogs_are_accessible(open_room: Open) -> None:
     room = elected(open_room, "/sandbox?nodes=5&seed=1")
     page = room.page
@@ -184,7 +180,6 @@ def test_sandbox_and_its_dialogs_are_accessible(open_room: Open) -> None:
     assert axe_violations(page, "#lesson") == []
 
 
-@pytest.mark.slow
 def test_past_picker_and_cluster_menu_are_accessible(open_room: Open) -> None:
     room = elected(open_room)
     room.seek(0.5)
@@ -200,7 +195,6 @@ def test_past_picker_and_cluster_menu_are_accessible(open_room: Open) -> None:
     assert axe_violations(room.page, ":popover-open") == []
 
 
-@pytest.mark.slow
 def test_every_tab_of_the_drawer_is_accessible(open_room: Open) -> None:
     room = elected(open_room)
     room.do("write: {key: 'x', value: 1}", "advance: 100")
@@ -213,7 +207,6 @@ def test_every_tab_of_the_drawer_is_accessible(open_room: Open) -> None:
         assert axe_violations(room.page, "#tabs") == [], view
 
 
-@pytest.mark.slow
 def test_node_popover_is_accessible(open_room: Open) -> None:
     room = elected(open_room)
     room.node(follower_of(room)).click()
@@ -225,7 +218,6 @@ def test_node_popover_is_accessible(open_room: Open) -> None:
     assert axe_violations(room.page, ".menu", phone=True) == []
 
 
-@pytest.mark.slow
 def test_violation_banner_is_accessible(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1&protocol=paxos")
     room.do("option: {bugs: ['own-value-first']}")
@@ -240,7 +232,6 @@ def test_violation_banner_is_accessible(open_room: Open) -> None:
     assert axe_violations(room.page, phone=True) == []
 
 
-@pytest.mark.slow
 def test_stage_scrolls_on_a_small_phone_instead_of_shrinking(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=9&seed=1", viewport={"width": 320, "height": 300})
     last = room.node("node9")
@@ -252,7 +243,6 @@ def test_stage_scrolls_on_a_small_phone_instead_of_shrinking(open_room: Open) ->
     assert axe_violations(room.page, "#cluster") == []
 
 
-@pytest.mark.slow
 def test_diagram_can_be_read_as_a_table(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=9")
     page = room.page
@@ -311,7 +301,7 @@ CONTROL_BOXES = """(controls) => {
     ),
     ids=["sandbox", "lesson"],
 )
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_controls_do_not_move_during_playback(open_room: Open, path: str, far: str) -> None:
     room = open_room(path, reduced_motion="no-preference")
     page = room.page

@@ -24,8 +24,6 @@ from tests.lessons.partition_example import document_lines, missing
 from tests.site_tests import conftest
 from tests.site_tests.hosting import HostedSite
 
-pytestmark = pytest.mark.slow
-
 built_site = conftest.built_site
 
 IMPORTS = """
@@ -172,6 +170,7 @@ def test_a_solved_challenge_is_accepted_by_the_grader(
     assert row["result"] == "solved"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("path", ["", "lesson/partition/", "zh/sandbox/"])
 def test_old_browser_is_told_which_versions_work(
     context: Callable[..., BrowserContext], built_site: HostedSite, path: str

@@ -6,7 +6,6 @@ import json
 import re
 from collections.abc import Callable
 
-import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
 from raftviz import challenges, lessons
@@ -35,7 +34,6 @@ def open_chapters(page: Page) -> list[str]:
     return names
 
 
-@pytest.mark.slow
 def test_lessons_can_be_searched_and_filtered(context: Contexts, server: Server) -> None:
     page = context().new_page()
     asked: list[str] = []

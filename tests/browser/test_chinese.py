@@ -6,7 +6,6 @@ import json
 import re
 from collections.abc import Callable
 
-import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
 from raftviz import lessons, narrate, session
@@ -30,7 +29,6 @@ def chinese(page: Page, address: str) -> Room:
     return room
 
 
-@pytest.mark.slow
 def test_answer_given_in_chinese_is_kept_after_switching_to_english(
     context: Contexts, server: Server
 ) -> None:
@@ -66,7 +64,6 @@ def test_narration_and_misconception_in_chinese(context: Contexts, server: Serve
     expect(page.locator(".differs > div")).to_have_text(paper)
 
 
-@pytest.mark.slow
 def test_each_client_sees_a_shared_room_in_its_own_language(
     open_room: Open, context: Contexts, server: Server
 ) -> None:

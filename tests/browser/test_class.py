@@ -8,7 +8,6 @@ import signal
 from collections.abc import Callable
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import BrowserContext, expect
 
 from tests.browser.classroom import (
@@ -33,7 +32,6 @@ def teach(context: Context, server: Server, path: str) -> tuple[Room, str]:
     return teacher, code
 
 
-@pytest.mark.slow
 def test_lecture_from_join_code_to_summary(
     context: Context, start_server: Callable[..., Server], tmp_path: Path
 ) -> None:
@@ -102,7 +100,6 @@ def test_lecture_from_join_code_to_summary(
         student.wait_for("model.ended")
 
 
-@pytest.mark.slow
 def test_student_and_teacher_can_leave_and_rejoin_the_class(
     context: Context, server: Server
 ) -> None:
@@ -147,7 +144,6 @@ def test_student_and_teacher_can_leave_and_rejoin_the_class(
     expect(student.page.get_by_role("alertdialog")).to_contain_text("The class has ended")
 
 
-@pytest.mark.slow
 def test_vote_is_confirmed_only_after_a_killed_server_returns(
     context: Context, start_server: Callable[..., Server], tmp_path: Path
 ) -> None:
@@ -194,7 +190,6 @@ def test_vote_is_confirmed_only_after_a_killed_server_returns(
     assert ",1," in Path(download.value.path()).read_text("utf-8-sig")
 
 
-@pytest.mark.slow
 def test_student_without_the_teacher_key_gets_feedback(
     context: Context, start_server: Callable[..., Server]
 ) -> None:
@@ -213,7 +208,6 @@ def test_student_without_the_teacher_key_gets_feedback(
     expect(room.page.locator(".feedback")).to_have_text(feedback)
 
 
-@pytest.mark.slow
 def test_report_offers_answers_after_a_vote_and_saves_them_once(
     context: Context, start_server: Callable[..., Server], tmp_path: Path
 ) -> None:
@@ -245,7 +239,6 @@ def test_report_offers_answers_after_a_vote_and_saves_them_once(
     assert len(downloads) == 1
 
 
-@pytest.mark.slow
 def test_sign_in_marks_a_wrong_key_and_survives_a_double_click(
     context: Context, start_server: Callable[..., Server]
 ) -> None:
@@ -267,7 +260,6 @@ def test_sign_in_marks_a_wrong_key_and_survives_a_double_click(
         expect(sign_in).to_be_visible()
 
 
-@pytest.mark.slow
 def test_unsaved_warning_stays_until_the_room_is_saved_or_it_is_dismissed(
     open_room: Callable[..., Room], start_server: Callable[..., Server], tmp_path: Path
 ) -> None:

@@ -26,8 +26,6 @@ from tests.browser.classroom import (
 from tests.browser.room import Room
 from tests.server.process import Server
 
-pytestmark = pytest.mark.slow
-
 Context = Callable[..., BrowserContext]
 LESSON = "/lesson/leader-crash"
 FIRST_QUESTION = "lesson.steps.findIndex((step) => step.ask || step.predict)"
@@ -397,6 +395,7 @@ def test_phone_shows_its_own_choice_and_a_skipped_poll_is_answered_on_every_scre
         expect(screen.page.locator(RIGHT_CHOICE)).to_be_visible()
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("revealer", ["remote", "projector"])
 def test_student_who_did_not_vote_sees_only_revealed_answers_on_return(
     context: Context, server: Server, revealer: str

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
-import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.browser.room import Room, elected, follower_of, leader_of
@@ -30,7 +29,6 @@ def committed(open_room: Open, path: str = THREE, **options: object) -> Room:
     return room
 
 
-@pytest.mark.slow
 def test_joint_consensus_is_labeled_while_it_lasts(open_room: Open) -> None:
     room = committed(
         open_room, "/sandbox?nodes=5&seed=3&noop_on_election=1&membership=joint&leader_stickiness=1"
@@ -50,7 +48,6 @@ def test_joint_consensus_is_labeled_while_it_lasts(open_room: Open) -> None:
         expect(room.node(name, "not a member")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_disk_stalls_and_compacted_log_shows_one_snapshot_cell(open_room: Open) -> None:
     room = committed(open_room)
     name = follower_of(room)
@@ -94,7 +91,6 @@ def test_clock_form_validates_and_sets_the_rate(open_room: Open) -> None:
     expect(room.node(name, "clock rate ×1.05")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_automatic_client_retries_until_it_finds_the_leader(open_room: Open) -> None:
     room = committed(open_room)
     form = room.act("Set up automatic retries")

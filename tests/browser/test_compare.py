@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
-import pytest
 from playwright.sync_api import Locator, expect
 
 from raftviz import lessons
@@ -48,7 +47,6 @@ def lower_sheet(room: Room) -> None:
     room.button("Expand panels (currently half open)").press("ArrowDown")
 
 
-@pytest.mark.slow
 def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=5&compare=paper")
     expect(other(room, "Basic Raft")).to_be_visible()

@@ -7,15 +7,12 @@ import signal
 from collections.abc import Callable
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import BrowserContext, expect
 
 from raftviz import Simulation, session
 from tests.browser.classroom import PHONE, close_dialog, dispatch, start_class
 from tests.browser.room import Room
 from tests.server.process import Server
-
-pytestmark = pytest.mark.slow
 
 
 def test_class_returns_to_its_poll_after_detours_and_a_restart(

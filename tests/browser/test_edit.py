@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
 from raftviz import lessons
@@ -20,7 +19,6 @@ def text_of(page: Page) -> str:
     return page.evaluate("localStorage.getItem('raftviz:draft')")
 
 
-@pytest.mark.slow
 def test_draft_is_edited_validated_saved_and_opened(
     context: Callable[..., BrowserContext], server: Server, tmp_path: Path
 ) -> None:
@@ -136,7 +134,6 @@ def test_sandbox_run_can_be_exported_as_a_lesson(
     expect(opened.value.get_by_text("Make node2 the leader").first).to_be_visible()
 
 
-@pytest.mark.slow
 def test_snippets_run_and_a_flat_question_shows_its_corrected_block(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:

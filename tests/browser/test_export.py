@@ -12,7 +12,6 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
 from raftviz import lessons
@@ -176,7 +175,6 @@ def gif_frames(data: bytes) -> tuple[int, int, list[int]]:
     return width, height, delays
 
 
-@pytest.mark.slow
 def test_gif_export_has_every_frame_and_can_be_canceled(open_room: Open, tmp_path: Path) -> None:
     room = open_room("/lesson/partition?step=2")
     room.speed(0)
@@ -205,7 +203,6 @@ def test_gif_export_has_every_frame_and_can_be_canceled(open_room: Open, tmp_pat
     assert (set(delays[:-1]), delays[-1]) == ({5}, 160)
 
 
-@pytest.mark.slow
 def test_gif_duration_is_shown_and_follows_the_chosen_speed(
     open_room: Open, tmp_path: Path
 ) -> None:
@@ -262,7 +259,6 @@ PLAYED = """async (data) => {
 """Script that loads a video, seeks in it, and returns its duration, width and position."""
 
 
-@pytest.mark.slow
 def test_webm_export_is_playable(open_room: Open, tmp_path: Path) -> None:
     room = open_room("/lesson/partition?step=2")
     sheet = dialog(room)
@@ -342,7 +338,6 @@ def test_invalid_session_file_shows_an_inline_error(
     expect(veil).to_contain_text("nodes is missing")
 
 
-@pytest.mark.slow
 def test_long_session_opens_from_its_file(
     context: Callable[..., BrowserContext], server: Server, tmp_path: Path
 ) -> None:
@@ -387,7 +382,6 @@ def open_link(guest: BrowserContext, link: str) -> Room:
     return room
 
 
-@pytest.mark.slow
 def test_links_open_the_same_moment(
     open_room: Open, context: Callable[..., BrowserContext]
 ) -> None:

@@ -4,14 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.axe import axe_violations
 from tests.browser.room import Room
 
 
-@pytest.mark.slow
 def test_failure_is_found_replayed_and_compared_by_keyboard(open_room: Callable[..., Room]) -> None:
     room = open_room("/sandbox?rules=wins%3Dvotes+%3E%3D+2&edit=wins", reduced_motion="reduce")
     page, own_room = room.page, room.model("room")

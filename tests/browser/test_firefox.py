@@ -28,7 +28,6 @@ def window(firefox: str) -> Iterator[Firefox]:
     window.close()
 
 
-@pytest.mark.slow
 def test_lesson_plays_and_exports_video(window: Firefox, server: Server) -> None:
     window.open(server.url)
     # Firefox reports requests that are pending on navigation as errors.

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-import pytest
 from playwright.sync_api import BrowserContext, expect
 
 from raftviz import lessons
@@ -72,7 +71,6 @@ def test_healing_in_the_first_lesson_commits_the_write_on_simple_cards(open_room
     expect(title).to_have_text(heading)
 
 
-@pytest.mark.slow
 def test_embed_takes_the_same_keys_and_keeps_its_button_in_place(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:

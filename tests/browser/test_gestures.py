@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.room import Room
@@ -142,7 +141,6 @@ WALL = """(() => {
 })()"""
 
 
-@pytest.mark.slow
 def test_partition_wall_can_be_dragged_and_healed(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     watching = open_room(f"/room/{room.model('room')}")
@@ -184,7 +182,6 @@ def test_partition_wall_can_be_dragged_and_healed(open_room: Open) -> None:
     expect(heal_button).to_be_hidden()
 
 
-@pytest.mark.slow
 def test_undo_redo_and_branch_renaming(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     watching = open_room(f"/room/{room.model('room')}")

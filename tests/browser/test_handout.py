@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.classroom import close_dialog, join, start_class
@@ -67,7 +66,6 @@ def test_sandbox_handout_follows_the_checked_moments_and_the_layout_on_screen(op
     expect(figures).to_have_count(3)
 
 
-@pytest.mark.slow
 def test_step_that_compares_protocols_has_both_figures(open_room):
     room = open_room("/lesson/two-phase-commit?screen=handout")
     compared = room.model("lesson.steps.filter((step) => step.beside).length")
@@ -75,7 +73,6 @@ def test_step_that_compares_protocols_has_both_figures(open_room):
     expect(handout_dialog(room.page).locator("figcaption")).to_have_count(2 * compared + 1)
 
 
-@pytest.mark.slow
 def test_editor_opens_the_handout_of_its_draft(context, server):
     page = context().new_page()
     page.goto(f"{server.url}/edit")
@@ -84,7 +81,6 @@ def test_editor_opens_the_handout_of_its_draft(context, server):
     expect(handout_dialog(opened.value).locator("figure").first).to_be_visible()
 
 
-@pytest.mark.slow
 def test_answers_need_the_teacher_key_and_students_get_no_handout(context, start_server):
     server = start_server(RAFTVIZ_TEACHER_KEY="open sesame")
     visitor = Room(context().new_page())

@@ -72,7 +72,6 @@ def test_room_exists_only_from_the_first_click_until_leaving(
     home.expect_rooms(0)
 
 
-@pytest.mark.slow
 def test_first_click_crashes_the_leader_and_the_cluster_recovers(
     context: Contexts, server: Server
 ) -> None:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
-import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.browser.room import Room, elected
@@ -133,7 +132,6 @@ HELD = """
 """
 
 
-@pytest.mark.slow
 def test_log_cells_are_reused_and_updated_after_a_seek(open_room: Open) -> None:
     room = elected(open_room)
     page = room.page

@@ -46,7 +46,6 @@ def home(built: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     return home
 
 
-@pytest.mark.slow
 def test_wheel_and_sdist_install_the_same_files(built: Path, home: Path) -> None:
     (wheel,) = map(ZipFile, built.glob("*.whl"))
     (packages,) = home.glob("lib/python*/site-packages")
@@ -68,7 +67,6 @@ def test_wheel_and_sdist_install_the_same_files(built: Path, home: Path) -> None
     assert [name for name, text in go.items() if b"func Make(" in text] == []  # No MIT solution.
 
 
-@pytest.mark.slow
 def test_installed_copy_writes_an_autograder_that_builds_the_same_wheel(
     built: Path, home: Path, tmp_path: Path
 ) -> None:
@@ -79,7 +77,6 @@ def test_installed_copy_writes_an_autograder_that_builds_the_same_wheel(
     assert set(ZipFile(again).namelist()) == set(ZipFile(wheel).namelist())
 
 
-@pytest.mark.slow
 def test_installed_copy_serves_lessons_and_opens_the_page(
     home: Path, context: Callable[..., BrowserContext], tmp_path: Path
 ) -> None:
@@ -101,7 +98,6 @@ def test_installed_copy_serves_lessons_and_opens_the_page(
     assert list(tmp_path.iterdir()) == []
 
 
-@pytest.mark.slow
 def test_installed_copy_exports_a_lesson(
     home: Path, context: Callable[..., BrowserContext], tmp_path: Path
 ) -> None:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.room import Room
@@ -55,7 +54,6 @@ AT = """window.at = (kinds) => {
 DIALOGS = (("D", "d", "Compare with"), ("S", "s", "Export"), ("?", "?", "Shortcuts"))
 
 
-@pytest.mark.slow
 def test_every_listed_shortcut_works(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=3")
     page = room.page

@@ -143,7 +143,6 @@ CROWDED = """() => ['.header', '.transport'].flatMap((line) => {
 })"""
 
 
-@pytest.mark.slow
 def test_controls_fit_in_projector_mode(watcher: Page, server: Server) -> None:
     watcher.goto(f"{server.url}/sandbox?nodes=5&seed=3")
     room = Room(watcher)
@@ -177,7 +176,6 @@ def test_nothing_is_clipped_in_small_windows(open_room: Open, path: str) -> None
     assert not wrong, "\n".join(wrong)
 
 
-@pytest.mark.slow
 def test_notice_help_and_log_names_fit_a_small_window(open_room: Open) -> None:
     room = open_room(NINE_NODES, viewport={"width": 1366, "height": 650})
     room.page.evaluate("document.fonts.ready.then(() => true)")
@@ -200,7 +198,7 @@ def test_notice_help_and_log_names_fit_a_small_window(open_room: Open) -> None:
 
 
 @pytest.mark.parametrize("nodes", [9, 3, 5])
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_stage_text_is_large_enough_in_projector_mode(
     open_room: Callable[..., Room], nodes: int
 ) -> None:

@@ -12,15 +12,15 @@ from tests.browser.layout import PHONE, measure
 from tests.browser.projector import dispatch
 from tests.browser.screen_fit import SCREENS, VIEWS, assert_rules_hold, broken_rules, open_lesson
 
-pytestmark = pytest.mark.slow
 
-
+@pytest.mark.sweep
 @pytest.mark.parametrize("lesson", ["election", "partition"])
 @pytest.mark.parametrize(("screen", "language"), VIEWS)
 def test_every_step_follows_the_rules(context, server, lesson, screen, language) -> None:
     assert_rules_hold(open_lesson(context, server, lesson, screen, language))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("screen", ["laptop", "phone"])
 def test_correct_prediction_offers_its_outcome_in_view(context, server, screen) -> None:
     room = open_lesson(context, server, "what-is-consensus", screen)

@@ -6,7 +6,6 @@ import signal
 from collections.abc import Callable
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import BrowserContext, expect
 
 from tests.browser.axe import axe_violations
@@ -20,8 +19,6 @@ from tests.browser.classroom import (
 )
 from tests.browser.room import Room
 from tests.server.process import Server
-
-pytestmark = pytest.mark.slow
 
 
 def expect_lesson(room: Room, lesson: str) -> None:

@@ -75,7 +75,6 @@ def test_timeline_covers_the_current_step(open_room: Open) -> None:
     room.expect_lines(step.lines)
 
 
-@pytest.mark.slow
 def test_misconception_is_collapsed_until_opened(open_room: Open) -> None:
     step = max(STEPS, key=lambda each: len(each.say_html) if each.differs else 0)
     room = open_room(f"/lesson/partition?step={step.index + 1}")
@@ -158,7 +157,6 @@ def test_answering_a_question_shows_the_explanation(open_room: Open) -> None:
         expect(shown).to_be_in_viewport(ratio=0.9)
 
 
-@pytest.mark.slow
 def test_reload_restores_the_room_and_position_but_a_new_tab_does_not(
     open_room: Open,
 ) -> None:

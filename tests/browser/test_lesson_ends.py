@@ -43,7 +43,7 @@ def test_completion_screen_fits_and_counts_only_the_steps_shown(open_room: Open)
     [("prevote", TOUCH_PHONE), ("partition", TOUCH_PHONE), ("election", {}), ("figure-8", {})],
     ids=["prevote-phone", "partition-phone", "election-desk", "figure-8-desk"],
 )
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_lesson_from_first_click_to_summary(open_room: Open, name: str, size: Any) -> None:
     room = open_room(f"/lesson/{name}", **size)
     run = lessons.run(lessons.find(name))
@@ -76,7 +76,6 @@ def test_lesson_from_first_click_to_summary(open_room: Open, name: str, size: An
     assert progress == {"step": steps, "of": steps, "done": True, "seen": [*range(steps)], **score}
 
 
-@pytest.mark.slow
 def test_summary_is_accessible_and_links_to_the_sandbox_and_back(open_room: Open) -> None:
     own = lessons.find("partition")
     steps = lessons.run(own).steps
@@ -147,7 +146,6 @@ def test_wrong_prediction_plays_the_outcome_on_the_stage(open_room: Open) -> Non
     expect(narration(room).get_by_text(re.compile("^Not quite"))).to_be_visible()
 
 
-@pytest.mark.slow
 def test_viewer_sees_the_summary_and_can_open_a_private_sandbox(
     open_room: Open,
 ) -> None:
@@ -193,7 +191,6 @@ def test_predict_mode_works_in_lessons_and_sandboxes(open_room: Open) -> None:
     assert room.model("last") > before
 
 
-@pytest.mark.slow
 def test_presenter_mode_has_slides_and_private_notes(open_room: Open) -> None:
     own = lessons.find("prevote")
     room = open_room("/lesson/prevote")

@@ -11,7 +11,7 @@ from raftviz import lessons
 from tests.browser.layout import LAPTOP, PHONE
 from tests.browser.room import Room
 from tests.browser.screen_fit import assert_every_step_fits, walk
-from tests.campaigns import slow
+from tests.campaigns import swept
 
 Open = Callable[..., Room]
 
@@ -20,12 +20,12 @@ IN_CHINESE = ("what-is-consensus", "figure-8", "one-value", "four-phases")
 
 OTHERS = [each.id for each in lessons.library() if each.id not in DEFAULT_RUN]
 SAMPLE = OTHERS[::4]
-"""The lessons that the slow tests walk. `prove_lesson_layout.py` walks all of them."""
+"""The lessons that the sweep walks. `prove_lesson_layout.py` walks all of them."""
 
 WALKS = [
     *((lesson, "en") for lesson in DEFAULT_RUN),
-    *(slow(lesson, "en") for lesson in SAMPLE),
-    *(slow(lesson, "zh") for lesson in IN_CHINESE),
+    *(swept(lesson, "en") for lesson in SAMPLE),
+    *(swept(lesson, "zh") for lesson in IN_CHINESE),
 ]
 
 

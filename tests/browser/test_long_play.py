@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import NamedTuple
 
-import pytest
-
 from tests.browser.room import Room
 
 Open = Callable[..., Room]
@@ -70,7 +68,6 @@ def use(room: Room) -> None:
     room.page.evaluate(PLAY, [0.5, 0.6, 20])
 
 
-@pytest.mark.slow
 def test_page_does_not_leak_during_long_playback(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1", reduced_motion="no-preference")
     room.page.evaluate("raftviz.dispatch({ type: 'command', command: { advance: 3000 } })")

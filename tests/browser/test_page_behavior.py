@@ -33,7 +33,6 @@ def test_sandbox_autoplays_and_pausing_it_opens_no_dialog(
     expect(page.get_by_role("dialog")).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_tour_highlights_its_targets_and_can_be_restarted(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:
@@ -75,7 +74,6 @@ def test_tour_highlights_its_targets_and_can_be_restarted(
     expect(room.button("More options")).to_be_focused()
 
 
-@pytest.mark.slow
 def test_room_stays_usable_when_the_connection_drops_during_playback(
     open_room: Open, proxy: Proxy
 ) -> None:
@@ -114,7 +112,6 @@ def test_room_stays_usable_when_the_connection_drops_during_playback(
     room.wait_for(f"model.last > {held + 20} && model.live")
 
 
-@pytest.mark.slow
 def test_first_click_after_system_sleep_works(open_room: Open) -> None:
     room = elected(open_room)
     name = follower_of(room)
@@ -124,7 +121,6 @@ def test_first_click_after_system_sleep_works(open_room: Open) -> None:
     expect(room.page.get_by_role("alert")).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_viewer_sees_how_far_behind_it_is_and_can_jump_to_live(open_room: Open) -> None:
     teacher = elected(open_room)
     viewer = open_room(f"/room/{teacher.model('room')}", reduced_motion="no-preference")
@@ -164,7 +160,6 @@ COUNT_CHANGES = """() => {
 """Script that records DOM changes."""
 
 
-@pytest.mark.slow
 def test_background_page_draws_nothing_and_catches_up_when_shown(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     room.speed(6)
@@ -293,7 +288,6 @@ def test_cluster_layout_fits_small_phones(open_room: Open, path: str) -> None:
             room.page.keyboard.press("Escape")
 
 
-@pytest.mark.slow
 def test_phone_shows_all_panels_in_a_bottom_sheet(open_room: Open) -> None:
     size = {"width": 390, "height": 844}
     room = open_room("/lesson/partition?step=8", viewport=size, has_touch=True, is_mobile=True)

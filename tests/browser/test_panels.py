@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.layout import PHONE
@@ -42,7 +41,6 @@ def test_key_value_rows_align_and_projector_mode_enlarges_card_text(
     expect(room.page.get_by_role("tab", name="Events")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_logs_scroll_to_what_a_step_changed(open_room: Open) -> None:
     room = open_room("/lesson/log-repair?step=7")
     for size in SIZES:

@@ -17,8 +17,6 @@ from tests.browser.projector import (
 )
 from tests.browser.room import Room
 
-pytestmark = pytest.mark.slow
-
 Open = Callable[..., Room]
 
 
@@ -30,6 +28,7 @@ def test_challenge_and_its_replay_fit(open_room: Open) -> None:
     assert_challenge_fits(open_room, "elect-node3")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("width", "height"), [(1366, 650), (390, 664)])
 def test_controls_cover_neither_the_foot_nor_a_focused_field(
     open_room: Open, width: int, height: int

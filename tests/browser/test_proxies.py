@@ -28,7 +28,6 @@ def in_folder() -> Iterator[Server]:
     server.stop()
 
 
-@pytest.mark.slow
 def test_everything_works_under_a_path_prefix(
     context: Callable[..., BrowserContext], in_folder: Server
 ) -> None:

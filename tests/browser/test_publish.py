@@ -9,7 +9,6 @@ import zlib
 from collections.abc import Callable
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import BrowserContext, FrameLocator, Locator, Page, expect
 
 from raftviz.cli import main
@@ -59,7 +58,6 @@ def editor_text(page: Page) -> str:
     return str(page.evaluate("localStorage.getItem('raftviz:draft')"))
 
 
-@pytest.mark.slow
 def test_recorded_lesson_is_published_and_read_on_another_server(
     context: Contexts, server: Server, start_server: Callable[..., Server], tmp_path: Path
 ) -> None:
@@ -130,7 +128,6 @@ def test_recorded_lesson_is_published_and_read_on_another_server(
     answer_question(offline.page)
 
 
-@pytest.mark.slow
 def test_share_links_of_a_draft_work_in_another_browser(context: Contexts, server: Server) -> None:
     author = Room(context().new_page())
     author.page.goto(f"{server.url}/healthz")
@@ -194,7 +191,6 @@ def source_in(link: str) -> str:
     return zlib.decompress(base64.urlsafe_b64decode(link.rpartition(".")[2] + "===")).decode()
 
 
-@pytest.mark.slow
 def test_published_challenge_is_solved_handed_in_and_graded(
     context: Contexts, server: Server, tmp_path: Path
 ) -> None:
@@ -231,7 +227,6 @@ def test_published_challenge_is_solved_handed_in_and_graded(
     assert [(row["result"], row["moves"]) for row in rows] == [("solved", "2")] * 2
 
 
-@pytest.mark.slow
 def test_dialog_warns_of_failed_checks_and_a_temporary_address(
     context: Contexts, server: Server
 ) -> None:

@@ -78,7 +78,7 @@ def test_new_zab_runs_break_ties_as_zookeeper_does(open_room: Open) -> None:
         room.press("New sandbox")
 
 
-@pytest.mark.slow
+@pytest.mark.sweep
 @pytest.mark.parametrize("protocol", [name for name, each in PROTOCOLS.items() if each.inject_form])
 def test_every_message_in_the_inject_form_is_delivered(open_room: Open, protocol: str) -> None:
     room = open_room(f"/sandbox?protocol={protocol}&nodes=3&seed=1&play=no")

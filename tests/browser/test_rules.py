@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.room import Room, elected
@@ -51,7 +50,6 @@ def test_property_expands_and_linearizability_is_checked_on_request(open_room: O
     expect(room.page.get_by_role("status").filter(has_text="order")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_options_and_bugs_can_be_set_in_the_cluster_menu(open_room: Open) -> None:
     room = open_room("/sandbox?play=no#setup")
     page = room.page

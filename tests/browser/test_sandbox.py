@@ -275,7 +275,6 @@ def test_invalid_commands_and_those_of_viewers_are_rejected(open_room: Open) -> 
     expect(watcher.page.get_by_role("alert").filter(has_text="presenter")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_reload_during_playback_restores_the_room_and_theme(
     open_room: Open,
 ) -> None:
@@ -340,7 +339,6 @@ def test_ended_room_can_be_resumed_from_browser_storage(
     assert room.model("role") == "presenter"
 
 
-@pytest.mark.slow
 def test_run_survives_a_server_restart_and_a_reload(
     open_room: Open, start_server: Callable[..., Server]
 ) -> None:
@@ -421,7 +419,6 @@ def test_idle_page_draws_nothing(open_room: Open) -> None:
     assert room.page.evaluate(COUNT_FRAME_REQUESTS, 30) == 0
 
 
-@pytest.mark.slow
 def test_leadership_transfer_from_the_menu_and_the_form(open_room: Open) -> None:
     room = elected(open_room)
     first = leader_of(room)
@@ -452,7 +449,6 @@ def test_sandbox_with_prevote_from_the_cluster_menu(open_room: Open) -> None:
     expect(room.node("node1", "term 0")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_dropped_message_fades_in_place_and_disappears(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=5", reduced_motion="no-preference")
     room.page.evaluate("raftviz.dispatch({type: 'rate', value: 1 / 50})")

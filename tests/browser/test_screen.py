@@ -16,7 +16,6 @@ MAX_BARS_HEIGHT = 122
 """The height that the strip and the bottom bar may take together, px."""
 
 
-@pytest.mark.slow
 def test_first_lesson_reveals_controls_gradually(open_room: Open) -> None:
     room = open_room("/lesson/what-is-consensus")
     page = room.page

@@ -90,7 +90,6 @@ def test_printed_plan_leaves_out_unchecked_lessons(server: Server, context: Cont
     assert re.findall(r"\d+", page.locator("caption span").inner_text()) == minutes
 
 
-@pytest.mark.slow
 def test_teacher_signs_in_and_starts_a_later_lecture(personal: Server, context: Context) -> None:
     page = context().new_page()
     page.goto(f"{personal.url}/teach")
@@ -144,7 +143,6 @@ def test_teacher_signs_in_and_starts_a_later_lecture(personal: Server, context: 
     expect(page.get_by_role("dialog", name="Class report")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_single_lesson_is_built_in_or_comes_from_a_file(server: Server, context: Context) -> None:
     page = context(**PHONE).new_page()
     page.goto(f"{server.url}/teach?plan=single")

@@ -50,7 +50,6 @@ def length(room: Room) -> float:
     return float(room.model("timeWindow.p1 - raftviz.model().timeWindow.p0"))
 
 
-@pytest.mark.slow
 def test_navigation_between_steps_and_key_moments(open_room: Open) -> None:
     room = open_room("/lesson/partition")
     page, keys = room.page, room.page.keyboard
@@ -218,7 +217,6 @@ def test_lost_message_is_restored_when_seeking_back(open_room: Open) -> None:
     expect(cross).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_late_joiner_can_load_earlier_events(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=9&seed=1")
     while (last := room.model("last")) < 21_000:
@@ -266,7 +264,6 @@ def box_of(found: Locator) -> FloatRect:
     return box
 
 
-@pytest.mark.slow
 def test_timeline_and_diagram_show_the_same_time(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     page, keys = room.page, room.page.keyboard
@@ -309,7 +306,6 @@ def test_timeline_and_diagram_show_the_same_time(open_room: Open) -> None:
     expect_same_time()
 
 
-@pytest.mark.slow
 def test_diagram_follows_a_drag_past_the_ends_of_the_timeline(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     page = room.page
@@ -333,7 +329,6 @@ def test_diagram_follows_a_drag_past_the_ends_of_the_timeline(open_room: Open) -
     page.mouse.up()
 
 
-@pytest.mark.slow
 def test_heartbeats_are_small_and_messages_do_not_overlap(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=1")
     page = room.page
@@ -397,7 +392,6 @@ def test_layout_does_not_shift_when_the_overview_appears(
     assert places() == before
 
 
-@pytest.mark.slow
 def test_overview_window_can_be_moved_and_resized(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=9&seed=1")
     page, keys = room.page, room.page.keyboard

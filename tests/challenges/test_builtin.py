@@ -32,12 +32,14 @@ def all_texts(texts: ChallengeTexts) -> list[str]:
     return [texts.say, *texts.goals, *texts.dead_ends, *decisions, *texts.hints, texts.success]
 
 
+@pytest.mark.slow
 @for_each("name", BUILTIN)
 def test_solution_solves_in_the_best_known_number_of_moves(name: str) -> None:
     verdict = challenges.verify(BUILTIN[name], solution(name))
     assert (verdict.status, verdict.moves) == ("solved", verdict.best)
 
 
+@pytest.mark.slow
 @for_each("name", of_kind("make", "break"))
 def test_solution_solves_when_time_passes_in_slices(name: str) -> None:
     simulation, _ = prepare(BUILTIN[name])
@@ -63,6 +65,7 @@ def test_doing_nothing_does_not_solve(name: str) -> None:
     assert challenges.verify(BUILTIN[name], [SETTLE, {"advance": 5_000}]).status == "unsolved"
 
 
+@pytest.mark.slow
 @for_each("name", of_kind("make", "break"))
 def test_solution_needs_every_move(name: str) -> None:
     commands = solution(name)
@@ -88,6 +91,7 @@ def test_make_challenge_has_no_bug_and_violates_nothing(name: str) -> None:
     assert not simulation.violations
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "moves"), OTHER_SOLUTIONS)
 def test_goals_accept_other_solutions(name: str, moves: str) -> None:
     verdict = challenges.verify(BUILTIN[name], clicks(moves))
@@ -129,6 +133,7 @@ NEAR_MISSES = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "moves"), NEAR_MISSES)
 def test_goals_reject_near_misses(name: str, moves: str) -> None:
     assert challenges.verify(BUILTIN[name], clicks(moves)).status == "unsolved"

@@ -73,6 +73,7 @@ def reports_dead_end(name: str, commands: Commands) -> bool:
     return any(judge.progress(event.seq).dead_end for event in simulation.event_log)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", of_kind("make", "break"))
 def test_main_button_leads_to_a_solution_or_a_reported_dead_end(name: str) -> None:
     routes = [clicks(moves) + solution(name) for moves in ("", *DETOURS.get(name, ()))]
@@ -81,6 +82,7 @@ def test_main_button_leads_to_a_solution_or_a_reported_dead_end(name: str) -> No
         assert is_solvable != reports_dead_end(name, first), first
 
 
+@pytest.mark.slow
 def test_no_solution_passes_through_a_dead_end() -> None:
     for name in of_kind("make", "break"):
         assert not reports_dead_end(name, solution(name)), name

@@ -114,6 +114,7 @@ def test_translation_must_match_the_challenge(old: str, new: str, message: str) 
         translated(LEADERS_ZH.replace(old, new))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "old", "new", "line", "message"),
     [

@@ -28,6 +28,7 @@ def met(lesson: lessons.Lesson, *commands: dict[str, Any]) -> int:
     return verdict.goals_met
 
 
+@pytest.mark.slow
 @for_each(
     ("goal", "expected"),
     [
@@ -123,6 +124,7 @@ def test_paxos_loses_a_value_when_a_second_one_is_chosen() -> None:
     assert met(lesson, {"wipe": "node2"}, {"restart": "node2"}, *second) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos", "paxos", "zab"])
 def test_correct_protocol_never_loses_a_write(protocol: str) -> None:
     lesson = with_goals(

@@ -16,7 +16,7 @@ from raftviz.errors import Error
 from tests.challenges.samples import SETTLE, with_goals
 from tests.server.metered import WorkMeter
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 WRITE = {"write": {"key": "x", "value": 1}}
 UNREACHABLE = {

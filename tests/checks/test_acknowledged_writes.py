@@ -71,6 +71,7 @@ def stores(sim):
     return [sim.state(node)["stateMachine"] for node in nodes]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_an_acknowledged_write_takes_effect_or_a_violation_is_reported(protocol):
     checked, wiped, lost = 0, 0, []

@@ -119,6 +119,7 @@ def test_retries_without_sessions_can_execute_twice() -> None:
     assert violated > 3
 
 
+@pytest.mark.slow
 def test_runs_with_faults_cover_every_outcome() -> None:
     outcomes: Counter[str] = Counter()
     attempts: Counter[int] = Counter()

@@ -100,6 +100,7 @@ def test_snapshot_keeps_the_check_and_an_unsaved_deletion(missing, monkeypatch):
     assert deletions(loaded.do(RESUME)) == deletions(sim.do(RESUME))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "options",
     [

@@ -458,7 +458,7 @@ STEPS = st.one_of(
 )
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @given(st.lists(STEPS, max_size=25))
 def test_persistence_check_agrees_with_naive_model(steps: list[tuple[str, int | str]]) -> None:
     run = Stream()

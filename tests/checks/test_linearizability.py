@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from raftviz.checks import LINEARIZABILITY, Violation, check_linearizability
 from tests.checks.histories import (
     ILLEGAL,
@@ -132,6 +134,7 @@ def test_violation_includes_longest_valid_order() -> None:
     assert (verdict.operation.client, verdict.operation.result) == ("c2", 1)
 
 
+@pytest.mark.slow
 def test_search_limit_gives_undecided_but_other_keys_are_still_checked() -> None:
     many = ";".join(f"c{number} set {number}" for number in range(12))
     done = ";".join(f"c{number} ok {number}" for number in range(12))
@@ -161,6 +164,7 @@ def test_unobserved_writes_do_not_enlarge_search() -> None:
     assert verdict.places < 30
 
 
+@pytest.mark.slow
 def test_unanswered_writes_do_not_hide_impossible_read() -> None:
     """A truncated search still reports violations that hold however often those writes take effect."""
     writes = ";".join(f"c{number} set {number % 7}; c{number} unknown" for number in range(40))

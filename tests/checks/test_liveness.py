@@ -67,6 +67,7 @@ def test_liveness_properties_have_names_and_sources() -> None:
         assert "Raft §" in prop.source
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "options",
     [

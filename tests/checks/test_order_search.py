@@ -66,10 +66,9 @@ def small_history(
     return script
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @settings(max_examples=400)
 @given(STEPS)
-@pytest.mark.slow
 def test_verdict_agrees_with_brute_force(
     steps: list[tuple[str, str, str, object, object]],
 ) -> None:
@@ -225,6 +224,7 @@ def test_long_register_histories_pass_and_most_forged_ones_fail() -> None:
     assert places < 12_000
 
 
+@pytest.mark.slow
 def test_search_work_is_linear_in_history_length() -> None:
     """Thousands of operations on one key, with low concurrency and one open throughout."""
     choose = random.Random(1).randrange

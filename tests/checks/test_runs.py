@@ -62,7 +62,7 @@ def test_stalled_disk_causes_no_violation() -> None:
 
 
 @pytest.mark.parametrize("seed", campaign(range(8), fast=2))
-@pytest.mark.integration
+@pytest.mark.slow
 def test_run_with_faults_has_no_violations(seed: int) -> None:
     run = faulty_run(seed)
     assert run.violations == []
@@ -71,7 +71,7 @@ def test_run_with_faults_has_no_violations(seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", campaign(range(4)))
-@pytest.mark.integration
+@pytest.mark.slow
 def test_run_with_pre_vote_and_check_quorum_has_no_violations(seed: int) -> None:
     run = faulty_run(seed, pre_vote=True, check_quorum=True)
     assert run.violations == []
@@ -102,7 +102,7 @@ def test_precandidate_may_truncate_its_log() -> None:
     assert run.truncate("node1", 1, 1) == []
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_runs_with_faults_cover_truncations_restarts_and_votes() -> None:
     kinds = [event.kind for seed in range(8) for event in faulty_run(seed).events]
     assert kinds.count("log_truncated") > 0
@@ -276,7 +276,7 @@ def naive_log_matching(logs: list[list[tuple[int, str]]]) -> bool:
     return True
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @given(
     st.lists(
         st.tuples(
@@ -306,7 +306,7 @@ def test_log_matching_agrees_with_naive_check(steps: list[tuple[str, int, int, s
             break
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @given(
     st.lists(
         st.tuples(st.sampled_from(["node1", "node2", "node3"]), st.integers(0, 3)), max_size=12

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from random import Random
 
+import pytest
+
 from raftviz.checks.linearizability.timed_history import check_history
 from raftviz.checks.linearizability.timed_operation import PENDING
 from tests.checks.histories import operation, outcomes
@@ -39,6 +41,7 @@ def random_history(seed, *, is_unique):
     return history
 
 
+@pytest.mark.slow
 def test_cycles_are_true_and_explain_all_other_conflicts_of_values_stored_once():
     used = Counter()
     for seed in range(1500):

@@ -6,6 +6,8 @@ from collections import Counter
 from itertools import product
 from random import Random
 
+import pytest
+
 from raftviz.checks.linearizability.timed_history import check_history
 
 
@@ -70,6 +72,7 @@ def assert_valid_points(history, initial, points):
         assert store is not None, history
 
 
+@pytest.mark.slow
 def test_result_agrees_with_brute_force_and_proves_itself():
     seen = Counter()
     for seed in range(1500):
@@ -96,6 +99,7 @@ def test_reads_that_disagree_on_the_last_write_are_named_with_their_writes():
     assert clients == {"op": "C", "write": "B", "other": "D", "other_write": "A"}
 
 
+@pytest.mark.slow
 def test_unknown_reads_get_exactly_the_values_that_some_order_gives_them():
     values, several = [None, 1, 2, "a"], 0
     for seed in range(400):

@@ -6,6 +6,8 @@ from collections import Counter
 from itertools import permutations
 from random import Random
 
+import pytest
+
 from raftviz.checks.linearizability.timed_history import check_history
 from raftviz.checks.linearizability.timed_operation import PENDING
 from raftviz.checks.linearizability.timed_search import MAX_VALUES
@@ -53,6 +55,7 @@ def assert_true_of_appends(marked, explanation):
         assert other["end"] != PENDING and not longer.startswith(shorter)
 
 
+@pytest.mark.slow
 def test_verdict_agrees_with_brute_force_and_proves_itself():
     reasons = Counter()
     for seed in range(1500):
@@ -76,6 +79,7 @@ def test_verdict_agrees_with_brute_force_and_proves_itself():
     assert {"history.append.lost", "history.append.values"} <= reasons.keys()
 
 
+@pytest.mark.slow
 def test_unknown_read_gets_exactly_the_values_that_some_order_gives_it():
     for seed in range(400):
         history = [operation("read", "?", seed % 5, seed % 5 + 2), *random_history(seed)]

@@ -78,6 +78,7 @@ def test_run_prints_a_readable_lesson(capsys: Capture) -> None:
     assert "**" not in printed
 
 
+@pytest.mark.slow
 def test_run_prints_each_protocol_under_its_own_heading(capsys: Capture) -> None:
     assert main(["run", "same-partition", "--lang", "en"]) == 0
     printed = capsys.readouterr().out
@@ -403,7 +404,6 @@ def test_keyboard_interrupt_exits_quietly(monkeypatch: pytest.MonkeyPatch, capsy
     assert capsys.readouterr().err == ""
 
 
-@pytest.mark.integration
 @pytest.mark.slow
 def test_output_is_independent_of_the_hash_seed() -> None:
     printed = [
@@ -434,14 +434,14 @@ for arguments in {printed}:
     assert [len(part) > 1000 for part in parts] == [True] * len(printed) + [False]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_errors_are_one_line_without_a_traceback() -> None:
     done = raftviz("run", "none.yaml")
     assert (done.returncode, done.stdout) == (2, "")
     assert done.stderr == "raftviz: none.yaml: file not found; check the path\n"
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_broken_pipe_exits_quietly() -> None:
     command = [sys.executable, "-m", "raftviz", "run", "partition", "--format", "events"]
     with subprocess.Popen(
@@ -455,7 +455,7 @@ def test_broken_pipe_exits_quietly() -> None:
         assert process.wait(timeout=60) == 0
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_ascii_terminal_gets_replacement_characters() -> None:
     done = raftviz("run", "partition", PYTHONIOENCODING="ascii", PYTHONUTF8="0")
     assert (done.returncode, done.stderr) == (0, "")

@@ -27,6 +27,7 @@ def _empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rule", "verdict", "decision"),
     [
@@ -52,6 +53,7 @@ def test_failure_is_explained_and_saved_as_a_lesson_that_passes(
     ]
 
 
+@pytest.mark.slow
 def test_saved_run_has_the_needed_rule_and_reproduces_the_harm(capsys: Capture) -> None:
     assert main(["explore", "--rule", UNSAFE, "--rule", HARMLESS, "-o", "-"]) == 1
     simulation = lessons.run(lessons.loads(capsys.readouterr().out, FOUND.name)).simulation
@@ -136,6 +138,7 @@ def test_invalid_arguments_are_rejected(arguments: list[str], named: str, capsys
     assert out == "" and named in err
 
 
+@pytest.mark.slow
 def test_steps_say_that_the_delayed_messages_are_replies(capsys: Capture) -> None:
     assert main(["explore", "--rule", "count_vote=term >= currentTerm - 1"]) == 1
     out = capsys.readouterr().out

@@ -52,6 +52,7 @@ def recorded(page: str) -> dict[str, Any]:
     return answers
 
 
+@pytest.mark.slow
 def test_exported_page_is_self_contained(capsys: Capture) -> None:
     assert main(["export", "partition", "--lang", "zh"]) == 0
     assert re.fullmatch(r"partition\.html: [\d,]+ bytes; .*\n", capsys.readouterr().out)
@@ -68,6 +69,7 @@ def test_exported_page_is_self_contained(capsys: Capture) -> None:
     assert "token" not in opened
 
 
+@pytest.mark.slow
 def test_exported_page_includes_a_diagnosis_for_every_event(capsys: Capture) -> None:
     assert main(["export", "election", "-o", "a.html"]) == 0
     capsys.readouterr()
@@ -83,6 +85,7 @@ def test_exported_page_includes_a_diagnosis_for_every_event(capsys: Capture) -> 
     assert len(why["waits"]) < len(changes) * 4, "diagnoses are deduplicated"
 
 
+@pytest.mark.slow
 def test_exported_script_has_no_imports() -> None:
     assert main(["export", "election"]) == 0
     page = Path("election.html").read_text("utf-8")
@@ -92,6 +95,7 @@ def test_exported_script_has_no_imports() -> None:
     assert not re.search(r'\bimport\(|\b(from|import)"\.', script)
 
 
+@pytest.mark.slow
 def test_exported_session_includes_its_branches_and_position() -> None:
     run = lessons.run(lessons.find("election"))
     seen = len(run.simulation.events)
@@ -112,6 +116,7 @@ def test_exported_session_includes_its_branches_and_position() -> None:
     assert 'data-event="7"' in page
 
 
+@pytest.mark.slow
 def test_lesson_text_is_escaped(capsys: Capture) -> None:
     Path("sly.yaml").write_text(LESSON, "utf-8")
     assert main(["run", "sly.yaml", "--format", "html"]) == 0
@@ -127,6 +132,7 @@ def test_lesson_text_is_escaped(capsys: Capture) -> None:
     assert page.count("<script") == page.count("</script>")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "expected"),
     [

@@ -93,6 +93,7 @@ FILES: dict[str, tuple[str | bytes, str, str]] = {
 }
 
 
+@pytest.mark.slow
 def test_each_file_gets_its_result(folder: Path, run: Callable[..., Rows]) -> None:
     for name, (content, _, _) in FILES.items():
         (folder / name).parent.mkdir(exist_ok=True)
@@ -142,6 +143,7 @@ HANDED_IN: dict[str, str | bytes] = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", HANDED_IN)
 def test_solution_is_found_in_what_students_hand_in(folder: Path, form: str) -> None:
     result = grade_content(folder, HANDED_IN[form])

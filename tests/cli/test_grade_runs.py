@@ -59,6 +59,7 @@ def saved() -> Any:
     return save(harness)
 
 
+@pytest.mark.slow
 def test_best_branch_counts_in_every_form(tmp_path: Path, saved: Any) -> None:
     link = run_link(saved)
     address, _, fragment = link.partition("#")
@@ -104,6 +105,7 @@ def test_parent_branch_is_replayed_only_up_to_the_command_limit(
     assert isinstance(inherited, Error) and inherited.kind == "grade.branches"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("timers", ["manual", "auto"])
 def test_every_branch_replays_as_in_its_room(timers: str) -> None:
     lesson = with_goals({"any": {"term": 99}}, setup=[{"advance": 7}], timers=timers)

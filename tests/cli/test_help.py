@@ -5,6 +5,7 @@ import pytest
 from raftviz.cli import COMMANDS, main
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", COMMANDS)
 def test_help_starts_with_a_description(name, capsys):
     with pytest.raises(SystemExit):

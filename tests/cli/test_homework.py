@@ -78,6 +78,7 @@ def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureF
     return grade
 
 
+@pytest.mark.slow
 def test_points_are_divided_among_the_challenges(run: Run) -> None:
     unnamed = json.loads(saved_session(SETUP))
     credited = {
@@ -134,6 +135,7 @@ def test_teacher_is_told_about_completion_and_moodles_checkbox(run: Run) -> None
     assert console_text("grade.moodle", "en") in warnings
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("platform", LAYOUTS)
 @pytest.mark.parametrize("seed", range(3))
 def test_every_file_is_credited_or_reported(run: Run, platform: str, seed: int) -> None:
@@ -286,6 +288,7 @@ def test_name_comes_from_the_unicode_extra_field_unless_it_is_stale(
         assert name in Path("out").read_text("utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [50_000, 400_000])
 @pytest.mark.parametrize("name", ["ann_1_101_a.png", "ann_1_101_a.PDF"])
 def test_size_of_a_screenshot_does_not_change_the_grade(run: Run, size: int, name: str) -> None:

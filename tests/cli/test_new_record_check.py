@@ -94,9 +94,9 @@ def test_recorded_expectations_match_the_run() -> None:
         assert expected[name]["log"] == [entry["term"] for entry in node["log"]]
 
 
-@pytest.mark.integration
-@pytest.mark.parametrize("lesson", LIBRARY, ids=lambda lesson: lesson.id)
 @pytest.mark.slow
+@pytest.mark.parametrize("lesson", LIBRARY, ids=lambda lesson: lesson.id)
+@pytest.mark.sweep
 def test_every_library_run_can_be_recorded(lesson: lessons.Lesson) -> None:
     before = played_lesson(lesson.id).simulation
     again = lessons.run(lessons.loads(lessons.recorded(before, "again", lang="zh"), "again.yaml"))
@@ -176,7 +176,7 @@ def watching() -> Iterator[Queue[str]]:
     stream.close()
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_watch_rechecks_after_each_change(watching: Queue[str]) -> None:
     def wait_for(text: str) -> None:
         while text not in watching.get(timeout=DEADLINE):
@@ -200,6 +200,7 @@ def test_watch_rejects_a_missing_file(capsys: Capture) -> None:
     assert "file not found" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_recording_reuses_titles_of_matching_lesson_steps(capsys: Capture) -> None:
     assert main(["run", "partition", "--format", "session"]) == 0
     Path("saved.json").write_text(capsys.readouterr().out, "utf-8")

@@ -60,7 +60,7 @@ def one_long_command() -> dict[str, object]:
     return saved
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_progress_is_reported_during_a_long_command(
     one_long_command: dict, tmp_path: Path, capsys: Capture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -81,6 +81,7 @@ def test_max_events_is_enforced_during_a_command(
     assert "this session exceeds the replay limit of 500 events" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("honest", [True, False])
 @pytest.mark.parametrize("command", ["replay", "record"])
 def test_session_over_max_events_is_rejected(

@@ -30,6 +30,7 @@ def written() -> dict[str, bytes]:
     return {path.name: path.read_bytes() for path in Path().iterdir() if path.is_file()}
 
 
+@pytest.mark.slow
 def test_the_same_arguments_give_the_same_bytes() -> None:
     runs = []
     for _ in range(2):
@@ -47,6 +48,7 @@ def test_the_printed_arguments_make_the_bank_again(capsys: pytest.CaptureFixture
     assert {each["version"] for each in json.loads(first.out)} == {VERSION}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "options",
     ["", "--generator 1", "--seed 7", "--seed 7 --generator 2", f"--seed {10**15} --generator 2"],

@@ -20,6 +20,7 @@ steps:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["run", "replay"])
 @pytest.mark.parametrize(
     ("system", "options", "lang"),

@@ -19,6 +19,7 @@ def why_output(capsys: Capture, *arguments: str) -> str:
     return " ".join(capsys.readouterr().out.split())
 
 
+@pytest.mark.slow
 def test_why_explains_each_step_of_a_lesson(capsys: Capture) -> None:
     output = why_output(capsys, "partition")
     assert output.startswith("1. ")

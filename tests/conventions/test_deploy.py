@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from typing import Any
 
-import pytest
 import yaml
 
 from bench import many_classes
@@ -134,7 +133,6 @@ def test_redis_persists_and_never_evicts() -> None:
     assert command[command.index("--maxmemory-policy") + 1] == "noeviction"
 
 
-@pytest.mark.slow
 def test_capacity_plan_matches_the_simulation() -> None:
     plan = (ROOT / "docs" / "scaling-design.md").read_text("utf-8")
     assert [

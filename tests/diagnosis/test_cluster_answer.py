@@ -25,6 +25,7 @@ def random_command(rng, sim):
     ))  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_why_always_has_an_answer_about_the_cluster(protocol):
     wipes = 0

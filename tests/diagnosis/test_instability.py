@@ -40,6 +40,7 @@ def said(found: WaitAnswer, prefix: str = "waits.unstable.") -> dict[str, Any]:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos"])
 def test_cut_link_is_named_and_healing_it_helps(protocol: str) -> None:
     sim = run(protocol, *ELECT, CUT, LATER)
@@ -52,6 +53,7 @@ def test_cut_link_is_named_and_healing_it_helps(protocol: str) -> None:
         sim.do({"advance": 60})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", [*LED, "paxos"])
 def test_latency_above_the_timeout_is_named(protocol: str) -> None:
     found = said(answer(run(protocol, WRITE, LATER, timing={"latency": [200, 220]})))
@@ -66,6 +68,7 @@ def test_identical_timeouts_are_named(longest: int, key: str) -> None:
     assert found[key]["nodes"] == ["node1", "node2", "node3"]
 
 
+@pytest.mark.slow
 def test_fault_that_is_not_the_cause_is_not_named() -> None:
     slow = run("zab", CUT, LATER, timing={"latency": [200, 220]})
     assert list(said(answer(slow))) == ["failing", "latency"]
@@ -137,6 +140,7 @@ def test_cut_off_proposer_is_not_instability_once_a_value_is_chosen() -> None:
     assert not said(answer(sim))
 
 
+@pytest.mark.slow
 def test_only_earlier_events_are_evidence() -> None:
     sim = run("raft", *ELECT, CUT)
     at_cut = len(sim.events)
@@ -153,6 +157,7 @@ def assert_names_timer(sim: Simulation, key: str, node: str) -> None:
         sim.do({"advance": 23})
 
 
+@pytest.mark.slow
 def test_raft_names_the_timer_of_the_only_node_that_can_win() -> None:
     options = {"election_timeouts": {"node1": 100, "node3": 60_000}}
     behind = ({"advance": 500}, {"crash": "node2"}, WRITE, {"advance": 200})
@@ -160,12 +165,14 @@ def test_raft_names_the_timer_of_the_only_node_that_can_win() -> None:
     assert_names_timer(sim, "election.only", "node3")
 
 
+@pytest.mark.slow
 def test_multi_paxos_names_the_first_timer_of_a_node_that_can_win() -> None:
     options = {"election_timeouts": {"node2": 50_000, "node3": 60_000}}
     sim = run("multipaxos", {"isolate": "node1"}, LATER, options=options)
     assert_names_timer(sim, "election.winner", "node2")
 
 
+@pytest.mark.slow
 def test_zab_names_the_timer_that_completes_a_quorum() -> None:
     options = {"election_timeouts": {"node3": 60_000}}
     sim = run("zab", *ELECT, {"advance": 500}, options=options)

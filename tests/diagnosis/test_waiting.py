@@ -299,6 +299,7 @@ SITUATIONS = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 @for_each("name", SITUATIONS)
 def test_diagnosis_gives_the_reason_and_a_fix_that_works(name):
     assert_diagnosis(SITUATIONS[name], try_fix=name != "nothing to do")
@@ -317,6 +318,7 @@ def test_automatic_timers_need_no_suggested_fix():
     assert news.passes and not news.helps
 
 
+@pytest.mark.slow
 def test_diagnosis_works_at_any_past_event_without_side_effects():
     sim = run(
         {}, [*elected(), *written(client="ann"), *beat(), {"crash": "node1"}, *elected("node2")]
@@ -366,6 +368,7 @@ def random_command(rng, sim):
     ))  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", campaign(range(8), fast=2))
 def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
     rng = random.Random(seed)
@@ -476,7 +479,7 @@ FAILOVERS = [
 ]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_every_diagnosis_phrase_is_used():
     moments = last_moments(*SITUATIONS.values(), *EXTRA_SCENARIOS)
     for made in ({}, {"options": {"commit_quorum": 3}}):

@@ -23,7 +23,7 @@ import yaml
 from raftviz import Simulation, lessons
 from raftviz.cli import main
 from raftviz.variants import RULE_SETS
-from tests.campaigns import slow
+from tests.campaigns import swept
 from tests.conventions.files import ROOT
 from tests.docs.example_setup import ASKED, HEAD, SETUP_COMMANDS, WRITTEN
 from tests.docs.pages import MANUAL, Example, command_examples, examples, table_urls
@@ -57,7 +57,7 @@ LONG_PAGES = {"command-line.md", "lab.md", "lessons.md", "operations.md", "teach
 
 @pytest.mark.parametrize(
     "page",
-    [slow(page) if page.name in LONG_PAGES else page for page in MANUAL],
+    [swept(page) if page.name in LONG_PAGES else page for page in MANUAL],
     ids=lambda page: page.name,
 )
 def test_page_examples_run_as_documented(

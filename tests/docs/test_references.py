@@ -8,7 +8,6 @@ import re
 from functools import cache
 from typing import get_args, get_type_hints
 
-import pytest
 import write_references
 
 from raftviz import Simulation, checks, lessons
@@ -98,7 +97,6 @@ def test_every_code_in_the_runs_of_all_protocols_is_listed() -> None:
     assert unlisted == set(), "list them in event_data.py, and regenerate the reference"
 
 
-@pytest.mark.integration
 def test_every_reason_in_the_raft_code_is_listed() -> None:
     of_messages = listed_codes("MessageFields")["reason"]
     for (stem, why), place in reasons().items():

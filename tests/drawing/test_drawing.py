@@ -66,6 +66,7 @@ def test_palette_matches_the_style_sheet() -> None:
         assert f"--{name}: var(--light, {light}) var(--dark, {dark});" in tokens
 
 
+@pytest.mark.slow
 @for_each(("nodes", "apart"), [(n, apart) for n in range(1, 10) for apart in range(n // 2 + 1)])
 def test_cards_fit_without_overlap_and_a_wall_divides_the_sides(nodes: int, apart: int) -> None:
     simulation = cluster(nodes)
@@ -242,7 +243,7 @@ def test_message_label_points_away_from_its_sender() -> None:
     assert sides == {(True, "end"), (False, "start")}, "the sender must not cover the label"
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("width", [70, 120])
 @pytest.mark.parametrize("lang", ["en", "zh"])
 def test_lesson_is_drawn_in_a_terminal(width: int, lang: str) -> None:
@@ -255,6 +256,7 @@ def test_lesson_is_drawn_in_a_terminal(width: int, lang: str) -> None:
     assert all(f"{step.index + 1}. {step.title}" in output for step in run.steps)
 
 
+@pytest.mark.slow
 def test_color_option_controls_color_and_drawings(capsys: pytest.CaptureFixture[str]) -> None:
     for mode, coloured in (("never", False), ("auto", False), ("always", True)):
         assert main(["run", "election", "--color", mode]) == 0

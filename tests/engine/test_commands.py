@@ -156,6 +156,7 @@ def test_every_command_has_action_help_and_role():
     assert all(spec.help and spec.who in ("presenter", "viewer") for spec in COMMANDS.values())
 
 
+@pytest.mark.slow
 def test_published_schema_agrees_with_validator():
     validator = jsonschema.Draft202012Validator(json_schema())
     for command in STORM:

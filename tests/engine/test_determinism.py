@@ -31,7 +31,7 @@ def digest() -> str:
 
 
 @pytest.mark.parametrize("hash_seed", campaign(["0", "1", "4711"]))
-@pytest.mark.integration
+@pytest.mark.slow
 def test_events_do_not_depend_on_the_hash_seed(hash_seed, root):
     env = {**os.environ, "PYTHONHASHSEED": hash_seed, "PYTHONPATH": str(root)}
     run = subprocess.run(

@@ -77,6 +77,7 @@ def test_restore_requires_backup():
     )
 
 
+@pytest.mark.slow
 def test_backups_survive_forks_and_are_shown_only_if_present():
     sim = after(*ELECT, {"backup": "node2"}, *WRITE, {"restore": "node2"}, *WRITE)
     assert "backup" not in sim.state("node1")

@@ -58,6 +58,7 @@ def test_missing_mistyped_and_undeclared_fields_are_detected(data):
     assert not conforms(data, ev.LeaseChanged)
 
 
+@pytest.mark.slow
 def test_every_kind_of_event_has_its_declared_type():
     seen = set()
     scripted = (runs.storm(), runs.rollback(), runs.upheaval(), runs.two_leaders_of_one_term())
@@ -98,6 +99,7 @@ def annotated_fields(annotation: ast.expr) -> set[str]:
     return {field for each in types if is_typeddict(each) for field in field_types(each)}
 
 
+@pytest.mark.slow
 def test_optional_keys_are_spelled_correctly():
     """Check each key against its parameter's type if there is one, and otherwise against all types."""
     types = filter(is_typeddict, [*vars(ev).values(), *vars(command_types).values(), Start, Phrase])
@@ -122,7 +124,7 @@ def test_consumers_do_not_read_fields_from_untyped_data():
     assert [path for path, text in sources.items() if any(use in text for use in untyped)] == []
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_keys_looked_up_in_a_command_are_command_names():
     """Check every variable named `command`, in all packages."""
     known = {*field_types(command_types.Command), "start"}

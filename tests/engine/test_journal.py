@@ -12,7 +12,7 @@ from raftviz import Error, Simulation
 from raftviz.engine import journal
 from raftviz.engine.changes import copy_view, empty_view, put
 from raftviz.errors import CommandError, LimitError
-from tests.campaigns import slow
+from tests.campaigns import swept
 from tests.engine.runs import (
     STORM,
     UPHEAVAL,
@@ -32,6 +32,7 @@ def frequent_keyframes(monkeypatch):
     monkeypatch.setattr(journal, "KEYFRAME_EVENTS", 40)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("sim", "commands"),
     [
@@ -50,6 +51,7 @@ def test_applying_all_changes_reproduces_current_view(sim, commands):
         assert {**view, "time": sim.now_us} == sim.view(), command
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("run", [storm, upheaval])
 def test_undoing_all_changes_gives_empty_view(run):
     sim = run()
@@ -106,7 +108,7 @@ def test_run_to_stops_at_violation():
 class TestForget:
     """Evicted events are regenerated identically."""
 
-    @pytest.mark.integration
+    @pytest.mark.slow
     @pytest.mark.parametrize("run", [storm, upheaval, two_leaders_of_one_term])
     @pytest.mark.parametrize("retained", [0, 12])
     def test_evicted_events_remain_accessible(self, monkeypatch, run, retained):
@@ -123,7 +125,7 @@ class TestForget:
             assert sim.view_at(seq) == other.view_at(seq)
             assert dump(sim.fork(at=seq)) == whole[:seq]
 
-    @pytest.mark.integration
+    @pytest.mark.slow
     @pytest.mark.parametrize("run", [storm, upheaval])
     def test_events_compare_equal_and_behave_like_list_after_eviction(self, run):
         sim = run()
@@ -153,7 +155,7 @@ class TestForget:
 
 
 class TestFork:
-    @pytest.mark.integration
+    @pytest.mark.slow
     @pytest.mark.parametrize(("run", "upto", "every"), [(storm, 8, 5), (upheaval, None, 151)])
     def test_fork_at_any_event_matches_view_at(self, run, upto, every):
         sim = run(upto=upto)
@@ -176,7 +178,7 @@ class TestFork:
             fork.run_to(sim.now_us)
             assert dump(fork) == whole
 
-    @pytest.mark.parametrize("step", [23, slow(1)])
+    @pytest.mark.parametrize("step", [23, swept(1)])
     def test_fork_survives_pickling_at_any_event(self, step):
         """A fork can be saved even if it was taken in the middle of a long command."""
         sim = Simulation(3, seed=5, timers="auto")
@@ -209,6 +211,7 @@ class TestFork:
         assert fork.command_log == [{"run_to": 500_000}]
         assert dump(fork.fork(at=at)) == dump(fresh)[:at]
 
+    @pytest.mark.slow
     def test_fork_at_keyframe_has_complete_command_log(self):
         sim = upheaval(upto=20)
         whole = dump(sim)

@@ -23,6 +23,7 @@ def cluster_with_leader(**more) -> Simulation:
     return simulation
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "done"),
     [

@@ -53,6 +53,7 @@ def rejection_message(
 
 
 class TestJoining:
+    @pytest.mark.slow
     def test_adding_new_name_creates_node(self):
         sim = cluster_with_leader()
         events = sim.do({"add_node": "node4"})

@@ -86,7 +86,7 @@ PROBES = (
 )
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("turn_on", [True, False], ids=["on", "off"])
 @pytest.mark.parametrize(
     ("protocol", "off", "on"),
@@ -114,6 +114,7 @@ def test_switched_cluster_acts_like_one_that_always_had_the_option(
         assert attempt(switched.fork(), *probe) == attempt(twin.fork(), *probe)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "bug"), [(name, bug) for name, each in PROTOCOLS.items() for bug in each.bugs]
 )
@@ -168,6 +169,7 @@ def switch_at_random(protocol: str, seed: int) -> Simulation:
     return sim
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "seeds"), {**dict.fromkeys(PROTOCOLS, 1), "raft": 8}.items())
 def test_switches_among_faults_are_safe_and_replayable(protocol: str, seeds: int) -> None:
     for seed in range(seeds):

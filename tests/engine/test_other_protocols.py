@@ -45,6 +45,7 @@ def test_nodes_converge_under_faults(protocol: str, seed: int) -> None:
     assert all(node["commitIndex"] for node in nodes)
 
 
+@pytest.mark.slow
 @EACH
 def test_run_is_deterministic_and_changes_reproduce_state(protocol: str) -> None:
     simulation = busy(protocol, 1)

@@ -18,7 +18,7 @@ from raftviz.protocols import vocabulary
 from raftviz.protocols.fields import ValueType
 from raftviz.simulation import PROTOCOLS
 
-pytestmark = [pytest.mark.integration, pytest.mark.parametrize("protocol", PROTOCOLS)]
+pytestmark = [pytest.mark.slow, pytest.mark.parametrize("protocol", PROTOCOLS)]
 
 NODES = ["A", "B", "C", "D"]
 NOT_NOW = {

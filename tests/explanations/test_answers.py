@@ -419,6 +419,5 @@ def test_one_cut_link_is_not_called_a_partition():
     assert names == {"deposed.elected"}
 
 
-@pytest.mark.slow
 def test_summaries_are_true_in_random_runs():
     assert check_answers(random_runs([0, 3, 1001], 40))

@@ -34,13 +34,13 @@ CONDITIONS = {
 
 @pytest.mark.parametrize(("seed", "length"), sweep((2, 25), (0, 50), (3, 50), (5, 50)))
 @pytest.mark.parametrize("protocol", PROTOCOLS)
-@pytest.mark.integration
+@pytest.mark.slow
 def test_explanations_are_true(protocol, seed, length):
     assert [str(each) for each in findings(protocol, seed, length=length)][:1] == []
 
 
 @pytest.mark.parametrize(("seed", "length"), sweep((1001, 20), (1002, 50)))
-@pytest.mark.integration
+@pytest.mark.slow
 def test_raft_explanations_are_true_with_quorum_sizes_and_learners(seed, length):
     assert [str(each) for each in findings("raft", seed, length=length)][:1] == []
 
@@ -49,7 +49,7 @@ def test_every_sentence_has_a_claim():
     assert keys_without_claim() == []
 
 
-@pytest.mark.slow
+@pytest.mark.sweep
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_each_difficult_condition_occurs_in_a_sixth_of_the_runs(protocol):
     runs = Counter()
@@ -68,6 +68,7 @@ def stranded_write(protocol):
     return Scenario({"protocol": protocol}, commands).run()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 @pytest.mark.parametrize(
     ("lie", "kind"),

@@ -32,6 +32,7 @@ def keys(phrases):
     return [each.key.removeprefix("waits.").removeprefix("cluster.") for each in phrases]
 
 
+@pytest.mark.slow
 def test_answer_is_decisive_while_members_change():
     assert false_claims("raft", FIRST_MEMBERS_SEED + 13) == []
 
@@ -61,6 +62,7 @@ def test_link_that_matters_is_named_among_several():
     assert sim.summary().said[1].params == {"a": "node4", "b": "node5"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("settings", "fault", "headline"),
     [
@@ -109,6 +111,7 @@ def test_several_removed_nodes_are_named():
     assert keys(sim.summary().said) == ["leads.removed", "removed.many"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("fault", "cause", "remedy"),
     [
@@ -182,6 +185,7 @@ def test_copies_in_memory_are_named_and_not_counted(stalled):
     assert [each.params["peers"] for each in reason.said if "unsaved" in each.key] == [stalled]
 
 
+@pytest.mark.slow
 def test_zab_node_that_hears_nobody_is_repaired_rather_than_outraced():
     deaf = ({"cut": {"from": n, "to": "node2"}} for n in ("node1", "node3", "node4", "node5"))
     sim = playing(
@@ -257,6 +261,7 @@ def test_entry_waits_for_no_heartbeat_from_a_leader_that_is_handing_over():
     assert all("leader.handover" in said and "timer.heartbeat" not in said for said in reasons)
 
 
+@pytest.mark.slow
 def test_crashed_leaders_entry_prevents_an_election_once_it_arrives():
     # Only node3 has the links to win, and the entry is on its way to all the others.
     faults = ({"cut": ["node2", "node4"]}, WRITE, {"drop": {"to": "node3"}}, {"crash": "node1"})

@@ -21,6 +21,7 @@ def verdicts(sim: Simulation) -> dict[tuple, str]:
     return {each.about[1:]: each.verdict for each in sim.waiting() if each.about[0] == "entry"}
 
 
+@pytest.mark.slow
 @for_each("name", STATES)
 def test_simulator_confirms_every_explanation(name):
     assert find_faults(build(name), futures=6) == []
@@ -135,6 +136,7 @@ def test_leader_does_not_lead_ballot_that_it_has_just_promised():
     assert "yielding" in explain(sim, "node", "node1", at=seq)[1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["earlier copy of a compacted value", "two values, one outvoted"])
 def test_verdict_is_never_revoked_inside_a_step(name):
     sim = build(name)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import re
 
+import pytest
+
 from raftviz import Simulation
 from raftviz.narrate import catalog, text
 from tests.explanations.answers import narration
@@ -26,6 +28,7 @@ def assert_no_prediction(sim: Simulation) -> None:
             )
 
 
+@pytest.mark.slow
 @for_each("name", STATES)
 def test_narration_predicts_nothing(name):
     assert_no_prediction(build(name))

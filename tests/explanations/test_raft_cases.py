@@ -10,6 +10,7 @@ from tests.explanations.scenarios import SETTLE
 from tests.tables import for_each
 
 
+@pytest.mark.slow
 @for_each("name", CASES)
 def test_case_is_explained_correctly(name: str) -> None:
     scenario, topic, verdict, key = CASES[name]
@@ -34,6 +35,7 @@ def test_entry_is_open_if_a_partial_overwrite_lets_it_win() -> None:
     assert sim.state("node1")["commitIndex"] == 4
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
     [

@@ -26,6 +26,7 @@ def keys(found):
     return [each.key for each in found.reason.said]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cause", VOIDING)
 def test_void_guarantees_leave_entries_open_from_then_on(cause):
     sim = run(*COMMITTED)

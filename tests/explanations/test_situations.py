@@ -111,11 +111,13 @@ def names(sim):
     return " ".join(key.removeprefix("cluster.") for key in keys)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_answer_about_the_cluster_is_true(protocol):
     assert false_claims(protocol, 0) + false_claims(protocol, 9) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("commands", "expected"), CASES.values(), ids=CASES)
 def test_protocols_agree_on_what_matters_most(commands, expected):
     wanted = dict.fromkeys(LED, expected)
@@ -189,6 +191,7 @@ def test_every_sentence_about_the_cluster_is_used():
     assert own - {f"waits.cluster.{name}" for name in used} == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "faults", "options", "expected"), BLOCKED.values(), ids=BLOCKED
 )
@@ -257,6 +260,7 @@ def test_fast_clock_is_named(protocol):
     assert names(playing(protocol, fast, {"crash": "node1"})) == "vacant clock peer.down.one"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", LED)
 @pytest.mark.parametrize("fault", [{"crash": "node1"}, {"pause": "node1"}, SPLIT])
 def test_election_has_one_wording(protocol, fault):
@@ -266,6 +270,7 @@ def test_election_has_one_wording(protocol, fault):
     assert [outlook for outlook, _ in changes] == ["electing", "commits"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", LED)
 @pytest.mark.parametrize("fault", [SETTLE, {"isolate": "node2"}, {"crash": MAJORITY}])
 def test_neither_writes_nor_failed_elections_change_what_is_said(protocol, fault):
@@ -274,6 +279,7 @@ def test_neither_writes_nor_failed_elections_change_what_is_said(protocol, fault
     assert all(each.said == said for each in summaries(sim, WRITE, {"advance": 700}))
 
 
+@pytest.mark.slow
 def test_zab_favorite_that_keeps_winning_the_vote_in_vain_changes_nothing():
     cuts = [{"cut": {"from": "node2", "to": node}} for node in ("node4", "node5")]
     sim = led("zab", *cuts, {"crash": "node1"}, {"advance": 700}, timers="auto")
@@ -282,6 +288,7 @@ def test_zab_favorite_that_keeps_winning_the_vote_in_vain_changes_nothing():
     assert all(each.said == said for each in summaries(sim, {"advance": 1500}))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", LED)
 @pytest.mark.parametrize("stop", ["crash", "pause"])
 def test_summary_names_the_stopped_node_that_costs_the_quorum(protocol, stop):
@@ -319,6 +326,7 @@ def test_advice_is_called_a_repair_only_if_the_cluster_can_commit(protocol, faul
     assert opening in explain_wait(answers[0], "en")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", LED)
 def test_heal_alone_is_advised_after_an_even_split(protocol):
     halves = {"partition": [["node1", "node2"], ["node3", "node4"]]}
@@ -328,6 +336,7 @@ def test_heal_alone_is_advised_after_an_even_split(protocol):
     assert list(check_resolutions(Facts(sim, sim.waiting()))) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", LED)
 @pytest.mark.parametrize("fault", [SETTLE, SPLIT, {"crash": MAJORITY}])
 def test_heartbeats_do_not_change_the_first_sentence(protocol, fault):
@@ -356,6 +365,7 @@ def test_basic_paxos_advises_a_proposal():
     assert "write" not in explain_wait(answer, "en")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", LED)
 def test_election_passes_although_its_fault_lasts(protocol):
     sim = led(protocol, {"crash": "node1"}, timers="auto")

@@ -12,7 +12,8 @@ import pytest
 ROOT = Path(__file__).parents[2]
 
 
-@pytest.mark.slow
+@pytest.mark.integration
+@pytest.mark.sweep
 @pytest.mark.parametrize("seeds", ["5", "50"])
 def test_story_ends_with_the_lost_write(seeds):
     path = os.pathsep.join([str(Path(sys.executable).parent), os.environ["PATH"]])

@@ -11,7 +11,7 @@ from tests.explanations.subjects import unnamed_verdicts
 
 @pytest.mark.parametrize("seed", sweep(2, 0, 3, 5))
 @pytest.mark.parametrize("protocol", PROTOCOLS)
-@pytest.mark.integration
+@pytest.mark.slow
 def test_every_verdict_names_its_entry(protocol: str, seed: int) -> None:
     has_verdict = False
     for _, sim in moments(protocol, seed, 25):

@@ -58,6 +58,7 @@ def test_superseded_leader_is_not_trusted():
     assert find_faults(sim) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("holders", "verdict", "key"),
     [(["node2"], "open", "entry.unled"), (["node2", "node3"], "committed", "entry.safe")],
@@ -210,7 +211,7 @@ def test_unsaved_history_is_not_called_a_lost_message():
 
 
 @pytest.mark.parametrize(("seed", "length"), sweep((1, 20), (2, 50), (4, 50)))
-@pytest.mark.integration
+@pytest.mark.slow
 def test_explanations_are_true_with_observers_and_syncs(seed, length):
     found = findings("zab", FIRST_ROLES_SEED + seed, length=length)
     assert [str(each) for each in found][:1] == []

@@ -41,6 +41,7 @@ def hunt(bug: str, workers: int = 1, seed: int = 1, events: int = 300_000) -> Re
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bug", campaign([*QUICK_BUGS, "accept-stale-term"], fast=2))
 def test_bug_is_found_and_exported_as_passing_lesson(bug: str) -> None:
     finding = hunt(bug).finding
@@ -113,7 +114,6 @@ def test_result_is_independent_of_worker_count() -> None:
     assert other.finding.schedule != one.finding.schedule
 
 
-@pytest.mark.integration
 @pytest.mark.slow
 def test_budget_is_never_exceeded() -> None:
     whole = search(SearchConfig(seed=3), 20_000)
@@ -123,7 +123,7 @@ def test_budget_is_never_exceeded() -> None:
     assert search(SearchConfig(seed=3), 1).schedules == 0
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_lowest_numbered_failing_schedule_is_reported() -> None:
     config = SearchConfig(1, None, {"bugs": ["vote-without-log-check"]}, ("Leader Completeness",))
     report = search(config, events=300_000)
@@ -138,7 +138,7 @@ def test_replaying_schedule_gives_same_result() -> None:
     assert again.found == trial.found and again.events == trial.events
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_shrinking_keeps_violation_and_is_minimal() -> None:
     config = SearchConfig(3, None, {"bugs": ["vote-without-log-check"]}, ("Leader Completeness",))
     trial = next(t for n in range(1, 200) if (t := explore(n, config)).found)
@@ -179,6 +179,7 @@ def test_tree_search_is_skipped_where_it_cannot_find_target(config: SearchConfig
     assert explore(TREE_INTERVAL, config).schedule.cluster == cluster_of(TREE_INTERVAL, config)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", [name for name, each in PROTOCOLS.items() if each.has_quorums])
 def test_tree_search_finds_nothing_without_bugs(protocol: str) -> None:
     trial = explore(4 * TREE_INTERVAL, SearchConfig(protocol=protocol))
@@ -187,7 +188,7 @@ def test_tree_search_finds_nothing_without_bugs(protocol: str) -> None:
 
 
 @pytest.mark.parametrize("bug", ["longest-log-wins", "skip-prev-log-check"])
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_shrinking_keeps_given_state_reachable(bug: str) -> None:
     """Otherwise, the finding would also occur without the bug."""
     config = SearchConfig(1, None, {"bugs": [bug]}, properties_violated_by(bug))
@@ -208,7 +209,7 @@ REPEATED = Schedule(
 )  # fmt: skip
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_shrinking_keeps_sessions_when_command_is_retried() -> None:
     """Without sessions, executing a retry twice is not a bug (dissertation §6.3)."""
     best = shrink(play(REPEATED, ("Linearizability",)), "Linearizability", ("bugs",)).schedule
@@ -217,7 +218,7 @@ def test_shrinking_keeps_sessions_when_command_is_retried() -> None:
 
 
 @pytest.mark.parametrize("options", [{}, {"client_sessions": False}, {"read_mode": "local"}])
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_every_generated_schedule_is_fair(options: dict[str, object]) -> None:
     trials = [explore(number, SearchConfig(seed=4, options=options)) for number in range(1, 81)]
     assert [trial.schedule for trial in trials if not is_fair(trial.schedule)] == []
@@ -226,7 +227,7 @@ def test_every_generated_schedule_is_fair(options: dict[str, object]) -> None:
 
 
 @pytest.mark.parametrize("fault", campaign(FAULTS))
-@pytest.mark.integration
+@pytest.mark.slow
 def test_faults_outside_model_are_used_on_request(fault: str) -> None:
     """The resulting violation shrinks to a short schedule."""
     report = search(SearchConfig(seed=1, properties=("Election Safety",), faults=(fault,)), 400_000)
@@ -267,6 +268,7 @@ def test_is_fair_classifies_schedules(options, timers, given, commands, fair) ->
 
 
 class TestCommand:
+    @pytest.mark.slow
     def test_command_writes_finding_to_file(self, tmp_path, capsys) -> None:
         file = tmp_path / "found.yaml"
         args = ["--bugs", "vote-twice", "--workers", "1", "--output", str(file)]
@@ -306,7 +308,7 @@ class TestCommand:
         assert expected in capsys.readouterr().err
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("written", ["One vote a term", "One vote per term"])
 def test_command_accepts_a_name_or_label_and_shows_the_label(written, tmp_path, capsys) -> None:
     file = tmp_path / "found.yaml"

@@ -46,7 +46,7 @@ def arguments(trial: Trial, name: str) -> list[Any]:
         ("paxos", 5, {**TEXTBOOK, **sizes(1, 2)}),
     ],
 )
-@pytest.mark.integration
+@pytest.mark.slow
 def test_unsafe_sizes_are_found_and_exported(protocol: str, nodes: int, options: dict) -> None:
     finding = search(SearchConfig(1, nodes, options, protocol=protocol), 50_000).finding
     assert finding is not None and finding.schedule.cluster["nodes"] == nodes
@@ -56,6 +56,7 @@ def test_unsafe_sizes_are_found_and_exported(protocol: str, nodes: int, options:
     assert "quorum sizes are unsafe" in lesson.summary
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "command"), [("raft", "read"), ("zab", "sync"), ("multipaxos", "propose")]
 )
@@ -75,6 +76,7 @@ def test_follower_reads_are_checked_for_linearizability() -> None:
     assert reading and all(arguments(trial, "check") for trial in reading)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_default_search_uses_no_extension(protocol: str) -> None:
     for trial in trials(SearchConfig(protocol=protocol), 4):
@@ -95,6 +97,7 @@ def test_tree_search_writes_to_proposers() -> None:
     assert targets and targets <= {"node1", "node2"} and trial.found is None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["paxos", "multipaxos"])
 def test_acceptor_bug_is_found(protocol: str) -> None:
     options, wanted = {**TEXTBOOK, "bugs": ["accept-without-promise"]}, ("Chosen stays",)

@@ -34,6 +34,7 @@ def test_every_bug_has_story() -> None:
     assert list(LOG) == list(PROTOCOLS["multipaxos"].bugs)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "bug", "commands"), STORIES)
 def test_bug_violates_documented_property_and_exports_as_lesson(
     protocol: str, bug: str, commands: list[Command]
@@ -41,6 +42,7 @@ def test_bug_violates_documented_property_and_exports_as_lesson(
     assert_story(protocol, bug, commands)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "bug"),
     [("paxos", "own-value-first"), ("multipaxos", "apply-over-gap")],
@@ -59,7 +61,7 @@ def test_search_finds_bug_and_exports_lesson(protocol: str, bug: str) -> None:
 
 
 @pytest.mark.parametrize("protocol", ["paxos", "multipaxos"])
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_search_finds_nothing_without_bugs(protocol: str) -> None:
     report = search(SearchConfig(seed=2, protocol=protocol), 30_000)
     assert report.finding is None and report.schedules > 20
@@ -89,6 +91,7 @@ def test_raft_only_arguments_are_rejected(arguments, expected, capsys) -> None:
     assert expected in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_command_searches_multi_paxos(tmp_path, capsys) -> None:
     file = tmp_path / "found.yaml"
     args = [

@@ -21,6 +21,7 @@ from tests.explore.rule_findings import assert_evidence
 EQUIVALENT = {"wins": "2 * votes > nodes"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rules", "nodes", "key", "params"),
     [
@@ -53,7 +54,7 @@ def test_unsafe_rule_gets_a_short_run_on_few_nodes(rules, nodes, key, params):
         ({"wins": "votes // (nodes - 4) == -3"}, "no_leader", ["stall", "stopped"]),
     ],
 )
-@pytest.mark.integration
+@pytest.mark.slow
 def test_verdict_shows_the_most_instructive_failure(rules, key, notes):
     verdict = finish(search_rules(rules, runs=200))
     assert verdict.harm.key == f"harm.{key}"
@@ -61,6 +62,7 @@ def test_verdict_shows_the_most_instructive_failure(rules, key, notes):
     assert_evidence(verdict)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("needed", "harmless"),
     [
@@ -79,6 +81,7 @@ def test_finding_has_only_the_rules_that_it_needs(needed, harmless):
     assert_evidence(verdict)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rules", "key"),
     [
@@ -100,12 +103,14 @@ def test_stopped_node_does_not_shorten_the_search(monkeypatch):
     assert progress[-1].has_finding and progress[0].spent < 0.5 < progress[-1].spent
 
 
+@pytest.mark.slow
 def test_counting_old_replies_is_shown_as_a_stale_read():
     verdict = finish(search_rules({"count_reply": "True"}, runs=len(SCENES)))  # on three nodes
     assert (verdict.kind, verdict.harm.key) == ("unsafe", "harm.stale_read")
     assert_evidence(verdict)
 
 
+@pytest.mark.slow
 def test_unanimous_election_can_stall():
     verdict = finish(search_rules({"wins": "votes == nodes"}, runs=135))
     assert (verdict.kind, verdict.harm.key) == ("stall", "harm.no_leader")
@@ -178,6 +183,7 @@ def test_invalid_rule_is_rejected():
         finish(search_rules({"wins": "ballots > 1"}))
 
 
+@pytest.mark.slow
 def test_search_loads_without_multiprocessing():
     code = "import sys; sys.modules['multiprocessing'] = None; import raftviz.explore.rule_search"
     subprocess.run([sys.executable, "-c", code], check=True)

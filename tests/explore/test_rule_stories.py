@@ -33,7 +33,7 @@ HARMLESS = {
     "restart_vote.first",
 }
 CHANGES = [
-    pytest.param(rule, version, marks=() if (rule, name) in QUICK else pytest.mark.slow)
+    pytest.param(rule, version, marks=() if (rule, name) in QUICK else pytest.mark.sweep)
     for rule, versions in SUGGESTIONS.items()
     for name, version in versions.items()
     if f"{rule}.{name}" not in HARMLESS
@@ -44,7 +44,7 @@ CHANGES.append(pytest.param("logs_match", "entries == 0 or myPrevTerm == prevLog
 CHANGES.append(pytest.param("step_down", "not isLeader or commitIndex == myLastIndex"))
 # Here the node's commitIndex lags, because it has not learned of a commit or has restarted.
 CHANGES.append(pytest.param("up_to_date", "lastLogIndex >= commitIndex"))
-CHANGES.append(pytest.param("restart_log", "commitIndex + 1", marks=pytest.mark.slow))
+CHANGES.append(pytest.param("restart_log", "commitIndex + 1", marks=pytest.mark.sweep))
 
 
 def is_harmed_by(decisions: list[Event], verdict: Verdict) -> bool:
@@ -68,6 +68,7 @@ def is_harmed_by(decisions: list[Event], verdict: Verdict) -> bool:
     return any(map(is_harm, simulation.event_log))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("rule", "version"), CHANGES)
 def test_story_is_true_and_cites_decisions_that_cause_the_harm(rule: str, version: str) -> None:
     verdict = finish(search_rules({rule: version}))
@@ -106,6 +107,7 @@ def test_long_story_keeps_the_harmed_write_and_only_its_decision() -> None:
     assert [part.params["entry"] for part in parts if ".rule." in part.key] == [lost]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rule", "version", "keys"),
     [
@@ -117,19 +119,19 @@ def test_long_story_keeps_the_harmed_write_and_only_its_decision() -> None:
             "count_reply",
             "requestTerm >= currentTerm - 1",
             {"story.earlier_read"},
-            marks=pytest.mark.slow,
+            marks=pytest.mark.sweep,
         ),
         pytest.param(
-            "restart_log", "commitIndex + 1", {"story.commit.forgotten"}, marks=pytest.mark.slow
+            "restart_log", "commitIndex + 1", {"story.commit.forgotten"}, marks=pytest.mark.sweep
         ),
         pytest.param(
-            "next_index", "commitIndex + 1", {"story.lacks.committed"}, marks=pytest.mark.slow
+            "next_index", "commitIndex + 1", {"story.lacks.committed"}, marks=pytest.mark.sweep
         ),
         pytest.param(
             "up_to_date",
             "lastLogTerm >= myLastTerm and lastLogIndex >= myLastIndex",
             {"story.own.false", "story.denies.too"},
-            marks=pytest.mark.slow,
+            marks=pytest.mark.sweep,
         ),
     ],
 )
@@ -139,6 +141,7 @@ def test_story_gives_the_background_of_a_decision(rule: str, version: str, keys:
     assert keys <= {part.key for line in verdict.story for part in parts_of(line.said)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("version", "limits"), [("0", []), ("-2", ["-2"]), ("0 - nodes", ["-3"])])
 def test_story_says_when_a_result_is_limited(version: str, limits: list[str]) -> None:
     verdict = finish(search_rules({"restart_log": version}))

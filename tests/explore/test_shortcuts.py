@@ -24,6 +24,7 @@ def small_trees(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(tree, "MAX_EVENTS", 2_000)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_generated_commands_are_valid_as_they_are(
     protocol: str, monkeypatch: pytest.MonkeyPatch
@@ -55,6 +56,7 @@ def test_play_skips_a_malformed_command() -> None:
     assert play(Schedule(cluster, commands)).schedule.commands == commands[1:]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "number"), [("raft", 1), ("raft", 3), ("zab", 1)])
 def test_skipping_futile_actions_does_not_change_a_tree(
     protocol: str, number: int, monkeypatch: pytest.MonkeyPatch

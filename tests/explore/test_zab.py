@@ -11,7 +11,7 @@ from raftviz.explore import SearchConfig, properties_violated_by, search
 from raftviz.explore.schedule import TREE_INTERVAL, explore
 from raftviz.explore.shrink import shrink
 from raftviz.simulation import PROTOCOLS
-from tests.campaigns import slow
+from tests.campaigns import swept
 from tests.explore.stories import (
     assert_finding,
     assert_story,
@@ -25,6 +25,7 @@ def test_every_bug_has_story() -> None:
     assert list(ZAB_STORIES) == [name for name in zab.bugs if name not in zab.fixed_bugs]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bug", ZAB_STORIES)
 def test_bug_violates_documented_property(bug: str) -> None:
     assert_story("zab", bug, ZAB_STORIES[bug])
@@ -38,8 +39,8 @@ FOUND = {
 """For each bug: the number of a schedule that finds it, and the first seed to try."""
 
 
-@pytest.mark.integration
-@pytest.mark.parametrize("bug", [slow(bug) if FOUND[bug][0] > 1 else bug for bug in ZAB_STORIES])
+@pytest.mark.slow
+@pytest.mark.parametrize("bug", [swept(bug) if FOUND[bug][0] > 1 else bug for bug in ZAB_STORIES])
 def test_bug_is_found_and_shrunk(bug: str) -> None:
     wanted, (number, first) = properties_violated_by(bug, "zab"), FOUND[bug]
     configs = (
@@ -52,7 +53,7 @@ def test_bug_is_found_and_shrunk(bug: str) -> None:
     assert_finding(best, without_bugs(best.schedule), wanted)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_command_finds_bug(tmp_path, capsys) -> None:
     file = tmp_path / "found.yaml"
     args = ["--protocol", "zab", "--bugs", "store-after-gap", "--workers", "1", "-o", str(file)]

@@ -24,7 +24,7 @@ from raftviz import Error, Simulation
 from raftviz.checks import eventually
 from raftviz.engine.changes import empty_view
 from raftviz.engine.core.commands import COMMANDS, MESSAGE_TYPES
-from tests.campaigns import slow
+from tests.campaigns import swept
 from tests.engine.runs import fold
 
 NODES = ["node1", "node2", "node3", "node4"]
@@ -274,7 +274,7 @@ def leader_of(sim: Simulation) -> str | None:
     return leaders[0] if leaders else None
 
 
-@pytest.mark.parametrize("examples", [10, slow(120)])
+@pytest.mark.parametrize("examples", [10, swept(120)])
 def test_random_command_sequences_are_safe_and_live(examples: int):
     run_state_machine_as_test(
         ClusterMachine,

@@ -89,6 +89,7 @@ def test_every_language_has_the_same_placeholders(file: Path) -> None:
     )
 
 
+@pytest.mark.slow
 def test_every_referenced_key_exists() -> None:
     assert_no_violations(
         [
@@ -100,6 +101,7 @@ def test_every_referenced_key_exists() -> None:
     )
 
 
+@pytest.mark.slow
 def test_every_key_is_used() -> None:
     all_of_it = sources().values()
     named = {key for source in all_of_it for key in KEY.findall(source)}
@@ -218,7 +220,7 @@ def is_string_literal(node: ast.AST) -> bool:
     )
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_no_error_message_is_hardcoded() -> None:
     errors = our_errors()
     assert_no_violations(
@@ -244,7 +246,7 @@ def test_no_error_message_is_hardcoded() -> None:
     )
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_every_error_kind_is_in_the_catalog() -> None:
     assert_no_violations(
         [
@@ -262,7 +264,7 @@ def test_every_error_kind_is_in_the_catalog() -> None:
 
 
 @pytest.mark.parametrize("entries", [ERRORS, PRINTED], ids=["errors", "console"])
-@pytest.mark.integration
+@pytest.mark.slow
 def test_python_uses_every_key(entries: dict[str, Any]) -> None:
     """A key may be a literal, an f-string with a literal prefix, or a `translatable_name` call."""
     keys: set[Any] = set()

@@ -37,6 +37,7 @@ def test_system_language_follows_the_locale_variables(
     assert system_language() == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["zh", "zh-CN", "zh_CN.UTF-8", "ZH", "zh-Hans-CN"])
 def test_lang_option_accepts_locale_aliases(name: str, capsys: Capture) -> None:
     assert main(["run", "election", "--lang", name]) == 0

@@ -7,7 +7,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import test from 'node:test';
+
+import { test } from './suite.js';
 
 const load = createRequire(import.meta.url);
 const compat = load('@mdn/browser-compat-data');
@@ -145,7 +146,7 @@ function findUnsupported(folder, extension, find) {
   );
 }
 
-test('the oldest browsers support the CSS features in use', () => {
+test.slow('the oldest browsers support the CSS features in use', () => {
   assert.deepEqual(unsupportedIn(functions['light-dark']), ['chrome 110', 'safari 16.4']);
   for (const selector of ['& > a {', 'a:nth-child(2 of b) {', 'a:nth-last-child(-n + 2 of b) {']) {
     assert.ok(
@@ -158,7 +159,7 @@ test('the oldest browsers support the CSS features in use', () => {
   assert.deepEqual(findUnsupported('css/', '.css', cssFeatures), []);
 });
 
-test('the oldest browsers support the web APIs in use', () => {
+test.slow('the oldest browsers support the web APIs in use', () => {
   const apiFeatures = (/** @type {string} */ line) =>
     [...line.matchAll(/(?<![.\w'])[A-Z]\w+/g)].map(([name]) => /** @type {[string, any]} */ ([name, compat.api[name]]));
   assert.deepEqual(findUnsupported('js/', '.js', apiFeatures), []);

@@ -5,8 +5,10 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { after } from 'node:test';
 import { fileURLToPath } from 'node:url';
+
+import { test } from './suite.js';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const SOURCES = ['package.json', 'scripts/build.mjs', 'static/js', 'static/css', 'static/cursors', 'static/vendor'];
@@ -39,7 +41,7 @@ function builtFiles(checkout) {
 
 after(() => fs.rmSync(temporary, { recursive: true }));
 
-test('the build is the same at another path', () => {
+test.slow('the build is the same at another path', () => {
   const reference = copyCheckout(join(temporary, 'reference'), ROOT, SOURCES);
   const built = build(reference);
   assert.equal(built.status, 0, built.stderr);
@@ -48,7 +50,7 @@ test('the build is the same at another path', () => {
   assert.equal(status, 0, stderr);
 });
 
-test("only a room page's first scripts have the compile hint, and no code precedes it", () => {
+test.slow("only a room page's first scripts have the compile hint, and no code precedes it", () => {
   const dist = join(ROOT, 'static/dist');
   const { file, imports } = JSON.parse(fs.readFileSync(join(dist, 'manifest.json'), 'utf8')).assets['js/pages/main.js'];
   const hasHint = (/** @type {string} */ name) =>
@@ -57,7 +59,7 @@ test("only a room page's first scripts have the compile hint, and no code preced
   assert.deepEqual(scripts.filter(hasHint).sort(), [file, ...imports].sort());
 });
 
-test('the check reports stale files, and the build replaces only those', () => {
+test.slow('the check reports stale files, and the build replaces only those', () => {
   const checkout = smallCheckout('stale');
   assert.equal(build(checkout).status, 0);
   const original = builtFiles(checkout);
@@ -75,7 +77,7 @@ test('the check reports stale files, and the build replaces only those', () => {
   assert.equal(Object.keys(rebuilt).length, Object.keys(original).length, 'the old sheet is removed');
 });
 
-test('the build rejects lazy modules that export the same name', () => {
+test.slow('the build rejects lazy modules that export the same name', () => {
   const checkout = smallCheckout('clash');
   const pages = join(checkout, 'static/js/pages');
   for (const name of ['a', 'b']) fs.writeFileSync(join(pages, `${name}.js`), 'export const same = 1;\n');
@@ -85,7 +87,7 @@ test('the build rejects lazy modules that export the same name', () => {
   assert.match(stderr, /shares a lazy chunk with .*: rename its export "same"/);
 });
 
-test('the build rejects a style sheet with a stray brace', () => {
+test.slow('the build rejects a style sheet with a stray brace', () => {
   const checkout = smallCheckout('brace');
   fs.appendFileSync(join(checkout, 'static/css/error.css'), '}\np { color: red; }\n');
   const { status, stderr } = build(checkout);

@@ -1,7 +1,6 @@
 /**
  * Runs every *.test.js file in one process, because starting Node costs more than most of the files do. The global
- * object and the language are reset between files. `--quick` leaves out the tests of the bundler and the
- * *.slow.test.js files, and `--rest` runs only those.
+ * object and the language are reset between files.
  */
 
 import { readdirSync } from 'node:fs';
@@ -9,11 +8,8 @@ import test from 'node:test';
 
 import { useEnglish } from './english.js';
 
-const SLOW = /^build\.test|\.slow\.test/;
-
 const files = readdirSync(new URL('.', import.meta.url), { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.test.js'))
-  .filter((name) => !process.argv.includes(SLOW.test(name) ? '--quick' : '--rest'))
   .sort();
 if (files.length === 0) throw new Error('tests/js has no *.test.js files');
 

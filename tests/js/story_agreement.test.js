@@ -1,13 +1,13 @@
 // The server's story repeats the page's rules for notable events and for steps.
 
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { findStep } from '../../static/js/lib/steps.js';
 import { isHeadline } from '../../static/js/views/parts/narration.js';
 import { request } from './room_page.js';
+import { test } from './suite.js';
 
-test('the page and the story agree on notable events and on steps', async () => {
+test.slow('the page and the story agree on notable events and on steps', async () => {
   for (const [name, { events, notable, starts }] of Object.entries(await request('stories'))) {
     const event = (seq) => events[seq - 1];
 

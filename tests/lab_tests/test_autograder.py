@@ -57,7 +57,7 @@ def grade(*arguments: str, raftviz: str = RAFTVIZ) -> Any:
     return json.loads(Path("grader/results/results.json").read_text("utf-8"))
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.usefixtures("no_package")
 def test_submission_runs_as_the_student_who_cannot_reach_the_results() -> None:
     (test,) = grade("--stage", "0", "--strict", "--", "./node")["tests"]
@@ -66,7 +66,7 @@ def test_submission_runs_as_the_student_who_cannot_reach_the_results() -> None:
     assert Path("grader").stat().st_mode & 0o077 == 0
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.usefixtures("no_package")
 def test_results_exist_and_arguments_stay_intact_if_raftviz_dies() -> None:
     command = ["./my node", "$(exit 1)", "it's"]
@@ -104,7 +104,7 @@ def test_archive_is_overwritten_only_with_force() -> None:
         assert archive.getinfo("run_autograder").external_attr >> 16 & 0o777 == 0o755
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_probe_runs_behind_the_wrapper(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv(WRAPPER, "env MARK=wrapped")
     probe(write_script(Path("node"), 'printf "$MARK" > seen'))
@@ -117,7 +117,7 @@ def test_program_does_not_start_if_the_wrapper_is_missing(monkeypatch: pytest.Mo
         ProcessProgram([sys.executable]).require_startable()
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.usefixtures("no_package")
 @pytest.mark.parametrize(
     ("arguments", "files", "folder"),

@@ -18,6 +18,7 @@ def test_vote_in_a_known_term_must_be_saved() -> None:
     assert failure is not None and failure.check == "One vote a term"
 
 
+@pytest.mark.slow
 def test_warning_that_starts_a_failure_is_reported_once() -> None:
     (result,) = run_stages(program("unsaved/election/candidate"), [3], Settings(schedules=0))
     lines = [*reports.warning_lines(result, "en"), reports.stage_failure_text(result, "en")]
@@ -35,14 +36,14 @@ def test_reply_to_a_snapshot_may_precede_the_save_of_its_term() -> None:
     assert [each.check for each in result.warnings] == ["lab.unsaved_term"]
 
 
-@pytest.mark.slow
+@pytest.mark.sweep
 @pytest.mark.parametrize("scene", TABLE["fails"])
 def test_scene_fails_its_mistakes(scene: str) -> None:
     names = TABLE["fails"][scene]
     assert [name for name in names if not stages.run_scene(program(name), SCENES[scene])] == []
 
 
-@pytest.mark.slow
+@pytest.mark.sweep
 @pytest.mark.parametrize("scene", TABLE["warns"])
 def test_scene_warns_about_its_departures(scene: str) -> None:
     for name in TABLE["warns"][scene]:

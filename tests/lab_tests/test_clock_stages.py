@@ -70,6 +70,7 @@ class StepsDownLate(Node):
             super().on_heartbeat_timeout()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("node", "scene", "key"),
     [

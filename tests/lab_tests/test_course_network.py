@@ -70,6 +70,7 @@ def as_warning(program: lab.Program, found: Reproduction) -> stages.Failure | No
     return result.warnings[0] if result.warnings else None
 
 
+@pytest.mark.slow
 def test_stall_behind_a_one_way_link_is_a_warning() -> None:
     program = clocked.program(clocked.ResetOnStaleLeader)
     found = failure_in(program, "timer-resets")
@@ -80,6 +81,7 @@ def test_stall_behind_a_one_way_link_is_a_warning() -> None:
         assert warning.text(lang).startswith(found.failure.text(lang) + "\n")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("shrunk_needs_it", "status"), [(True, "passed"), (False, "failed")])
 def test_search_goes_on_only_if_the_shrunk_stall_needs_the_fault(
     monkeypatch, shrunk_needs_it: bool, status: str
@@ -94,6 +96,7 @@ def test_search_goes_on_only_if_the_shrunk_stall_needs_the_fault(
     assert explore_program(program, 1, Settings(schedules=1, is_mit=True)).status == status
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("original_needs_it", [True, False])
 def test_fault_is_not_reported_if_only_the_shrunk_failure_needs_it(original_needs_it) -> None:
     program = clocked.program(clocked.ResetOnStaleLeader)

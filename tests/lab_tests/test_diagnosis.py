@@ -114,6 +114,7 @@ def opened(content: str) -> SessionInfo:
     return finish(start_saved(json.loads(content), LessonLibrary([]), RECORDING_LIMITS, 1)).session
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("node", "scene", "mistake", "kind"),
     [
@@ -151,6 +152,7 @@ def test_blames_the_step_that_broke_the_rule(
     assert sentence.localize("zh") != sentence.localize("en")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("node", "scene"),
     [
@@ -177,6 +179,7 @@ def test_leader_is_not_blamed_for_what_a_follower_may_have_told_it(
     assert mistake is None or mistake.name == "follower_commit"
 
 
+@pytest.mark.slow
 def test_reply_with_a_wrong_term_is_not_taken_for_a_stale_one() -> None:
     _, simulation = stages.play_scene(program(MisstatesTermOnSuccess), SCENES["agreement"])
     mistake = diagnose(simulation.event_log, 2, len(simulation.event_log))

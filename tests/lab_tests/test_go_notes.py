@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from raftviz.i18n.console import console_text
 from raftviz.lab import ProgramFault
 from raftviz.lab.faults import failure
@@ -15,6 +17,7 @@ from tests.lab_tests.scripted import Puppets
 UNEXPORTED = "labgob: 投票.granted is not exported"
 
 
+@pytest.mark.slow
 def test_each_note_is_read_once_among_other_output() -> None:
     busy = "service: not reading applyCh for up to {} ms"
     outputs = [f"half a line{UNEXPORTED}\ndebug", UNEXPORTED, busy.format(75), busy.format(10)]

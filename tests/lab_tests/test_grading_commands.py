@@ -74,6 +74,7 @@ def saved(run) -> Path:
     return FAILURE
 
 
+@pytest.mark.slow
 def test_process_fails_with_a_sentence_commands_a_saved_run_and_a_page(
     tmp_path, monkeypatch, capsys
 ) -> None:
@@ -89,6 +90,7 @@ def test_process_fails_with_a_sentence_commands_a_saved_run_and_a_page(
     assert 'data-baked="recording"' in page.read_text("utf-8")
 
 
+@pytest.mark.slow
 def test_explore_lists_each_warning_of_its_schedules_once(run) -> None:
     line = "explore --stage 1 --schedules 6 CampaignsAsLeader"
     (stage,) = json.loads(run(line.replace("--stage", "--json --stage"))[1])["stages"]
@@ -103,6 +105,7 @@ def test_pass_exits_with_0_and_writes_no_files(run) -> None:
     assert not list(Path().iterdir())
 
 
+@pytest.mark.slow
 def test_json_and_junit_report_every_stage(run) -> None:
     code, output, _ = run("test --json --junit report.xml small-quorum")
     report = json.loads(output)
@@ -128,6 +131,7 @@ def scores() -> tuple[dict, list[tuple[int, int]]]:
     return report, [(each["score"], each["max_score"]) for each in report["tests"]]
 
 
+@pytest.mark.slow
 def test_gradescope_scores_each_stage_and_shows_the_failure_as_text(run) -> None:
     assert run("test --stage 0 --stage 1 --gradescope results.json small-quorum")[0] == 1
     report, points = scores()
@@ -151,6 +155,7 @@ def test_gradescope_file_says_why_a_submission_did_not_start(tmp_path, monkeypat
     assert "absent.py" in report["output"] and points == [(0, 1)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "code"), [("test Interrupted", 130), ("test --again absent.json correct", 2)]
 )
@@ -184,7 +189,7 @@ def test_stage_that_does_not_apply_succeeds_alone(run) -> None:
     assert report["passed"] and report["stages"][0]["skipped"]["kind"] == "inapplicable"
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_retry_does_not_claim_that_a_skipped_scene_passes(run) -> None:
     (stage,) = json.loads(run("test --stage 6 --json discards")[1])["stages"]
     status, output, _ = run(f"test --again {stage['failure']['run']} snapshots+one-entry")
@@ -198,6 +203,7 @@ def test_retry_of_a_stage_that_does_not_apply_is_not_a_fix(run, saved, monkeypat
     assert run(f"test --again {saved} correct")[0] == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "most", "code"), [("inapplicable", 0, 0), ("unimplemented", 1, 1), ("unchecked", 1, 4)]
 )
@@ -220,6 +226,7 @@ def doubt_the_vote(monkeypatch, stall: str = "") -> None:
     monkeypatch.setattr(reporter, "Settings", partial(Settings, doubts=doubts))
 
 
+@pytest.mark.slow
 def test_failure_on_an_unconfirmed_field_cannot_be_checked(run, saved, monkeypatch) -> None:
     doubt_the_vote(monkeypatch)
     for line in ("test --stage 1", "explore --stage 1", f"test --again {saved}"):
@@ -229,6 +236,7 @@ def test_failure_on_an_unconfirmed_field_cannot_be_checked(run, saved, monkeypat
         assert "votedFor" in stage["skipped"]["reason"]
 
 
+@pytest.mark.slow
 def test_failure_after_a_stalled_trial_says_what_it_assumes(run, monkeypatch) -> None:
     doubt_the_vote(monkeypatch, "election")
     status, output, _ = run("explore --stage 1 --json --junit report.xml vote-twice")
@@ -245,12 +253,14 @@ def test_crash_fails_whatever_is_unconfirmed(run, monkeypatch) -> None:
     assert run("test --stage 1 Noisy")[0] == 1
 
 
+@pytest.mark.slow
 def test_title_of_a_failure_is_its_diagnosis(run) -> None:
     failure = json.loads(run("explore --json --stage 1 vote-twice")[1])["stages"][0]["failure"]
     title = session.loads(Path(failure["run"]).read_text("utf-8")).title
     assert failure["diagnosis"]["message"] in title
 
 
+@pytest.mark.slow
 def test_seed_changes_the_schedules(run) -> None:
     reports = [
         json.loads(run(f"explore --json --stage 1 --seed {n} vote-twice")[1]) for n in (0, 2)
@@ -266,6 +276,7 @@ def test_control_characters_in_a_programs_output_are_escaped(run) -> None:
     assert r"\x1b[2J<broken>\x00" in failure.text
 
 
+@pytest.mark.slow
 def test_each_kind_of_fault_is_a_failure_of_its_own(run) -> None:
     assert run("test --stage 1 Noisy")[0] == 1
     first = Path("lab-failures", "stage1-fault-exit.json")
@@ -283,6 +294,7 @@ def test_properties_that_were_not_checked_are_named(run) -> None:
     assert "Commit by quorum" in Path("report.xml").read_text("utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "verdict", "code"),
     [

@@ -35,6 +35,7 @@ def run(*arguments):
     return main(["import", "--lang", "en", *map(str, arguments)])
 
 
+@pytest.mark.slow
 def test_etcd_logs_are_checked_saved_and_replayed(capsys):
     logs = sorted((SAMPLES / "etcd").iterdir())
     assert run(*logs, "--page", "trace.html") == 0
@@ -162,6 +163,7 @@ def test_run_that_is_too_large_to_save_leaves_no_file(monkeypatch):
     assert not Path("run.json").exists()
 
 
+@pytest.mark.slow
 def test_memory_for_a_step_does_not_grow_with_the_log_or_the_state_machine():
     def steps(first, count):
         log = [
@@ -203,6 +205,7 @@ def test_run_and_its_forks_are_read_only():
             each.run_to(each.end_us + 1)
 
 
+@pytest.mark.slow
 def test_long_run_is_the_same_after_looking_back_and_reloading():
     lines = TracedCluster("correct", 1).run(900)
     simulation = load(*lines).simulation

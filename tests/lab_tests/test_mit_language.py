@@ -48,6 +48,7 @@ def test_version_without_go_mod_follows_the_layout(
     assert workspace_files(found, (1, 25))["student/go.mod"].split()[-1].decode() == built
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("go_mod", [None, "go 1.22"])
 def test_every_report_of_a_failure_has_the_assumed_version(
     go_mod: str | None,

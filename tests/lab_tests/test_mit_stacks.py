@@ -44,6 +44,7 @@ def fail(program: FakeDriver, ms: int = 12_000) -> Reproduction:
     return found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("exits", "shown"), [((), [1, 2]), (("node1",), [2])])
 def test_missing_progress_gets_the_stacks_of_running_nodes(
     exits: tuple[str, ...], shown: list[int]
@@ -58,7 +59,7 @@ def test_missing_progress_gets_the_stacks_of_running_nodes(
         assert [number for number in (1, 2, 3) if f"node{number}.go" in text] == shown
 
 
-@pytest.mark.slow
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("node", "scene", "has_stacks"),
     [("no-backoff", "rejoining", False), ("ignores-commit/message", "agreement", True)],
@@ -87,6 +88,7 @@ def test_broken_rule_gets_no_stacks() -> None:
     assert ".go" not in shorten(program, found).failure.text()
 
 
+@pytest.mark.slow
 def test_stacks_do_not_come_from_a_run_that_failed_differently() -> None:
     program = FakeDriver()
     found = fail(program)

@@ -50,7 +50,7 @@ def test_python_skeleton_passes_stage_0_and_fails_stage_1(
     assert_passes_only_stage_0(["my_raft.py"], capsys)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_python_skeleton_performs_every_action() -> None:
     assert main(["lab", "new", "python"]) == 0
     statements = (

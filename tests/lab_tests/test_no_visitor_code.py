@@ -59,6 +59,7 @@ def test_session_cannot_name_a_program(program: str) -> None:
                 session.load(file)
 
 
+@pytest.mark.slow
 def test_lesson_cannot_name_a_program(program: str, tmp_path: Path) -> None:
     file = tmp_path / "mine.yaml"
     file.write_text(lesson({"nodes": 3}))
@@ -76,7 +77,7 @@ def test_serve_takes_no_program(program: str, arguments: list[str]) -> None:
         main(["serve", *arguments, program])
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_url_or_socket_message_cannot_name_a_program(program: str) -> None:
     server = Server()
     clients = []
@@ -113,7 +114,7 @@ def test_no_socket_message_has_a_field_for_a_program() -> None:
         assert not {"program", "path"} & kind.schema["properties"].keys()
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_server_never_loads_the_code_that_starts_programs() -> None:
     script = (
         "import sys, raftviz.cli\n"

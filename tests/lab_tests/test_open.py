@@ -70,7 +70,7 @@ def test_usage_error(option: list[str], message: str, capsys: pytest.CaptureFixt
     assert message in capsys.readouterr().err
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_server_is_local_and_stores_nothing(server: Server, folder: Path) -> None:
     assert server.url.startswith("http://127.0.0.1:")
     assert get(server, "/?seed=2").getheader("Location") == "/sandbox?seed=2"
@@ -78,7 +78,7 @@ def test_server_is_local_and_stores_nothing(server: Server, folder: Path) -> Non
     assert not (folder / "data").exists()
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_sandbox_runs_the_program_and_survives_one_that_hangs(server: Server, folder: Path) -> None:
     client = Client(server)
     assert client.error("open", {"protocol": 1, "sandbox": {"program": "other.py"}})

@@ -20,7 +20,7 @@ from raftviz.lab_runner import child, pipes
 from raftviz.lab_runner.output import Log, StepOutput
 from raftviz.lab_runner.process import ProcessProgram
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 START, TIMER = '{"in":"start"}', '{"in":"timer"}'
 ANSWER = '{"do":[],"state":{"role":"follower","term":0,"votedFor":null}}'

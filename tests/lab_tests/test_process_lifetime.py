@@ -13,7 +13,7 @@ import pytest
 
 from raftviz.lab_runner.process import ProcessProgram
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[2]
 DEADLINE = 60

@@ -98,6 +98,7 @@ def suggested(text: str) -> str:
     return re.findall(r"raftviz lab test (--stage .*)", text)[-1]
 
 
+@pytest.mark.slow
 def test_same_failure_is_shrunk_and_printed_once(run, monkeypatch) -> None:
     shrunk = []
     monkeypatch.setattr(grading, "shorten", lambda _, found: shrunk.append(found) or found)
@@ -133,6 +134,7 @@ def test_panics_differ_by_cause_and_line(first: str, second: str, is_same: bool)
     assert (identity(first) == identity(second)) is is_same
 
 
+@pytest.mark.slow
 def test_safety_violation_comes_before_an_earlier_stall(run, only_scenes, monkeypatch) -> None:
     only_scenes("split-vote", "duplicated-votes")
     monkeypatch.setattr(grading, "shorten", lambda _, found: found)
@@ -149,6 +151,7 @@ def test_reason_why_stages_cannot_be_checked_is_printed_once(run) -> None:
     assert all("raft.go:42" in each["output"] for each in gradescope()["tests"])
 
 
+@pytest.mark.slow
 def test_stopped_test_suggests_the_command_for_the_other_stages(run) -> None:
     output = run("--seed 5 --schedules 2 --strict --ordered crashes")[1]
     stage_options = " ".join(f"--stage {number}" for number in range(1, 7))
@@ -157,6 +160,7 @@ def test_stopped_test_suggests_the_command_for_the_other_stages(run) -> None:
     assert "--stage" not in run("--stage 0 crashes")[1]
 
 
+@pytest.mark.slow
 def test_gradescope_gives_a_command_that_repeats_the_failure(run, tmp_path) -> None:
     program = shlex.quote(str(Path.cwd() / "my lab" / "small-quorum"))
     line = f"--json --stage 1 --seed 7301 -o {tmp_path / 'grader'} --gradescope results.json"
@@ -175,6 +179,7 @@ def stalls_as_mit(only_scenes, monkeypatch) -> str:
     return "--stage 1 --stage 2 stale-reset"
 
 
+@pytest.mark.slow
 def test_warning_passes_and_is_in_every_report_once(run, stalls_as_mit) -> None:
     code, output = run(f"--junit report.xml --gradescope results.json {stalls_as_mit}")
     assert (code, gradescope()["score"]) == (0, 2)
@@ -187,6 +192,7 @@ def test_warning_passes_and_is_in_every_report_once(run, stalls_as_mit) -> None:
     assert [text.count(sentence) for text in (output, junit, graded)] == [1, 1, 1]
 
 
+@pytest.mark.slow
 def test_strict_fails_on_a_warning_and_so_does_its_retry(run, stalls_as_mit, monkeypatch) -> None:
     for module in (grading, retry):
         monkeypatch.setattr(module, "shorten", lambda _, found: found)
@@ -200,6 +206,7 @@ def test_strict_fails_on_a_warning_and_so_does_its_retry(run, stalls_as_mit, mon
     assert report["passed"] and report["stages"][0]["warnings"]
 
 
+@pytest.mark.slow
 def test_passing_retry_of_a_program_with_a_clock_does_not_claim_a_fix(
     run, stalls_as_mit, monkeypatch
 ) -> None:
@@ -260,6 +267,7 @@ def test_apply_out_of_order_has_a_label_that_is_not_about_the_commit_index() -> 
     assert label and found and "commitIndex" not in label
 
 
+@pytest.mark.slow
 def test_labgob_warning_of_a_passing_stage_is_in_every_report_once(
     run, only_scenes, monkeypatch
 ) -> None:
@@ -342,6 +350,7 @@ def test_gradescope_says_what_to_upload(tmp_path, monkeypatch, arguments: str, n
     assert named in note and "upload" in note and "--mit" not in note
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_mit", [False, True])
 def test_only_mit_solutions_are_told_about_its_tests(run, only_scenes, monkeypatch, is_mit) -> None:
     only_scenes("duplicated-votes")
@@ -362,6 +371,7 @@ class HintsTooLow(HintsAtSnapshot):
         self.next_index[peer] = reply["conflictIndex"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("make", "scene", "quoted"),
     [
@@ -395,6 +405,7 @@ def test_stalled_write_shows_no_exchange_that_has_ended() -> None:
     assert (found.failure.check, found.exchange) == ("lab.write", None)
 
 
+@pytest.mark.slow
 def test_endless_exchange_shows_its_request_and_reply() -> None:
     class Pesters(Node):
         def on_append_entries_reply(self, sender: str, body: Json) -> None:

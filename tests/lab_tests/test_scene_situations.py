@@ -28,12 +28,13 @@ class Exacting(Director):
         return True
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("make", "name"),
     [
         (program, "snapshots"),
-        pytest.param(program, "conditional+lazy+no-op+own-names", marks=pytest.mark.slow),
-        pytest.param(clocked.program, "snapshots", marks=pytest.mark.slow),
+        pytest.param(program, "conditional+lazy+no-op+own-names", marks=pytest.mark.sweep),
+        pytest.param(clocked.program, "snapshots", marks=pytest.mark.sweep),
     ],
 )
 def test_correct_node_reaches_every_situation_with_no_command_refused(make, name, monkeypatch):
@@ -59,6 +60,7 @@ def test_scene_that_misses_its_situation_neither_passes_nor_fails(name, scene, o
     assert result.failure is None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("make", "scene"),
     [(lambda: nodes.make("everything"), "figure-8"), (CampaignsAsLeader, "late-rejections")],
@@ -69,6 +71,7 @@ def test_situation_does_not_depend_on_the_seed(make, scene):
         assert not isinstance(result, stages.Inapplicable), seed
 
 
+@pytest.mark.slow
 def test_harm_fails_a_scene_that_has_missed_its_situation():
     def play(d):
         d.expect(False)

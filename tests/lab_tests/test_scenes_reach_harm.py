@@ -39,6 +39,7 @@ def start(name: str, scene: str, has_clock: bool) -> stages.Run:
     return stages.Run(program(name, has_clock), SCENES[scene].stage, scene, cluster)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "scene", "harm"),
     [
@@ -55,6 +56,7 @@ def test_bug_fails_and_does_harm(name: str, scene: str, harm: str, has_clock: bo
     assert harm in {event.data["property"] for event in run.simulation.violations}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "scene", "mistake", "harm"),
     [
@@ -89,6 +91,7 @@ def test_grave_mistake_fails_even_if_no_harm_follows(has_clock: bool) -> None:
     assert len(simulation.command_log) == len(failure.commands) < len(run.commands)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "scene"),
     [

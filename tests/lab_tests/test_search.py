@@ -57,6 +57,7 @@ def attempted(monkeypatch: pytest.MonkeyPatch, **options: Any) -> set[str]:
     return names
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "used", "unused"),
     [
@@ -73,6 +74,7 @@ def test_schedules_use_only_the_moves_of_their_stage(monkeypatch, options, used,
     assert not unused & names
 
 
+@pytest.mark.slow
 def test_ordered_schedules_duplicate_nothing() -> None:
     def duplicates(ordered: bool) -> bool:
         target = ProgramTarget(named("correct"), 1, ordered=ordered)
@@ -83,6 +85,7 @@ def test_ordered_schedules_duplicate_nothing() -> None:
     assert not duplicates(ordered=True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "stage"),
     [("slow", 5), ("everything", 5), ("never-saves", 2), ("stale-reads", 3), ("no-log-check", 1)],
@@ -91,6 +94,7 @@ def test_legal_nodes_and_bugs_of_later_stages_pass(name: str, stage: int) -> Non
     assert search(ProgramTarget(named(name), stage), 2) == (2, None)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "stage", "check"),
     [
@@ -110,7 +114,7 @@ def test_failure_is_found_and_shrunk(name: str, stage: int, check: str) -> None:
     assert stages.rejudge(named(name), failure).failure == failure
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_result_does_not_depend_on_the_number_of_workers() -> None:
     target = ProgramTarget(named("fixed-timeout"), 1)
     (count, alone), (parallel_count, parallel) = (search(target, 40, n) for n in (1, 2))
@@ -124,7 +128,7 @@ class KilledTarget(ProgramTarget):
         os.kill(os.getpid(), signal.SIGTERM)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_killed_worker_ends_the_search() -> None:
     with pytest.raises(Error, check=is_error("search.worker")):
         search(KilledTarget(named("correct"), 1), 200, workers=2)
@@ -146,6 +150,7 @@ def in_term_two(node: Node, event: Json) -> bool:
     return event["in"] == "timer" and node.term == 2
 
 
+@pytest.mark.slow
 def test_exit_is_shrunk_and_keeps_the_last_output() -> None:
     program = failing_when(in_term_two, KeyError("nextIndex"))
     _, found = search(ProgramTarget(program, 1), 20)
@@ -209,12 +214,14 @@ def test_long_search_stops_at_its_first_failure_in_a_later_task(monkeypatch) -> 
     assert (result.status, result.schedules) == ("failed", 80)
 
 
+@pytest.mark.slow
 def test_explore_accepts_a_node_that_never_saves_and_lists_what_it_did_not_check() -> None:
     result = explore_program(named("never-saves"), 5, Settings(schedules=6))
     assert (result.status, result.schedules) == ("passed", 6)
     assert set(result.not_checked) == {"Persisted before answered", "Commit by quorum"}
 
 
+@pytest.mark.slow
 def test_tree_search_finds_a_bug_in_a_program() -> None:
     target = ProgramTarget(named("no-log-check"), 2, exploring=True)
     found = Reproduction.of(target.explore(150).result)

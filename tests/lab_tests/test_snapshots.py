@@ -47,6 +47,7 @@ def puppets():
     return puppets
 
 
+@pytest.mark.slow
 def test_snapshot_fields_are_ignored_unless_declared():
     puppets = Puppets()
     do = [
@@ -144,6 +145,7 @@ def test_late_snapshot_must_not_roll_back(name, fails):
     assert (stages.run_scene(program(name), SCENES["late-snapshot"]) is not None) == fails
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "check"),
     [

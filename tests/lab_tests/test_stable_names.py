@@ -35,6 +35,7 @@ FAULTS = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 def test_released_checks_keep_their_names() -> None:
     literals = {
         node.value
@@ -59,7 +60,7 @@ def test_kind_of_mistake_does_not_depend_on_the_catalog_key(check: str, kind: st
     assert mistake_kind(Finding(check, Message("renamed", {}), 1)) == kind
 
 
-@pytest.mark.slow
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("name", "strict", "check", "stem"),
     [

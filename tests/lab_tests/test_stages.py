@@ -169,7 +169,7 @@ FAILURES: list[tuple[str | type[Node], str, str]] = [
 ]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "ordered"), [("correct", True), ("everything", False)])
 def test_legal_node_passes_every_scene(name: str, ordered: bool) -> None:
     scenes = [scene for scene in stages.SCENES if scene.stage < stages.SNAPSHOTS]
@@ -177,6 +177,7 @@ def test_legal_node_passes_every_scene(name: str, ordered: bool) -> None:
     assert [(each.scene, each.text()) for each in failures if each] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("node", "scene", "expected"), FAILURES)
 def test_scene_explains_and_reproduces_bug(
     node: str | type[Node], scene: str, expected: str
@@ -246,6 +247,7 @@ def test_progress_is_not_required_with_manual_timers() -> None:
     assert result.failure is None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "check"), [("correct", None), ("no-backoff", "lab.write")])
 def test_recover_removes_faults_and_tests_a_new_write(name: str, check: str | None) -> None:
     run = stages.Run(program(name), 4, "search", CLUSTER)

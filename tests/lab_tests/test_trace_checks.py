@@ -112,6 +112,7 @@ def test_trace_continues_after_a_violation():
     assert imported.simulation.state("a")["term"] == 5
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(12))
 def test_partial_trace_of_a_correct_node_raises_no_alarm(seed):
     assert not import_trace({"run": partial_trace("correct", seed, 300)}).simulation.violations

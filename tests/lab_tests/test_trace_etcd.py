@@ -58,6 +58,7 @@ def test_json_logs_show_pre_votes_and_a_transfer():
     assert not imported.violations
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "wrap",
     [

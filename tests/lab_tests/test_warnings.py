@@ -144,6 +144,7 @@ HARMLESS = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("node", "scene", "check"), HARMLESS)
 def test_harmless_departure_fails_only_strict_checks(
     node: type[Node], scene: str, check: str
@@ -176,6 +177,7 @@ def test_warning_about_commit_index_asks_for_a_max() -> None:
     assert "max(commitIndex" in warning.text() and "max(commitIndex" in warning.text("zh")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("node", "scene", "departure", "harm"),
     [
@@ -205,6 +207,7 @@ def assert_burst_is_blamed_on_ignored_term(run: stages.Run) -> None:
     assert (found.failure.check, found.mistake.name) == ("lab.burst", "step_down")
 
 
+@pytest.mark.slow
 def test_departure_of_a_node_with_a_clock_is_named_although_no_time_passes() -> None:
     run = stages.Run(clocked.program(RetriesInOldTerm), 1, "search", MANUAL)
     run.play([{"timeout": "node1"}, {"settle": True}, {"isolate": "node1"}])
@@ -213,6 +216,7 @@ def test_departure_of_a_node_with_a_clock_is_named_although_no_time_passes() -> 
     assert_burst_is_blamed_on_ignored_term(run)
 
 
+@pytest.mark.slow
 def test_departure_is_named_although_it_comes_late_in_a_long_wait() -> None:
     run = stages.Run(program(RetriesInOldTerm), 1, "search", CLUSTER)
     run.play([{"timeout": "node1"}, {"settle": True}, {"timeout": "node2"}])
@@ -235,6 +239,7 @@ def test_harm_is_not_taken_for_a_departure(node: str | type[Node], scene: str, c
     assert (result.failure.check, result.warnings) == (check, ())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("node", "scene", "check"),
     [
@@ -325,6 +330,7 @@ def test_vote_for_itself_fails_once_a_node_wins_with_it() -> None:
     assert run.failure.check == "One vote a term"
 
 
+@pytest.mark.slow
 def test_stage_keeps_each_warning_once(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(grading, "SHORT_SEARCH", 1)
     subject = program(departing.ObedientCandidate)
@@ -337,6 +343,7 @@ def test_stage_keeps_each_warning_once(monkeypatch: pytest.MonkeyPatch) -> None:
     assert (result.status, result.warnings) == ("failed", ())
 
 
+@pytest.mark.slow
 def test_search_keeps_the_warning_of_an_earlier_task(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(grading, "TASK_SCHEDULES", 1)
     (result,) = run_stages(program(departing.LiteralStep5), [5], Settings(schedules=2))
@@ -350,6 +357,7 @@ def saved_failure(subject: lab.Program, scene: str, strict: bool) -> dict[str, A
     return dict(json.loads(failure_file.dumps(found, "title", 1, 0)))
 
 
+@pytest.mark.slow
 def test_file_that_does_not_name_its_checks_is_retried_with_strict_ones() -> None:
     subject = program(departing.LiteralStep5)
     content = saved_failure(subject, "agreement", strict=True)
@@ -358,6 +366,7 @@ def test_file_that_does_not_name_its_checks_is_retried_with_strict_ones() -> Non
     assert again.verdict == "still_fails"
 
 
+@pytest.mark.slow
 def test_failure_is_fixed_once_only_its_departure_is_left() -> None:
     saved = failure_file.loads(json.dumps(saved_failure(program(AppliesAgain), "agreement", False)))
     subject = program(departing.LiteralStep5)

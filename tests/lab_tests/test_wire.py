@@ -17,6 +17,7 @@ from tests.lab_tests.scripted import Puppets, answer, entry, kinds
 NODES = ("node1", "node2", "node3")
 
 
+@pytest.mark.slow
 def test_start_has_the_documented_fields_and_a_seed_per_node():
     first, again, other = (Puppets(seed=seed).inputs for seed in (1, 1, 2))
     start = first[0][1]

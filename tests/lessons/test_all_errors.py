@@ -102,7 +102,7 @@ def test_only_independent_errors_are_reported(text: str, lines: list[int]) -> No
     assert error_lines(text) == lines
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @for_each("case", CASES.values())
 def test_any_error_leaves_the_rest_of_the_file_readable(case: Case) -> None:
     error = load_error(changed(case[0], case[1]) + "  - do: {kill: node1}\n")
@@ -110,6 +110,7 @@ def test_any_error_leaves_the_rest_of_the_file_readable(case: Case) -> None:
     assert all(each.line for each in error.errors)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("step", ["7", "do: {kill: node1}", "title: a: b"])
 def test_checking_stops_at_the_limit(step: str) -> None:
     error = load_error(HEAD + "steps:\n" + f"  - {step}\n" * 100)

@@ -71,6 +71,7 @@ def test_lesson_has_presenter_notes_and_timings(lesson: Lesson) -> None:
     assert lesson.minutes is not None and seconds <= lesson.minutes * 60
 
 
+@pytest.mark.slow
 @EACH
 def test_last_step_asserts_every_node(lesson: Lesson) -> None:
     run = played(lesson.id)
@@ -96,6 +97,7 @@ def test_every_lesson_links_forward_and_quizzes_end_the_raft_course() -> None:
         assert any(ORDER.index(after) > index for after in LIBRARY[name].follow), name
 
 
+@pytest.mark.slow
 def test_only_the_expected_lessons_violate_a_property() -> None:
     broken = {name: at(name).violations for name in LIBRARY}
     assert {name for name, found in broken.items() if found} == BREAKS

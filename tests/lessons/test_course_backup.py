@@ -27,6 +27,7 @@ def acknowledged(simulation: Simulation) -> list[tuple[str, Any]]:
     ]
 
 
+@pytest.mark.slow
 def test_only_raft_completes_a_write_while_a_node_is_cut_off() -> None:
     run = after("One backup stops")
     assert ("ann", 4) not in acknowledged(run)

@@ -44,6 +44,7 @@ def compare_runs(name: str, title: str, protocol: str) -> tuple[Simulation, Simu
     return own, under(own, protocol=protocol).simulation
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "title", "protocol", "leader", "messages", "log", "commit"), CLAIMS
 )

@@ -27,6 +27,7 @@ def test_document_has_seven_states_of_three_nodes() -> None:
     assert [line.partition(":")[0] for line in lines] == ["node1", "node2", "node3"] * SNAPSHOTS
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize("names", [("partition",), ("election", "partition")])
 def test_every_state_line_appears_verbatim_and_in_order(
     names: tuple[str, ...],

@@ -17,6 +17,7 @@ TYPED = [
 ]  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", campaign(range(8), fast=2))
 def test_random_edit_runs_or_gives_a_one_line_error(seed: int) -> None:
     rng = random.Random(seed)

@@ -86,6 +86,7 @@ WRONG = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "commands", "right"),
     [(*each, True) for each in RIGHT] + [(*each, False) for each in WRONG],

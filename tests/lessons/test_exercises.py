@@ -26,6 +26,7 @@ def test_every_file_belongs_to_an_exercise() -> None:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", EXERCISES)
 def test_solution_passes_and_adds_only_commands_and_answers(name: str) -> None:
     exercise = exercises()[name]

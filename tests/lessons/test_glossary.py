@@ -15,6 +15,7 @@ def steps(lesson, language):
     return played_in(language, lesson).steps
 
 
+@pytest.mark.slow
 @LANGUAGES
 def test_each_term_is_bold_in_the_step_it_links_to(language):
     missing = []

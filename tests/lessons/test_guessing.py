@@ -6,6 +6,8 @@ import re
 from collections.abc import Callable, Sequence
 from statistics import mean
 
+import pytest
+
 from raftviz import lessons
 from raftviz.lessons.model import Ask
 from tests.lessons.cached_runs import played_in
@@ -67,12 +69,14 @@ def advantage(strategy: Strategy, questions: list[tuple[Ask, Ask]]) -> float:
     return mean(gains)
 
 
+@pytest.mark.slow
 @for_each("language", ["en", "zh"])
 @for_each("name", STRATEGIES)
 def test_blind_strategy_barely_beats_chance(name: str, language: str) -> None:
     assert advantage(STRATEGIES[name], prose_questions(language)) <= MAX_ADVANTAGE
 
 
+@pytest.mark.slow
 def test_yes_and_no_are_right_about_equally_often() -> None:
     verdicts = [english.answer.split(",")[0] for _, english in prose_questions("en")]
     yes, no = verdicts.count("yes"), verdicts.count("no")

@@ -69,6 +69,7 @@ def lesson_with(example: str, path: tuple[str, ...], protocol: str = "raft") -> 
     return lessons.loads(yaml.safe_dump(whole, allow_unicode=True), "example.yaml")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("heading", TABLES)
 def test_table_lists_every_key_with_a_valid_example(heading: str) -> None:
     keys, path = TABLES[heading]

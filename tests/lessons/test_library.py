@@ -61,6 +61,7 @@ def test_next_lessons_exist(lesson: Lesson) -> None:
     assert [name for name in lesson.follow if name not in LIBRARY or name == lesson.id] == []
 
 
+@pytest.mark.essential
 @EACH
 def test_all_expectations_pass(lesson: Lesson) -> None:
     run = played(lesson.id)
@@ -111,6 +112,7 @@ def test_narration_uses_short_sentences(lesson: Lesson) -> None:
             assert len(sentence.split()) <= 35, sentence
 
 
+@pytest.mark.slow
 @EACH
 @for_each("language", ["en", "zh"])
 def test_every_wrong_choice_has_an_explanation(lesson: Lesson, language: str) -> None:
@@ -196,9 +198,9 @@ def _cached_strict_parser() -> Iterator[None]:
 
 
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.name)
-@pytest.mark.integration
-@pytest.mark.usefixtures("_cached_strict_parser")
 @pytest.mark.slow
+@pytest.mark.usefixtures("_cached_strict_parser")
+@pytest.mark.sweep
 def test_library_files_parse_identically_with_the_strict_parser(file: Path) -> None:
     """The library is loaded with the fast parser, which accepts some invalid YAML."""
     text = file.read_text("utf-8")
@@ -206,9 +208,8 @@ def test_library_files_parse_identically_with_the_strict_parser(file: Path) -> N
     assert (strict.value, strict.lines) == (quick.value, quick.lines)
 
 
-@pytest.mark.integration
-@pytest.mark.usefixtures("_cached_strict_parser")
 @pytest.mark.slow
+@pytest.mark.usefixtures("_cached_strict_parser")
 def test_library_passes_check(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["check", str(FOLDER)]) == 0
     out = capsys.readouterr().out.splitlines()

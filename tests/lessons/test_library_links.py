@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+import pytest
+
 from raftviz import lessons
 from raftviz.lessons import Lesson
 from raftviz.lessons.format.links import MESSAGE, find_links
@@ -51,6 +53,7 @@ def exists(target: str, view: Mapping[str, Any]) -> bool:
     return True
 
 
+@pytest.mark.slow
 @EACH
 def test_linked_objects_exist_at_the_end_of_their_step(lesson: Lesson) -> None:
     simulation = lesson.start()
@@ -79,6 +82,7 @@ def test_translation_has_the_same_links_in_the_same_order(lesson: Lesson) -> Non
         assert targets(translated.say) == targets(step.say), step.title
 
 
+@pytest.mark.slow
 @EACH
 @for_each("language", ["en", "zh"])
 def test_every_link_is_rendered(lesson: Lesson, language: str) -> None:

@@ -35,6 +35,7 @@ def test_base_lesson_is_valid() -> None:
     assert [str(failure) for failure in run.failures] == []
 
 
+@pytest.mark.slow
 @for_each("case", CASES.values())
 def test_invalid_lesson_reports_line_message_and_hint(case: Case) -> None:
     number, text, line, expected = case
@@ -98,6 +99,7 @@ def test_prediction_answer_must_be_among_the_choices() -> None:
     assert error.hint == "add '1' to the choices"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
@@ -117,6 +119,7 @@ def test_non_lesson_file_is_rejected(text: str, expected: str) -> None:
     assert expected in error.message
 
 
+@pytest.mark.slow
 def test_alias_bomb_is_rejected_before_expansion() -> None:
     lines = ["a0: &a0 [x, x, x, x, x, x, x, x, x, x]"]
     lines += [f"a{n}: &a{n} [{', '.join([f'*a{n - 1}'] * 10)}]" for n in range(1, 9)]

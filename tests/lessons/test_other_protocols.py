@@ -59,6 +59,7 @@ def lesson_yaml(**parts: object) -> str:
     return yaml.safe_dump({**defaults, "steps": [{"title": "X"}], **parts}, allow_unicode=True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("expected", "difference"), EXPECTED, ids=[str(e[0]) for e in EXPECTED])
 def test_expectations_use_protocol_fields(
     expected: dict[str, object], difference: str | None

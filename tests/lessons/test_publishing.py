@@ -47,6 +47,7 @@ def test_only_notes_are_removed() -> None:
     assert lesson.tree.value["steps"][0]["notes"] == "secret", "the original is unchanged"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["figure-8", "course-quiz", "four-phases"])
 def test_built_in_lesson_survives_publishing(name: str) -> None:
     lesson = lessons.find(name)

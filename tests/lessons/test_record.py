@@ -63,6 +63,7 @@ def advances(lesson: lessons.Lesson) -> list[float]:
     return [each["advance"] for step in lesson.steps for each in step.do if "advance" in each]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, 2, 3])
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
 def test_each_action_is_one_step_with_round_waits(protocol: str, seed: int) -> None:
@@ -85,6 +86,7 @@ def test_manual_run_settles_and_omits_idle_time() -> None:
     assert simulation.story()[-1].text in election.say
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lang", ["en", "zh"])
 def test_step_tells_its_moments_in_order_including_a_lost_entry(lang: str) -> None:
     simulation = lost_write()
@@ -95,6 +97,7 @@ def test_step_tells_its_moments_in_order_including_a_lost_entry(lang: str) -> No
     assert last.say.strip() == " ".join(moment.localize(lang) for moment in told)
 
 
+@pytest.mark.slow
 def test_long_step_keeps_a_lost_entry(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("raftviz.lessons.execution.record._MAX_MOMENTS", 1)
     simulation = lost_write()

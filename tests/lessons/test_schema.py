@@ -19,7 +19,7 @@ PUBLISHED = lesson_schema()
 LOADER = loader_schema()
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_schemas_are_valid_json_schema() -> None:
     Draft202012Validator.check_schema(PUBLISHED)
     Draft202012Validator.check_schema(LOADER)
@@ -30,15 +30,15 @@ def test_published_schema_defines_every_command() -> None:
     assert all(f"'{name}'" in text for name in COMMANDS)
 
 
-@pytest.mark.integration
-@pytest.mark.parametrize("lesson", lessons.library(), ids=lambda lesson: lesson.id)
 @pytest.mark.slow
+@pytest.mark.parametrize("lesson", lessons.library(), ids=lambda lesson: lesson.id)
+@pytest.mark.sweep
 def test_library_matches_the_schema(lesson: lessons.Lesson) -> None:
     errors = list(Draft202012Validator(PUBLISHED).iter_errors(lesson.tree.value))
     assert [error.message for error in errors] == []
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @for_each("case", CASES.values())
 def test_validator_agrees_with_jsonschema_on_invalid_lessons(case: Case) -> None:
     try:

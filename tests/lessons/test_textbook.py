@@ -65,6 +65,7 @@ def test_translation_links_take_textbook_names(tmp_path):
     assert texts.steps[0].say == "[承诺](@message.AcceptReply)"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "holds", "fails"),
     [

@@ -77,6 +77,7 @@ def test_lesson_without_a_translation_file_has_no_texts(folder: Path) -> None:
     assert lessons.load("other.yaml").texts == {}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CASES.values(), ids=list(CASES))
 def test_invalid_translation_reports_line_message_and_hint(case: Case, folder: Path) -> None:
     number, text, line, message, hint = case
@@ -111,6 +112,7 @@ def test_translation_cannot_be_loaded_as_a_lesson(folder: Path) -> None:
         lessons.load("sound.zh.yaml")
 
 
+@pytest.mark.slow
 def test_check_validates_translations(folder: Path, capsys: Capture) -> None:
     for paths in (["."], ["sound.yaml"], ["sound.zh.yaml"], ["sound.yaml", "sound.zh.yaml"]):
         assert main(["check", *paths]) == 0
@@ -145,6 +147,7 @@ def test_run_prints_the_translation(folder: Path, capsys: Capture) -> None:
     assert "unsupported language 'tlh'; valid choices: en, zh" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_chinese_lines_fit_the_terminal(capsys: Capture) -> None:
     assert main(["run", "partition", "--lang", "zh"]) == 0
     lines = capsys.readouterr().out.splitlines()
@@ -176,7 +179,7 @@ def test_every_lesson_is_translated_into_every_language(lesson: Lesson) -> None:
     )
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @EACH
 def test_translations_preserve_state_lines_and_answers(lesson: Lesson) -> None:
     run = played(lesson.id)

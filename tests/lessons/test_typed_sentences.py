@@ -29,6 +29,7 @@ def recording(lang: str) -> str:
     return lessons.recorded(simulation, "a", lang=lang)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lang", ["en", "zh"])
 def test_any_sentence_can_replace_the_text_of_say(lang: str) -> None:
     step = HEAD + starter_steps(lang)["step"]

@@ -89,6 +89,7 @@ EQUIVALENT = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 @for_each("text", EQUIVALENT.values())
 def test_unambiguous_variation_loads_like_the_clean_file(text: str) -> None:
     assert text != CLEAN
@@ -173,6 +174,7 @@ ERRORS = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 @for_each(("line", "text", "expected"), ERRORS.values())
 def test_typo_is_explained_on_its_line(line: int, text: str, expected: str) -> None:
     with pytest.raises(LessonError) as caught:

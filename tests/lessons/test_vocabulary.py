@@ -20,6 +20,7 @@ def load(protocol: str, step: str) -> lessons.Lesson:
     return loads(text, "a.yaml")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "step", "replacement"),
     [

@@ -182,6 +182,7 @@ def moments(simulation: Simulation) -> Iterator[Moment]:
 SEEDS = (5, 16, 17, 29, 35, 52, 61, 79, 103, 124, 125, 151, 152, 237, 241, 251, 272, 335)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", campaign(SEEDS, fast=2))
 def test_narration_matches_node_state(seed: int) -> None:
     rng = random.Random(seed)

@@ -115,6 +115,7 @@ ZAB: dict[str, tuple[str, str]] = {
 EXPECTED_TEXT = {"paxos": PAXOS, "multipaxos": LOG, "zab": ZAB}
 
 
+@pytest.mark.slow
 @for_each(
     ("protocol", "bug"),
     [

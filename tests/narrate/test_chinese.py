@@ -92,7 +92,6 @@ def words_of(value: Any) -> set[str]:
     return set(re.findall(r"[a-z]{2,}", str(value)))
 
 
-@pytest.mark.integration
 @pytest.mark.slow
 def test_every_story_is_narrated_in_chinese() -> None:
     """No placeholder is left unfilled, and only names, fields and values remain in English."""

@@ -99,7 +99,7 @@ def test_every_setting_selector_and_read_mode_has_phrase() -> None:
     assert len(settings) > 2 and len(selected) > 3
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_every_reason_has_phrase() -> None:
     """Reasons cover role and term changes, denied votes, removed entries, rejected requests and
     more.
@@ -133,7 +133,7 @@ def test_every_client_request_has_phrase(name: str) -> None:
     assert phrase is not None and phrase.key != "client_request.other", asked.data["request"]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_static_extraction_finds_all_reasons_seen_in_runs() -> None:
     known = {why for _, why in reasons()}
     not_extracted = {"given", "read_index", "lease", "local", "follower", *get_args(DropReason)}

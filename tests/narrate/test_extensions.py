@@ -29,7 +29,7 @@ EARLIER_RULE = "zab: a node ignores what its client has seen"
 BUGGY_STORIES = [name for name in STORIES if has_injected_bug(name) and name != EARLIER_RULE]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @for_each("name", CORRECT_STORIES)
 def test_correct_story_mentions_no_bug(name: str) -> None:
     assert [wording for wording in texts(run(name)) if BUG_MARKER in wording] == []
@@ -57,6 +57,7 @@ def test_long_correct_run_mentions_no_bug(seed: int) -> None:
     ] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name in BUGGY_STORIES if "ask" not in name and "forgotten" not in name
                                   and "know" not in name])  # fmt: skip
 def test_injected_bug_is_mentioned_with_bad_tone(name: str) -> None:

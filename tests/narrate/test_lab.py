@@ -36,6 +36,7 @@ def test_every_sentence_is_complete_and_printable(lang: str) -> None:
         assert not PLACEHOLDER.search(wording), wording
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "expected",
     [

@@ -45,6 +45,7 @@ def is_heartbeat(event: Event) -> bool:
     return data["type"] == "Ping" or bool(is_empty_ack) or data.get("slots") == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", campaign(range(12)))
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_message_without_effect_has_true_reason(protocol: str, seed: int) -> None:

@@ -191,7 +191,7 @@ def test_rare_events_have_fallback_phrases(key: str) -> None:
     assert (phrase.key, text(phrase)) == (key, wording)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_every_phrase_is_used_by_story_or_lesson() -> None:
     keys = {key for _, phrase in all_narrated_events() for key in keys_of(phrase)}
     keys |= RARE.keys() | set(OUT_OF_REACH.values()) | set(COVERED_SEPARATELY)
@@ -203,14 +203,14 @@ def test_every_phrase_is_used_by_story_or_lesson() -> None:
     assert missing == []
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_every_visible_event_kind_is_narrated() -> None:
     silent = {"timer_set", "timer_cancelled", "first_reported"}
     kinds = {event.kind for event, _ in (*all_narrated_events(), *narrated_program_events())}
     assert set(KINDS) - kinds == silent
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_every_sentence_is_complete_and_plain() -> None:
     for event, phrase in all_narrated_events():
         wording = text(phrase)
@@ -223,7 +223,7 @@ def test_every_sentence_is_complete_and_plain() -> None:
         assert event.data.get("why") is None or "other" not in phrase.key, (event, wording)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_denied_vote_gives_reason() -> None:
     for event, phrase in all_narrated_events():
         if event.kind in ("voted", "pre_voted") and not event.data["granted"]:

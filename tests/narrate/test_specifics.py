@@ -48,6 +48,7 @@ def test_each_jump_of_next_index_cites_its_hint() -> None:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["paxos", "multipaxos"])
 def test_promise_that_is_called_ignored_has_no_effect(protocol: str) -> None:
     count = 0

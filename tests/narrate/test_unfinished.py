@@ -47,6 +47,7 @@ def outcomes(keys: list[str]) -> list[str]:
     return [key.removeprefix("unfinished.") for key in keys if key.startswith("unfinished.")]
 
 
+@pytest.mark.slow
 @for_each("membership", ["single", "joint"])
 @for_each("ending", ENDINGS)
 @for_each("work", WORK)

@@ -51,6 +51,7 @@ def violation_texts(simulation: Simulation, lang: str) -> list[str]:
     return [text(phrase, lang) for phrase in narrated if phrase is not None]
 
 
+@pytest.mark.slow
 def test_checks_and_catalog_use_same_keys() -> None:
     shared = (
         path for name in ("checks", "explore") for path in python_files(ROOT / "raftviz" / name)

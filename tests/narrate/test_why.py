@@ -35,7 +35,7 @@ def test_apply_chain_leads_back_to_heartbeat() -> None:
     assert chain[-1] == "node1's heartbeat timer is triggered."
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @for_each("name", STORIES)
 def test_every_chain_ends_at_command(name: str) -> None:
     events = run(name).events
@@ -68,6 +68,7 @@ def test_chain_explains_reproposed_value() -> None:
     assert chain[-1] == "node2's election timer is triggered."
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "own"),
     [

@@ -42,6 +42,7 @@ def elected() -> Simulation:
     return sim
 
 
+@pytest.mark.slow
 def test_a_command_shows_its_own_moments_even_after_the_run_has_moved_on() -> None:
     sim = Simulation(nodes=5, timers="auto")
     results = [sim.do({"advance": 1000}), sim.do({"crash": "leader"}), sim.run_to(2_000_000)]
@@ -148,6 +149,7 @@ def test_a_changed_list_can_still_be_shown() -> None:
     assert shown(events) == repr(events)
 
 
+@pytest.mark.slow
 def test_the_player_embeds_the_offline_page() -> None:
     lesson = lessons.loads(json.dumps(LESSON), "sly.yaml")
     frame = notebook.player(lesson, lang="zh")._repr_html_()

@@ -185,6 +185,7 @@ def test_acceptor_bugs_do_not_affect_a_proposer() -> None:
     )
 
 
+@pytest.mark.slow
 @BOTH
 @pytest.mark.parametrize("seed", range(6))
 def test_random_run_stays_safe_and_is_narrated_truthfully(protocol: str, seed: int) -> None:
@@ -203,7 +204,7 @@ def test_random_run_stays_safe_and_is_narrated_truthfully(protocol: str, seed: i
 
 @BOTH
 @pytest.mark.parametrize("seed", [FIRST_ROLES_SEED, FIRST_ROLES_SEED + 1])
-@pytest.mark.integration
+@pytest.mark.slow
 def test_explanations_are_true(protocol: str, seed: int) -> None:
     assert [str(each) for each in findings(protocol, seed, length=25)][:1] == []
 

@@ -230,6 +230,7 @@ def test_protocol_without_diagnosis_raises_error(monkeypatch):
             ask()
 
 
+@pytest.mark.slow
 @for_each("name", SITUATIONS)
 def test_diagnosis_gives_the_reason_and_a_fix_that_works(name):
     assert_diagnosis(SITUATIONS[name])
@@ -248,7 +249,7 @@ def random_command(rng, sim):
     ))  # fmt: skip
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", campaign(range(12), fast=2))
 def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
     rng = random.Random(seed)
@@ -298,11 +299,13 @@ EXTRA_SCENARIOS = [
 ]  # fmt: skip
 
 
+@pytest.mark.slow
 def test_diagnoses_with_separate_roles_are_true():
     for sim in role_states.moments():
         assert list(check_claims(Facts(sim, sim.waiting()))) == []
 
 
+@pytest.mark.slow
 def test_every_diagnosis_phrase_is_used():
     moments = last_moments(*SITUATIONS.values(), *EXTRA_SCENARIOS)
     moments += [(build(name), None) for name in STATES]

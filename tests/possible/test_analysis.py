@@ -228,7 +228,7 @@ def test_impossible_acceptors_are_explained(kind: str, text: str) -> None:
     assert analyze(f"{text}; -; -", "paxos").possible
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_small_grids_agree_with_the_exhaustive_models() -> None:
     """`prove_analysis.py` compares all of them."""
     rng = random.Random(1)
@@ -243,6 +243,7 @@ def test_small_grids_agree_with_the_exhaustive_models() -> None:
             assert compare.disagreements(rng.sample(alike, min(len(alike), 100)), protocol) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "inside", "outside"),
     [
@@ -372,6 +373,7 @@ def grids_of_a_run(seed: int, options: dict[str, Any]) -> list[str]:
     return list(grids.values())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("options", [{}, FLEXIBLE, {"learners": ["node2", "node5"]}], ids=str)
 @pytest.mark.parametrize("seed", campaign(range(6), fast=2))
 def test_answers_for_real_states_agree_with_real_elections(seed: int, options: Any) -> None:

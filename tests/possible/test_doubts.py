@@ -61,6 +61,7 @@ def test_ignored_words_are_listed():
     assert [row.ignored for row in page.rows] == [("follower", "slow link"), (), ()]
 
 
+@pytest.mark.slow
 @for_each(
     ("text", "reading", "doubted", "left_out"),
     [
@@ -112,6 +113,7 @@ def test_invalid_option_stays_an_error():
     assert build_page(GRID, "raft", {"learners": "S9"}, "en").status == "invalid"
 
 
+@pytest.mark.slow
 def test_no_typed_grid_ends_at_an_error_and_the_form_reads_back():
     for seed in range(60):
         typed = type_grid(seed)

@@ -16,11 +16,13 @@ from tests.possible.typed_grids import assert_helps, assert_read_or_rejected, re
 from tests.tables import for_each
 
 
+@pytest.mark.slow
 def test_typed_grid_is_read_as_meant_or_rejected() -> None:
     for seed in range(300):
         assert_read_or_rejected(type_grid(seed))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", FIELDS)
 def test_no_number_or_word_in_a_row_is_lost(protocol: str) -> None:
     parts = ["{}", "{}", "{}", "t{}", "term {}", "commit={}", "promised={}", "{}, {}", "X", "down"]

@@ -57,6 +57,7 @@ def read_states(text: str, protocol: str) -> list[object] | None:
         return None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", FIELDS)
 def test_each_form_reads_back_as_the_same_grid(protocol: str) -> None:
     for seed in range(150):
@@ -66,6 +67,7 @@ def test_each_form_reads_back_as_the_same_grid(protocol: str) -> None:
             assert parse_grid(text, protocol) == rows, text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", FIELDS)
 def test_stray_word_gives_the_same_grid_or_an_error(protocol: str) -> None:
     for seed in range(25):
@@ -88,6 +90,7 @@ TITLES = (
 )  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", FIELDS)
 def test_title_or_header_gives_the_same_grid_or_an_error(protocol: str) -> None:
     for seed in range(6):
@@ -100,6 +103,7 @@ def test_title_or_header_gives_the_same_grid_or_an_error(protocol: str) -> None:
                 assert read_states(changed, protocol) in (None, clean), changed
 
 
+@pytest.mark.slow
 def test_pairs_read_back_as_their_terms() -> None:
     for seed in range(60):
         rng = Random(seed)
@@ -225,6 +229,7 @@ def test_dotted_ballot_gets_the_hint_of_propose(text: str) -> None:
         analyze(text, "paxos")
 
 
+@pytest.mark.slow
 def test_stray_number_in_a_table_of_acceptors_gives_the_same_grid_or_an_error() -> None:
     """Without a header, or in a log, a further number can be a valid cell."""
     for seed in range(40):

@@ -48,6 +48,7 @@ SPELLINGS = [
 ]
 
 
+@pytest.mark.slow
 @for_each(
     ("operation", "action"),
     [(operation, each) for operation, texts in SPELLINGS for each in texts.split("|")],

@@ -8,6 +8,8 @@ import re
 from contextlib import suppress
 from random import Random
 
+import pytest
+
 from raftviz.checks.linearizability.timed_operation import format_operation
 from raftviz.errors import Error
 from raftviz.possible.history import parse_history
@@ -119,6 +121,7 @@ FORMS = {
 ENCLOSING = {"calls", "cells", "columns", "json"}
 
 
+@pytest.mark.slow
 @for_each("form", list(FORMS))
 def test_history_is_read_back(form):
     for seed in SEEDS:
@@ -126,6 +129,7 @@ def test_history_is_read_back(form):
         assert parse_history(FORMS[form](history)).operations == history
 
 
+@pytest.mark.slow
 @for_each("form", [form for form in FORMS if form != "bars"])
 def test_pending_operations_are_read_back(form):
     for seed in SEEDS:
@@ -150,6 +154,7 @@ def overwrite_bars(text):
             yield text[: match.start()] + stray + text[match.end(1) :]
 
 
+@pytest.mark.slow
 @for_each("form", list(FORMS))
 def test_stray_word_or_cell_gives_the_same_history_or_an_error(form):
     for seed in SEEDS:

@@ -30,6 +30,7 @@ def test_row_that_cannot_lead_is_impossible(text, kind):
     assert found.verdict == "impossible" and kind in (None, found.error.kind)
 
 
+@pytest.mark.slow
 @for_each(
     ("text", "terms"),
     [

@@ -18,6 +18,7 @@ from tests.possible.real_grids import real_rows
 from tests.possible.witness_oracle import check_witness, logs_of, observe, reachable_rows
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("with_terms", [False, True])
 @pytest.mark.parametrize("size", [3, 5])
 @pytest.mark.parametrize("seed", campaign(range(8), fast=2))
@@ -27,6 +28,7 @@ def test_story_is_true_of_a_run_that_ends_with_the_grid(
     check_witness("; ".join(reachable_rows(seed, size, 7, with_terms)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("omits", [0, 0.5])
 @pytest.mark.parametrize("size", [3, 5])
 @pytest.mark.parametrize("seed", campaign(range(8), fast=2))
@@ -58,6 +60,7 @@ def test_story_of_a_healthy_cluster_has_no_failure() -> None:
     assert check_witness("1 1; 1 1; 1 1") == {"possible.story", "story.receives"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "key"),
     [
@@ -82,6 +85,7 @@ def test_each_kind_of_sentence_is_true(text: str, key: str) -> None:
     assert key in check_witness(text)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("budget", [2, 5, 6, 7, plan.MAX_STEPS])
 def test_order_of_the_rows_does_not_matter_even_if_the_search_gives_up(
     budget: int, monkeypatch: pytest.MonkeyPatch

@@ -33,6 +33,7 @@ VERSION_2 = VERSION_1 | {
 DIGESTS = {1: VERSION_1, 2: VERSION_2}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "version"),
     [
@@ -46,6 +47,7 @@ def test_the_key_is_the_oracles(kind, version):
     assert wrong_keys(questions(kind, SEEDS, version)) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", oracles.ORACLES)
 @pytest.mark.parametrize("version", VERSIONS)
 def test_a_seed_gives_the_question_that_it_always_gave(kind, version):
@@ -57,6 +59,7 @@ def test_heartbeats_are_accepted_and_rejected():
     assert {each.answer["action"] for each in heartbeats} == {"keep", "reject"}
 
 
+@pytest.mark.slow
 def test_entries_from_the_latest_term_have_both_answers():
     sample = questions("lost", 60, VERSION)
     assert {each.answer for each in sample if shortcuts.age_of_entry(each) == 0} == {True, False}

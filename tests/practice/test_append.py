@@ -24,6 +24,7 @@ def questions() -> list[Question]:
     return [append.generate(seed) for seed in range(32)]
 
 
+@pytest.mark.slow
 def test_each_explanation_is_true_of_the_picture(questions: list[Question]) -> None:
     said = set()
     for question in questions:

@@ -85,6 +85,7 @@ def selections(question: Question) -> Iterator[tuple[tuple[bool, ...], bool]]:
 # Drawing.
 
 
+@pytest.mark.slow
 def test_a_kind_has_the_same_questions_whatever_else_is_in_the_bank(bank: Bank) -> None:
     alone = draw_bank(["commit", "commit"], 3, 7301)
     assert seeds(alone)[:2] == [each.seed for each in bank.groups[KINDS["commit"]]]
@@ -103,6 +104,7 @@ def test_a_fixed_pool_caps_the_count() -> None:
     assert len(pool) == KINDS["rule-change"].pool_size
 
 
+@pytest.mark.slow
 @for_each(
     ("others", "version", "has_paxos"), [([], 1, True), ([], 2, False), (["paxos-value"], 2, True)]
 )

@@ -143,12 +143,14 @@ def assert_true_of_picture(question: Question) -> None:
             raise
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_each_placeholder_is_true_of_the_picture(kind: str) -> None:
     for question in questions(kind):
         assert_true_of_picture(question)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_the_seeds_use_every_sentence_that_has_a_placeholder(kind: str) -> None:
     prefixes = (f"{kind}.", "history.") if kind == "linearizable" else f"{kind}."

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import pytest
+
 from raftviz.simulation import Simulation
 from tests.practice.log_questions import logs_of, play, questions
 
 SEEDS = range(16)
 
 
+@pytest.mark.slow
 def test_proof_ends_with_the_pictured_logs_and_the_answer_as_commit_index():
     for question in questions("commit", SEEDS):
         sim = play(question.proofs[0])

@@ -22,6 +22,7 @@ def sentences(text: Text) -> list[Text]:
     return sentences(text.params["first"]) + sentences(text.params["second"])
 
 
+@pytest.mark.slow
 def test_only_logs_differ_and_some_node_loses(questions: list[Question]) -> None:
     for question in questions:
         assert len({(node["state"], node["term"]) for node in question.state.values()}) == 1

@@ -5,6 +5,8 @@ from __future__ import annotations
 from functools import cache
 from itertools import combinations
 
+import pytest
+
 from raftviz.practice.catalog import KINDS
 from raftviz.practice.question import Question
 from raftviz.simulation import Simulation
@@ -15,6 +17,7 @@ def questions() -> list[Question]:
     return [KINDS["linearizable"].generate(seed) for seed in range(24)]
 
 
+@pytest.mark.slow
 def test_the_proof_gives_each_reply_within_its_bar() -> None:
     for question in questions():
         (proof,) = question.proofs

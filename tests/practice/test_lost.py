@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from raftviz.simulation import Simulation
 from tests.practice.log_questions import logs_of, play, questions
 
@@ -13,6 +15,7 @@ def holders(question, logs):
     return [node for node, log in logs.items() if log[index - 1 : index] == [term]]
 
 
+@pytest.mark.slow
 def test_proof_removes_the_entry_from_every_log_or_loses_the_election():
     for question in questions("lost", SEEDS):
         proof = question.proofs[0]

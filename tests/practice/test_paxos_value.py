@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from functools import cache
 
+import pytest
+
 from raftviz.practice.catalog import KINDS
 from raftviz.practice.question import Question
 from raftviz.simulation import Simulation
@@ -23,6 +25,7 @@ def reports(question: Question) -> dict[str, tuple[int, str]]:
     }
 
 
+@pytest.mark.slow
 def test_the_state_opens_and_leaves_only_one_majority() -> None:
     for question in questions():
         Simulation(nodes=5, protocol="paxos", given=question.state)
@@ -40,6 +43,7 @@ def test_waiting_is_the_answer_only_if_an_unheard_ballot_could_matter() -> None:
         assert all(ballot < previous for ballot, _ in reports(question).values())
 
 
+@pytest.mark.slow
 def test_the_proof_has_the_repliers_accept_the_answer() -> None:
     for question in questions():
         (proof,) = question.proofs

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import pytest
+
 from raftviz.possible.analysis import analyze
 from tests.practice.log_questions import logs_of, play, questions
 
 SEEDS = range(24)
 
 
+@pytest.mark.slow
 def test_proof_of_a_yes_leads_from_empty_logs_to_the_picture():
     for question in (each for each in questions("possible", SEEDS) if each.answer):
         (proof,) = question.proofs
@@ -17,6 +20,7 @@ def test_proof_of_a_yes_leads_from_empty_logs_to_the_picture():
         assert all(sim.state(row.node)["term"] == row.term for row in question.rows)
 
 
+@pytest.mark.slow
 def test_answer_is_what_analyze_says_about_the_picture():
     for question in questions("possible", SEEDS):
         lines = (f"{r.node}: {' '.join(map(str, r.log))} term={r.term}" for r in question.rows)
@@ -24,6 +28,7 @@ def test_answer_is_what_analyze_says_about_the_picture():
         assert not any(row.role or row.marked or row.commit or row.facts for row in question.rows)
 
 
+@pytest.mark.slow
 def test_feedback_locates_the_broken_rule():
     rules = set()
     for question in (each for each in questions("possible", SEEDS) if not each.answer):

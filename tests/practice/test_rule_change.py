@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from contextlib import suppress
 
+import pytest
+
 from raftviz import Error, Simulation
 from raftviz.explore.schedule import LIVENESS_INTERVAL, explore
 from raftviz.practice.catalog import KINDS
@@ -90,6 +92,7 @@ def test_neither_time_nor_more_writes_end_a_stall(name: str) -> None:
         assert bool(progress(sim, start)) != is_changed
 
 
+@pytest.mark.slow
 @for_each("name", changes("correct"))
 def test_short_search_finds_nothing_against_a_correct_change(name: str) -> None:
     config = search_config(changes("correct")[name])

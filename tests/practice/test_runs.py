@@ -11,6 +11,7 @@ from raftviz.engine.core.rng import stream
 from raftviz.practice import runs
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [3, 5])
 def test_state_fits_a_phone_opens_as_given_and_replays(size: int) -> None:
     for run in islice(runs.divergent_runs(stream(1, "test"), size), 12):

@@ -14,6 +14,7 @@ def questions() -> list[Question]:
     return [vote.generate(seed) for seed in range(32)]
 
 
+@pytest.mark.slow
 def test_each_sentence_is_true_of_the_picture(questions: list[Question]) -> None:
     said = set()
     for question in questions:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from raftviz import cli, explore, lessons, session
 from raftviz.i18n.console import console_text
 from tests.narrate.stories import narrated_events
@@ -100,6 +102,7 @@ def test_both_violations_are_narrated_as_expected_results():
     assert keys == ["invariant_violated.expected"] * 2
 
 
+@pytest.mark.slow
 def test_search_finds_the_split_brain():
     config = explore.SearchConfig(
         protocol="primary-backup", options={"synchronous": True}, properties=("Linearizability",)

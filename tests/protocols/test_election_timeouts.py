@@ -91,6 +91,7 @@ def test_timeout_cannot_shrink_below_a_current_lease() -> None:
     sim.do({"option": {"election_timeouts": "node2:60"}})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["raft", "zab"])
 def test_explanations_are_true(protocol: str) -> None:
     assert [str(each) for each in findings(protocol, FIRST_TIMEOUTS_SEED, length=12)][:1] == []

@@ -14,6 +14,7 @@ from tests.protocols.random_expressions import NAMES, VALUES, check_noise, check
 from tests.tables import for_each
 
 
+@pytest.mark.slow
 @for_each("check", [check_value, check_noise])
 def test_random_text_has_pythons_value_or_an_option_error(
     check: Callable[[random.Random], None],

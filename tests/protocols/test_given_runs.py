@@ -10,24 +10,27 @@ from tests.protocols import given_runs
 EACH = pytest.mark.parametrize("protocol", given_runs.PROTOCOLS)
 
 
+@pytest.mark.slow
 @EACH
 @pytest.mark.parametrize("seed", [0, 1])
 def test_reached_states_are_accepted(protocol, seed):
     given_runs.check_reached_states(protocol, seed)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @EACH
 @pytest.mark.parametrize("seed", range(6))
 def test_accepted_states_stay_safe(protocol, seed):
     given_runs.check_accepted_state(protocol, seed, explain=int(seed < 3))
 
 
+@pytest.mark.slow
 @EACH
 def test_forged_messages_break_nothing(protocol):
     given_runs.check_forgeries(protocol, 0)
 
 
+@pytest.mark.slow
 @EACH
 def test_run_round_trips_through_a_session_and_a_lesson(protocol):
     sim = given_runs.accepted_state(protocol, 2)

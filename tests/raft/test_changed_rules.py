@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
+
 from raftviz import Simulation
 from raftviz.protocols.base import Fail, Remark
 from raftviz.raft.rulebook import RULES
@@ -110,11 +112,13 @@ def test_why_does_not_promise_rafts_guarantees() -> None:
     assert verdicts == {"open"}
 
 
+@pytest.mark.slow
 @for_each("seed", range(8))
 def test_equivalent_rules_give_the_same_run(seed: int) -> None:
     check_equivalent_rules(seed)
 
 
+@pytest.mark.slow
 @for_each("seed", range(6))
 def test_random_rules_crash_nothing(seed: int) -> None:
     check_random_rules(seed)

@@ -230,7 +230,7 @@ def test_read_at_a_follower_of_a_forged_leader_fails():
     assert result(do(sim, read("node3"), SETTLE)) == ("failed", None, "not_leader")
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", campaign((2, 0, 1, 32)))
 def test_random_runs_are_safe_and_linearizable(seed):
     assert check_run(random_run(seed, length=80)) > 0

@@ -14,6 +14,7 @@ from raftviz.raft.types import LogEntry, Noop
 from tests.raft.lab import log_of
 
 
+@pytest.mark.slow
 @given(st.lists(st.tuples(st.booleans(), st.integers(0, 5)), max_size=40))
 def test_log_versions_are_independent(moves):
     """Append to or truncate a random earlier version, and check every version after each step."""
@@ -66,6 +67,7 @@ def test_first_index_of_term_does_not_look_into_snapshot():
             log.first_index_of_term_at(index)
 
 
+@pytest.mark.slow
 @given(st.lists(st.integers(0, 6), min_size=1, max_size=9))
 def test_replicated_index_is_highest_index_held_by_majority(copies):
     size = len(copies)

@@ -126,6 +126,7 @@ UNREACHABLE = [
 ]
 
 
+@pytest.mark.slow
 @for_each(("rule", "where", "states"), UNREACHABLE)
 def test_unreachable_state_starts_with_a_warning(rule: str, where: str, states: list[Any]) -> None:
     if rule == "commit.conflict":  # The safety monitor never accepts this one.
@@ -227,6 +228,7 @@ def real_states(seed: int) -> Iterator[tuple[Given, dict[str, Any]]]:
         previous = given
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", campaign(range(40), fast=4))
 def test_states_of_real_runs_are_accepted(seed: int) -> None:
     states = list(real_states(seed))
@@ -266,6 +268,7 @@ def mutate(rng: random.Random, given: Given) -> None:
             state["log"] = copy.deepcopy(other["log"][: rng.randint(0, len(other["log"]))])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", campaign(range(20), fast=2))
 def test_accepted_states_stay_safe(seed: int) -> None:
     rng, accepted = random.Random(seed), 0
@@ -346,6 +349,7 @@ def test_acknowledgments_bind_later_leaders_only_if_they_are_a_commit_quorum() -
     assert start(*states, options={"commit_quorum": 3}).warnings == ()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", campaign(range(9), fast=1))
 def test_states_accepted_under_other_quorums_stay_safe(seed: int) -> None:
     options = [

@@ -33,6 +33,7 @@ class TestLostDisk:
     def make_leader(self, **options) -> Lab:
         return Lab(term=1, log=[1, 1, 1], **options).elected().stored("s2", 3, prev=3)
 
+    @pytest.mark.slow
     def test_rejection_of_acknowledged_index_is_retried_in_new_round(self):
         lab = self.make_leader()
         assert sent_requests(reject(lab, 3)) == [(3, 0, 1)], (
@@ -129,6 +130,7 @@ class TestMessageCount:
         assert sim.state("node1")["commitIndex"] == 40
         return sum(event.kind == "message_sent" for event in sim.events[begin:])
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("options", LIMITS, ids=str)
     def test_messages_per_write_are_bounded(self, options):
         # A request and a reply for each of four followers, doubled in case a limit splits a

@@ -140,6 +140,7 @@ def test_initial_state_may_be_one_that_only_changed_rules_reach() -> None:
     assert Simulation(3, options={"rules": RULES}, given=given).violations
 
 
+@pytest.mark.slow
 @for_each(
     "copy",
     [
@@ -191,6 +192,7 @@ def test_lesson_changes_rules() -> None:
     lessons.run(lessons.loads(text, "alone.yaml"))
 
 
+@pytest.mark.slow
 @for_each("extended", [False, True])
 def test_random_search_draws_only_what_the_rules_allow(extended: bool) -> None:
     config = SearchConfig(options={"rules": {"wins": "2 * votes > nodes"}}, extended=extended)

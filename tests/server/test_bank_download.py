@@ -30,6 +30,7 @@ def client() -> FlaskClient:
     ).test_client()
 
 
+@pytest.mark.slow
 @for_each("name", FORMATS)
 def test_the_reported_seed_makes_the_same_file(client: FlaskClient, name: str) -> None:
     url = f"{URL}?kind=paxos-value&count=2&format={name}&language=zh&seed="

@@ -21,7 +21,7 @@ from tests.errors import is_error
 from tests.server.network_helpers import start_with_button, token_url
 from tests.server.process import DEADLINE, Client, Server
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 
 class Browser:

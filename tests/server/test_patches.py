@@ -10,6 +10,8 @@ from importlib.metadata import version
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from raftviz.server.patches.shared_frames import SharedFrames
 from tests.tables import for_each
 
@@ -98,6 +100,7 @@ def digest(part: str) -> str:
     return hashlib.sha256(text.encode()).hexdigest()[:12]
 
 
+@pytest.mark.slow
 @for_each(("patch", "part"), [(p, part) for p, read in SOURCE_DIGESTS.items() for part in read])
 def test_patched_source_is_unchanged(patch: str, part: str) -> None:
     package = part.partition(".")[0]

@@ -57,6 +57,7 @@ def test_url_puts_ipv6_addresses_in_brackets() -> None:
     assert url("2001:db8::5", 80) == "http://[2001:db8::5]:80"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("host", "local"),
     [

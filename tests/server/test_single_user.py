@@ -93,6 +93,7 @@ def play_session(client: Page | Client) -> list[dict[str, Any]]:
     return responses
 
 
+@pytest.mark.slow
 def test_a_session_has_the_same_responses_and_broadcasts_as_on_the_server(
     join: Callable[..., Client],
 ) -> None:
@@ -203,6 +204,7 @@ def test_a_sandbox_query_gives_a_configuration_or_an_error_about_the_url() -> No
     assert json.loads(host.sandbox("x" * 600_000))["error"]["kind"] == "long"
 
 
+@pytest.mark.slow
 def test_forwarded_pages_have_the_language_and_paths_of_the_site() -> None:
     page = Page({"base": "/raft/zh", "assets": "/raft/assets/1", "language": "zh"})
     response = page.http("GET", "/possible?logs=1;1;1")
@@ -211,6 +213,7 @@ def test_forwarded_pages_have_the_language_and_paths_of_the_site() -> None:
         assert part in response["body"]
 
 
+@pytest.mark.slow
 @for_each("name", FORMATS)
 def test_a_forwarded_download_arrives_whole(name: str) -> None:
     query = f"kind=paxos-value&count=1&seed=1&format={name}"
@@ -258,6 +261,7 @@ print(json.dumps([for_rooms, packages()]))
 """
 
 
+@pytest.mark.slow
 def test_a_fresh_interpreter_imports_only_what_a_browser_has() -> None:
     command = [sys.executable, "-c", FRESH_HOST, STARTER]
     output = subprocess.run(command, cwd=WEB, capture_output=True, text=True, check=True).stdout

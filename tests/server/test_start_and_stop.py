@@ -19,7 +19,7 @@ from raftviz.server.room.classroom import CODE_DIGITS
 from tests.errors import is_error
 from tests.server.process import DEADLINE, ROOT, RUN_APP, Client, Server
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM])
@@ -54,7 +54,6 @@ def test_closing_the_terminal_leaves_one_complete_file(tmp_path: Path) -> None:
     assert [path.name for path in tmp_path.iterdir()] == [f"rooms-{server.port}.sqlite3"]
 
 
-@pytest.mark.slow
 def test_server_under_nohup_ignores_a_closed_terminal() -> None:
     server = start_after("signal.signal(signal.SIGHUP, signal.SIG_IGN)")
     server.process.send_signal(signal.SIGHUP)
@@ -144,7 +143,6 @@ def test_busy_port_is_reported_and_the_next_one_used() -> None:
         assert server.lines()[1].startswith("raftviz is running at ")
 
 
-@pytest.mark.slow
 def test_two_servers_do_not_share_a_port() -> None:
     first = Server(port=5170)
     try:
@@ -155,7 +153,6 @@ def test_two_servers_do_not_share_a_port() -> None:
         first.stop()
 
 
-@pytest.mark.slow
 def test_serve_command_starts_the_server() -> None:
     port = free_port(5175)
     server = Server(["-m", "raftviz", "serve", "--port", str(port)], port=1)
@@ -246,7 +243,6 @@ def test_denied_port_is_not_reported_as_busy(monkeypatch: pytest.MonkeyPatch) ->
         listening.listen("127.0.0.1", 80)
 
 
-@pytest.mark.slow
 def test_invalid_lesson_is_rejected_before_the_server_starts(tmp_path) -> None:
     file = tmp_path / "mine.yaml"
     file.write_text("{id: mine, title: My lesson, summary: s, stops: []}", encoding="utf-8")

@@ -159,6 +159,7 @@ def test_every_message_and_route_has_a_case() -> None:
     assert set(ROUTES) == set(MeteredServer().app.view_functions)
 
 
+@pytest.mark.slow
 def test_meter_detects_work_that_does_not_yield() -> None:
     meter = MeteredServer().meter
     with meter.counting():

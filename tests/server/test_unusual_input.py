@@ -57,12 +57,14 @@ def test_error_does_not_repeat_long_input() -> None:
     assert len(errors.Part("yaml.anchor", name=LONG)) < 3 * errors.MAX_TEXT_CHARACTERS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("unit", ["[", "![", "[a](", "# a\n"])
 def test_markdown_parser_yields(unit: str) -> None:
     template.plain(unit)  # The first call imports and builds the parser.
     assert longest_work(lambda: template.plain(unit * 600)) < CALLS_PER_SLICE
 
 
+@pytest.mark.slow
 def test_blank_yaml_lines_yield() -> None:
     text = "a: 1" + "\n" * 6_000 + "b: [{c: d"
     assert longest_work(lambda: yaml_tree.parse(text, "a.yaml")) < CALLS_PER_SLICE

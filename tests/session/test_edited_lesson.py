@@ -6,6 +6,8 @@ import json
 from dataclasses import replace
 from pathlib import Path
 
+import pytest
+
 from raftviz import Simulation, lessons, session
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.saved_session import start_saved
@@ -15,6 +17,7 @@ from raftviz.utils.generators import finish
 SAMPLE = Path(__file__).parents[1] / "fixtures" / "sessions" / "format-1" / "edited-lesson.json"
 
 
+@pytest.mark.slow
 def test_earlier_release_opens_as_the_lesson_with_its_own_events() -> None:
     saved = json.loads(SAMPLE.read_text("utf-8"))
     library = LessonLibrary([lessons.find("log-repair")])
@@ -24,6 +27,7 @@ def test_earlier_release_opens_as_the_lesson_with_its_own_events() -> None:
     assert start.session["warning"]
 
 
+@pytest.mark.slow
 def test_edit_that_leaves_the_final_state_unchanged_is_noticed() -> None:
     lesson = lessons.find("log-repair")
     given = lesson.cluster["given"]

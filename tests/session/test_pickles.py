@@ -36,6 +36,7 @@ def load_sample(name):
     return loaded.simulation if isinstance(loaded, variants.Variant) else loaded
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SAMPLES)
 def test_sample_has_its_original_events_and_pickles_again_as_plain_data(name):
     sim = load_sample(name)

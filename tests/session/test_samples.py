@@ -20,6 +20,7 @@ def name(path: pathlib.Path) -> str:
     return f"{path.parent.name}/{path.stem}"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", SAMPLES, ids=name)
 def test_sample_loads_unchanged(path):
     text = path.read_text(encoding="utf-8")
@@ -30,6 +31,7 @@ def test_sample_loads_unchanged(path):
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", SAMPLES, ids=name)
 def test_resaved_sample_has_same_events(path):
     first = loads(path.read_text(encoding="utf-8"))

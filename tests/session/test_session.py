@@ -38,7 +38,7 @@ def events(simulation: Simulation) -> list[dict[str, Any]]:
     return [event.to_json() for event in simulation.events]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @for_each("lesson", LESSONS)
 def test_every_lesson_round_trips(lesson: lessons.Lesson) -> None:
     run = played(lesson.id)

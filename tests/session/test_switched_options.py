@@ -48,6 +48,7 @@ def deposed(sim: Simulation) -> bool:
     return any(row["why"] == "check_quorum" for row in sim.records("role_changed"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("copy", COPIES)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_earlier_session_keeps_its_events(name: str, copy: str) -> None:

@@ -91,6 +91,7 @@ def test_stored_room_opens_with_the_warning(tmp_path: Path) -> None:
     assert_unchanged(start.branch.simulation)
 
 
+@pytest.mark.slow
 def test_lesson_saved_with_omitted_votes_opens_as_that_lesson() -> None:
     saved = json.loads((SAMPLES / "log-repair.json").read_text("utf-8"))
     library = LessonLibrary([lessons.find("log-repair")])

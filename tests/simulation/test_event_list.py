@@ -48,6 +48,7 @@ USES: dict[str, Callable[[Any], object]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("forgotten", [False, True])
 @pytest.mark.parametrize("use", USES)
 def test_events_behave_like_a_list(use: str, forgotten: bool) -> None:

@@ -85,6 +85,7 @@ def test_linearizability_cost_does_not_depend_on_heartbeats() -> None:
     assert count_calls(long.linearizability) <= count_calls(short.linearizability)
 
 
+@pytest.mark.slow
 def test_hard_history_is_checked_in_slices() -> None:
     sim = hard_history()
     assert run_in_slices(sim.checking_linearizability()).outcome == "violated"
@@ -103,6 +104,7 @@ def test_client_history_follows_forks_and_rollbacks() -> None:
     assert sim.linearizability().judged == 1, "the reply to the read was rolled back"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
 def test_paused_command_can_be_read_forked_and_canceled(protocol: str) -> None:
     sim = with_one_write(100, protocol)
@@ -120,7 +122,7 @@ def test_paused_command_can_be_read_forked_and_canceled(protocol: str) -> None:
     assert sim.command_log == whole.command_log
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_recording_pauses_inside_commands_and_ignores_later_ones() -> None:
     sim = with_one_write(6000)
     sim.run_to(sim.now_us + 2_000_000)
@@ -147,6 +149,7 @@ def test_incremental_yaml_matches_the_library() -> None:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "step", ["{do: [%s]}", "{predict: {field: node1.term, after: [%s]}}"], ids=["do", "predict"]
 )
@@ -165,7 +168,7 @@ def saved_with(log: list[Any]) -> Any:
     return saved
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_session_replay_pauses_inside_a_command() -> None:
     sim = with_one_write(16_000)
     saved = session.save(session.Session.of(sim))
@@ -199,6 +202,7 @@ def test_oversized_session_is_rejected_without_walking_it(log: list[Any], kind: 
     assert count_calls(load) < MAX_CALLS
 
 
+@pytest.mark.slow
 def test_long_session_is_parsed_in_slices() -> None:
     log = [{"run_to": 2.0}, {"command": {"advance": 2.0}}] * 5000
     parsed = run_in_slices(session.parse_incrementally(json.dumps(saved_with(log), indent=1)))

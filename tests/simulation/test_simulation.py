@@ -138,7 +138,7 @@ def test_non_integer_step_is_rejected():
 # Pickling and copying.
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("run", [storm, upheaval, two_leaders_of_one_term])
 def test_pickled_simulation_continues_like_original(run):
     original = run()
@@ -153,6 +153,7 @@ def test_pickled_simulation_continues_like_original(run):
         assert other.command_log == one.command_log
 
 
+@pytest.mark.slow
 def test_simulation_round_trips_through_worker_process():
     simulation = cluster_with_leader()
     with ProcessPoolExecutor(1, mp_context=get_context("spawn")) as pool:

@@ -51,7 +51,7 @@ def assert_same_past(again: Simulation, sim: Simulation, rng: random.Random) -> 
 
 @pytest.mark.parametrize("seed", campaign([1007, 2, 3, 2000]))
 @pytest.mark.parametrize("protocol", PROTOCOLS)
-@pytest.mark.integration
+@pytest.mark.slow
 def test_random_run_is_unchanged_by_snapshots(protocol: str, seed: int) -> None:
     again = None
     for number, (scenario, sim) in enumerate(moments(protocol, seed, 60)):
@@ -63,7 +63,7 @@ def test_random_run_is_unchanged_by_snapshots(protocol: str, seed: int) -> None:
     assert_same_past(resumed(again), sim, random.Random(seed))
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_faults_and_violations_survive_a_snapshot() -> None:
     for sim in storm(), two_leaders_of_one_term():
         sim.do({"check": "linearizability"})

@@ -94,6 +94,7 @@ def test_duplicate_questions_do_not_count(monkeypatch: pytest.MonkeyPatch) -> No
     assert [each.seed for each in first_questions(KINDS["vote"], 3, 1)] == [0, 1, 2, 3, 4]
 
 
+@pytest.mark.slow
 def test_packs_have_the_questions_and_proofs_that_a_server_sends(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -134,6 +135,7 @@ def site(out: Path, lesson: Path, *more: str) -> int:
     return main(["site", str(out), "--no-engine", "--lesson", str(lesson), *more])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_notes", [False, True])
 def test_copy_without_builtin_notes_warns_if_they_are_requested(
     lesson: Path,
@@ -156,6 +158,7 @@ def test_site_with_an_engine_has_files_only_for_the_latest_questions(
     assert [each.name for each in folders] == [str(VERSION)]
 
 
+@pytest.mark.slow
 def test_practice_page_knows_how_many_questions_the_packs_have(
     tmp_path: Path, lesson: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -165,6 +168,7 @@ def test_practice_page_knows_how_many_questions_the_packs_have(
     assert prebuilt_votes(page) == {str(version): 1 for version in VERSIONS}
 
 
+@pytest.mark.slow
 def test_pages_of_each_language_share_assets_that_move_when_they_change(
     tmp_path: Path,
     lesson: Path,
@@ -205,7 +209,7 @@ def test_lesson_that_fails_is_reported_before_anything_is_written(
     assert not (tmp_path / "out").exists()
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_worker_that_dies_fails_the_build_and_writes_nothing(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -41,6 +41,7 @@ def lesson(tmp_path: Path) -> Path:
     return tmp_path / "mine.yaml"
 
 
+@pytest.mark.slow
 def test_builtin_lessons_lose_their_notes_and_nothing_else() -> None:
     texts = {path: path.read_text("utf-8") for path in PACKAGE.rglob("*.yaml")}
     with_notes = {path: text for path, text in texts.items() if "notes" in text}
@@ -67,6 +68,7 @@ def test_a_copy_of_a_challenge_keeps_its_translation(tmp_path: Path) -> None:
     assert copy.texts["zh"].challenge == lessons.load(original).texts["zh"].challenge
 
 
+@pytest.mark.slow
 def test_the_room_bundle_has_all_data_files_and_the_teachers_lessons(lesson: Path) -> None:
     bundle = room_bundle({}, [lesson], notes=False)
     assert "raftviz/explore/rule_search/search.py" in bundle

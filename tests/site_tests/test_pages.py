@@ -7,11 +7,14 @@ import json
 import re
 from urllib.parse import urlencode
 
+import pytest
+
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.http.protocols import protocols_json
 from tests.site_tests.rendering import create_app, prebuilt_votes, render
 
 
+@pytest.mark.slow
 def test_what_needs_a_server_is_absent() -> None:
     for path, ids in {
         "/": ["join-code", "open-rooms"],
@@ -22,6 +25,7 @@ def test_what_needs_a_server_is_absent() -> None:
         assert [name for name in ids if f'id="{name}"' in site] == []
 
 
+@pytest.mark.slow
 def test_pages_that_need_the_engine_are_unavailable_without_it() -> None:
     for path in ("/edit", "/possible"):
         assert 'id="unavailable"' in render(path, "no-engine")
@@ -63,6 +67,7 @@ def test_run_of_a_lesson_has_the_outcomes_that_a_server_sends() -> None:
     assert json.loads(render(f"{lesson}/run.json"))["outcomes"] == outcomes
 
 
+@pytest.mark.slow
 def test_protocol_descriptions_are_only_in_pages_that_draw_a_cluster() -> None:
     (content,) = re.findall(r"name=\"protocols\" content='([^']*)'", render("/lesson/partition"))
     assert html.unescape(content) == protocols_json()
@@ -92,6 +97,7 @@ def test_solution_page_leads_where_the_server_redirects() -> None:
     assert refresh in render(path, language="zh")
 
 
+@pytest.mark.slow
 def test_project_pages_of_the_manual_open_but_are_neither_listed_nor_searched() -> None:
     for path in ("/docs/", "/docs/screen", "/api/search/manual.json"):
         server, site = render(path, "server"), render(path)
@@ -100,6 +106,7 @@ def test_project_pages_of_the_manual_open_but_are_neither_listed_nor_searched() 
     assert 'id="contributing"' in render("/docs/contributing")
 
 
+@pytest.mark.slow
 def test_home_page_links_to_the_licenses_that_it_has() -> None:
     def links(kind: str) -> list[str]:
         return re.findall(r'href="([^"]*)/LICENSES.txt', render("/", kind))

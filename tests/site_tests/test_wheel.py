@@ -52,6 +52,7 @@ def test_wheel_declares_its_files_command_and_requirements(tmp_path: Path) -> No
     assert [name for name, each in needs.items() if "0.0.1" in each.specifier] == []
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_few_files")
 @pytest.mark.parametrize("notes", [False, True])
 def test_notes_are_left_out_unless_requested_and_lessons_stay_prerendered(
@@ -74,6 +75,7 @@ def test_hidden_files_and_caches_are_not_published(
     assert found == ["raftviz/a/kept.py"]
 
 
+@pytest.mark.slow
 @for_each("path", ["/docs/install", "/docs/lab"])
 def test_site_and_server_offer_their_wheel(path: str) -> None:
     for language in ("en", "zh"):

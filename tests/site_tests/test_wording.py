@@ -26,7 +26,7 @@ def read_words(language: str) -> dict[str, str]:
     return words
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize(("language", "server"), [("en", "server"), ("zh", "服务器")])
 def test_shared_messages_do_not_assume_a_server(language: str, server: str) -> None:
     words = read_words(language)

@@ -21,6 +21,7 @@ RUNS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "seed"), RUNS.values(), ids=RUNS)
 def test_story_is_true(protocol: str, seed: int) -> None:
     assert not findings(protocol, [seed])

@@ -14,6 +14,7 @@ from tests.story.oracle_facts import record
 from tests.story.oracle_runs import PROTOCOLS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_story_is_true_and_complete(protocol):
     found = findings(protocol, range(10))
@@ -62,6 +63,7 @@ def falsified(value):
             yield [wrong, *value[1:]]
 
 
+@pytest.mark.slow
 def test_oracle_rejects_every_wrong_parameter(story):
     moments, steps = story
     assert not list(check_story(moments, steps))

@@ -23,6 +23,7 @@ def test_partition_demo_slows_for_requests_and_holds_on_outcomes():
     assert held(sim) == ["elected", "commit", "elected", "step_down", "lost", "commit"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("demo", [partition, crash])
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_holds_are_bounded_and_faults_have_no_pace(protocol, demo):

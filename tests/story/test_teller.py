@@ -27,6 +27,7 @@ def assert_readable(sim: Simulation) -> None:
     assert steps == sorted(set(steps))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("window", [150, teller.WINDOW])
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_any_start_and_slicing_give_the_same_moments(
@@ -50,6 +51,7 @@ def test_any_start_and_slicing_give_the_same_moments(
         assert read == [moment for moment in story if moment.seq > start]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_fork_keeps_exactly_the_moments_up_to_it(protocol: str) -> None:
     sim = partition(protocol)
@@ -109,7 +111,7 @@ def test_imported_trace_is_told_without_the_protocols_reasons() -> None:
     assert {moment.kind for moment in story} == {"event"}
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_every_lesson_and_sample_run_is_told_in_both_languages() -> None:
     runs = [played(name).simulation for name in lessons.ORDER]
     for sim in (*runs, *map(run, STORIES), *all_buggy_runs()):

@@ -9,7 +9,7 @@ from raftviz.simulation import PROTOCOLS
 from tests.toy import FOLDER, ROOT, toy_environment
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_the_toy_protocol_works_once_it_is_registered() -> None:
     assert "toy" not in PROTOCOLS
     options = ["-q", "-n", "0", "-p", "no:cacheprovider"]

@@ -423,13 +423,14 @@ def rules_in(module: Any) -> set[str]:
     return {rule.value for rule in named if isinstance(rule, ast.Constant)}
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_every_step_rule_has_tampering() -> None:
     variables = set(transitions()[0].line["state"]["node1"])
     rules = set().union(*map(rules_in, (spec, extensions, checker, world)))
     assert rules | variables == TAMPERINGS.keys() | INITIAL_TAMPERINGS.keys()
 
 
+@pytest.mark.slow
 @for_each("rule", TAMPERINGS)
 def test_step_violating_rule_is_rejected(rule: str) -> None:
     name, tamper, fits = TAMPERINGS[rule]
@@ -438,6 +439,7 @@ def test_step_violating_rule_is_rejected(rule: str) -> None:
     assert caught.value.rule == (rule if " " in rule else f"{rule} {A_VARIABLE_CHANGES}")
 
 
+@pytest.mark.slow
 @for_each("index", [0, 99])
 def test_wrong_next_index_after_a_snapshot_is_rejected(index: int) -> None:
     tamper = change_action(nextIndex=index)

@@ -11,7 +11,7 @@ import pytest
 from raftviz import Simulation, lessons
 from raftviz.raft.bugs import BUGS
 from raftviz.trace import OWN, SPECIFIED, trace
-from tests.campaigns import campaign, slow
+from tests.campaigns import campaign, swept
 from tests.engine.runs import rollback, storm
 from tests.lessons.cached_runs import played
 from tests.raft.evidence.runs import busy_run
@@ -54,9 +54,9 @@ def format_actions(line: Record) -> list[str]:
     ]
 
 
-@pytest.mark.integration
-@pytest.mark.parametrize("lesson", LESSONS)
 @pytest.mark.slow
+@pytest.mark.parametrize("lesson", LESSONS)
+@pytest.mark.sweep
 def test_spec_accepts_lessons_unless_they_inject_bugs(lesson: str) -> None:
     """Each trace is round-tripped through JSON, as an external tool would read it."""
     run = played(lesson)
@@ -84,7 +84,7 @@ def has_injected_bug(simulation: Simulation) -> bool:
     return lost or unsafe or any(name in commands for name in set(BUGS) - OUTSIDE)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("options", OPTIONS, ids=lambda options: "+".join(options) or "paper")
 @pytest.mark.parametrize("seed", campaign(range(2)))
 def test_spec_accepts_busy_runs(seed: int, options: dict[str, Any]) -> None:
@@ -93,10 +93,10 @@ def test_spec_accepts_busy_runs(seed: int, options: dict[str, Any]) -> None:
     assert {"Restart", "BecomeLeader", "AdvanceCommitIndex", "DropMessage"} <= names
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("options", WILD, ids="+".join)
 @pytest.mark.parametrize("seed", range(2))
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_spec_accepts_wild_runs(seed: int, options: dict[str, Any]) -> None:
     """These runs include snapshots, pipelining, membership changes, transfers and disk stalls."""
     lines = accepted(busy_run(seed, rounds=30, wild=True, **options))
@@ -104,6 +104,7 @@ def test_spec_accepts_wild_runs(seed: int, options: dict[str, Any]) -> None:
     assert {"Restart", "BecomeLeader", "AdvanceCommitIndex", "TakeSnapshot"} <= names
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", campaign(range(2)))
 def test_spec_accepts_storm_run(seed: int) -> None:
     accepted(storm(seed))
@@ -133,6 +134,7 @@ def test_trace_state_matches_simulation_view() -> None:
         assert len(line["messages"]) == len(view["messages"])
 
 
+@pytest.mark.slow
 def test_tracing_has_no_side_effects() -> None:
     sim = storm()
     before = [event.to_json() for event in sim.events]
@@ -332,7 +334,7 @@ DETECTING_RULES = {
 
 
 @pytest.mark.parametrize(
-    "bug", [bug if bug == "vote-twice" else slow(bug) for bug in DETECTING_RULES]
+    "bug", [bug if bug == "vote-twice" else swept(bug) for bug in DETECTING_RULES]
 )
 def test_spec_rejects_run_with_injected_bug(bug: str) -> None:
     found: dict[str, None] = {}
@@ -347,6 +349,7 @@ def test_spec_rejects_run_with_injected_bug(bug: str) -> None:
     raise AssertionError(f"rejected by {list(found)} only")
 
 
+@pytest.mark.slow
 def test_every_action_is_documented_and_known_to_checker() -> None:
     seen: Counter[str] = Counter()
     for sim in (storm(), busy_run(2, wild=True, pre_vote=True, snapshot_threshold=4)):

@@ -100,6 +100,7 @@ def test_a_run_saved_before_the_durability_check_keeps_its_events():
         assert listed == {"Atomicity", "Irrevocability", "Unanimity", *expected}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
 def test_every_node_applies_the_same_commits_once_failures_are_repaired(seed):
     sim = random_run(seed)
@@ -107,6 +108,7 @@ def test_every_node_applies_the_same_commits_once_failures_are_repaired(seed):
     assert not {"other", "plain.changed"} & narrated_keys(sim)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bug", BUGS)
 def test_the_search_finds_the_bug(bug):
     config = explore.SearchConfig(protocol="2pc", options={"bugs": [bug]})
@@ -114,6 +116,7 @@ def test_the_search_finds_the_bug(bug):
     assert finding.found.property in explore.properties_violated_by(bug, "2pc")
 
 
+@pytest.mark.slow
 def test_a_shrunk_counterexample_keeps_a_participant_to_announce_to():
     config = explore.SearchConfig(protocol="2pc", options={"bugs": ["announce-before-saving"]})
     finding = explore.search(config, events=30_000).finding

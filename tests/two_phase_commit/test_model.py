@@ -80,6 +80,7 @@ class Search:
         return view["phase"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("willing", campaign(product((True, False), repeat=3)), ids=str)
 def test_the_correct_protocol_reaches_the_models_decisions(willing):
     reached = Search(willing, None).reachable()
@@ -88,7 +89,7 @@ def test_the_correct_protocol_reaches_the_models_decisions(willing):
     assert (("committed",) * 4 in reached) == all(willing)
 
 
-@pytest.mark.slow
+@pytest.mark.sweep
 @pytest.mark.parametrize("bug", TWO_PHASE_COMMIT.bugs)
 def test_each_bug_reaches_the_models_split_decisions(bug):
     reached = Search(WILLING, bug).reachable()

@@ -52,6 +52,7 @@ def test_decode_handles_common_encodings_and_line_endings(raw: bytes) -> None:
     assert files.decode(raw) == LESSON
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("raw", SAVED.values(), ids=list(SAVED))
 def test_sessions_are_decoded_like_lessons(raw: bytes, capsys: Capture) -> None:
     Path("small.yaml").write_bytes(raw)
@@ -86,6 +87,7 @@ def test_unsupported_encoding_is_reported_with_its_line(
         assert f"raftviz: odd:{line}: this file is not valid {expected}" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_data_output_is_utf8_regardless_of_the_system_encoding(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -142,6 +144,7 @@ def quick_page(monkeypatch: pytest.MonkeyPatch) -> None:
 EXPLORE = ["explore", "--bugs", "vote-twice", "--workers", "1"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "name"),
     [
@@ -171,6 +174,7 @@ def test_existing_file_is_not_overwritten_without_force(
     assert len(list(Path().iterdir())) == 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "name"), [(["export", "election"], "election.html"), (EXPLORE, "found.yaml")]
 )

@@ -59,6 +59,7 @@ def test_schema_is_checked_only_once() -> None:
     guard.assert_called_once_with(schema)
 
 
+@pytest.mark.slow
 def test_command_lesson_and_session_schemas_are_supported() -> None:
     commands = (spec.argument for spec in COMMANDS.values())
     lessons = (loader_schema(protocol) for protocol in PROTOCOLS)

@@ -30,7 +30,7 @@ def partition() -> Simulation:
     return lessons.run(lessons.find("partition")).simulation
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("name", RUNS)
 def test_variant_with_same_options_is_identical(name: str) -> None:
     run = RUNS[name]()
@@ -66,7 +66,7 @@ COMMANDS = st.one_of(
 )
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @settings(max_examples=40, deadline=None)
 @given(
     commands=st.lists(st.one_of(COMMANDS, st.integers(1, 80_000)), max_size=25),
@@ -158,6 +158,7 @@ def isolated_nodes(run: Simulation) -> list[str]:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("go", "come_back"), FAULT_AND_RECOVERY)
 @pytest.mark.parametrize("protocol", ["multipaxos", "zab"])
 def test_fault_on_leader_maps_to_variant_leader(protocol: str, go: str, come_back: str) -> None:
@@ -383,6 +384,7 @@ def test_invalid_options_are_rejected(options: Any, expected: ErrorCheck) -> Non
         under(Simulation(), options)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
 @pytest.mark.parametrize("options", [{}, {"client_sessions": True}])
 def test_incremental_rerun_matches_full_rerun(protocol: str, options: dict[str, Any]) -> None:

@@ -96,6 +96,7 @@ def test_earlier_run_without_reads_continues_with_the_rule():
     assert reply(session.load(saved).line().simulation, local_read("node3", "ann")) == REJECTED
 
 
+@pytest.mark.slow
 def test_earlier_run_of_the_lesson_opens_in_its_edition():
     library = LessonLibrary([lessons.find("breaking-zab")])
     start = library.start_as_saved("breaking-zab", load("breaking-zab"))

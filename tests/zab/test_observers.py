@@ -107,6 +107,7 @@ def test_later_history_beats_a_higher_id():
     assert sim.leader == "node1"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_cluster_stays_safe_and_recovers(seed):
     assert_survives_faults(seed, steps=60)

@@ -152,6 +152,7 @@ def random_command(rng, sim):
     ))  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", campaign(range(6)))
 def test_suggested_fix_works_in_random_runs(seed):
     rng = random.Random(seed)
@@ -214,6 +215,7 @@ EXTRA_SCENARIOS = [
 ]  # fmt: skip
 
 
+@pytest.mark.slow
 def test_every_diagnosis_phrase_is_used():
     moments = last_moments(*SITUATIONS.values(), *EXTRA_SCENARIOS)
     asked = run(ZAB, [*elected(), {"write": {"key": "x", "value": 1}}])

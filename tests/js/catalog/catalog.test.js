@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { recommendLesson } from '../../../static/js/catalog/next_lesson.js';
 import { summarizeProgress } from '../../../static/js/lib/lesson_progress.js';
 import { toQueryString, parseQuery, wordsOf } from '../../../static/js/catalog/search.js';
+import { test } from '../suite.js';
 
 const LEVELS = ['beginner', 'advanced'];
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import test from 'node:test';
 import MiniSearch from 'minisearch';
 
 import { createSearch } from '../../../static/js/catalog/search_index.js';
+import { test } from '../suite.js';
 import { HELD_OUT, TUNING } from './questions.js';
 
 const options = { cwd: new URL('../../..', import.meta.url), encoding: 'utf8', maxBuffer: Infinity };
@@ -20,7 +20,7 @@ async function missed(questions, count = 3) {
   return misses;
 }
 
-test('most questions from forums have their lesson in the first three results', async (t) => {
+test.slow('most questions from forums have their lesson in the first three results', async (t) => {
   const [tuning, heldOut] = [await missed(TUNING), await missed(HELD_OUT)];
   t.diagnostic(`tuning: ${TUNING.length - tuning.length} of ${TUNING.length}`);
   t.diagnostic(`held out: ${HELD_OUT.length - heldOut.length} of ${HELD_OUT.length}`);
@@ -30,11 +30,11 @@ test('most questions from forums have their lesson in the first three results', 
   assert.ok(HELD_OUT.length - heldOut.length >= 12, heldOut.join('\n'));
 });
 
-test('ranks the lesson on a subject above those that only mention it', async () => {
+test.slow('ranks the lesson on a subject above those that only mention it', async () => {
   assert.deepEqual(await missed([['how do nodes pick a leader', ['election']]], 1), []);
 });
 
-test("a beginner's phrase leads to the lesson that teaches the term, in both languages", async () => {
+test.slow("a beginner's phrase leads to the lesson that teaches the term, in both languages", async () => {
   const cases = [
     ['Two  leaders', ['two-sides']],
     ['can there be two leaders at the same time', ['two-sides']],
@@ -102,7 +102,7 @@ test('finds nothing for an unknown number, an unknown word or punctuation', asyn
   assert.deepEqual(await Promise.all(['6.824', 'zzzzzz', '???'].map(search)), [[], [], []]);
 });
 
-test("the manual's first result answers a newcomer's question", async () => {
+test.slow("the manual's first result answers a newcomer's question", async () => {
   const searchManual = createSearch(MiniSearch, documents.manual);
   const cases = [
     ['reset progress', '/docs/screen#saving-and-resetting-progress'],

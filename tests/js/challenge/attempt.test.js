@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { createAttempt } from '../../../static/js/challenge/attempt.js';
 import { choicesFor } from '../../../static/js/challenge/buttons.js';
@@ -8,6 +7,7 @@ import { createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { event, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** The number of messages that the fake server delivers when the cluster settles. */
 const DELIVERIES = 4;
@@ -146,7 +146,7 @@ test('a move before the first message arrives applies before time passes', async
   assert.deepEqual(sent[1], { drop: { id: 1 }, at: challenge.start });
 });
 
-test("a message's popover holds playback until it closes", async () => {
+test.slow("a message's popover holds playback until it closes", async () => {
   const { attempt, player, uiState, run } = start();
   attempt.resume();
   await run(100);
@@ -160,7 +160,7 @@ test("a message's popover holds playback until it closes", async () => {
   assert.equal(player.seq(), player.journal().last());
 });
 
-test('Undo takes back one move with its consequences, and never the setup', async () => {
+test.slow('Undo takes back one move with its consequences, and never the setup', async () => {
   const { attempt, player, uiState, run, progress, challenge } = start();
   attempt.move([{ isolate: 'node1' }]);
   await run(9000);

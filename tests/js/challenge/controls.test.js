@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { startChallenge } from '../../../static/js/challenge/challenge.js';
 import { awaitsHeartbeat, canStep } from '../../../static/js/challenge/progress.js';
@@ -8,6 +7,7 @@ import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { useFakeDom } from '../fake_dom.js';
 import { recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 test('a step needs a message, or a timer that expires by itself on a running node', () => {
   const view = (due, paused = false) => ({ messages: {}, nodes: { a: { paused, timers: { more_votes: { due } } } } });

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { messageFacts, nodeFacts } from '../../../static/js/challenge/decision.js';
 import { moveText, progressAt } from '../../../static/js/challenge/progress.js';
@@ -11,6 +10,7 @@ import { CHALLENGES_KEY, readBest, readResults, storeResult } from '../../../sta
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { asFewestMoves } from '../../../static/js/views/stage/gestures.js';
 import { menuFor, quickItemsFor } from '../../../static/js/views/stage/menu_items.js';
+import { test } from '../suite.js';
 
 const NODE = { state: 'follower', term: 2, votedFor: 3, log: [{ index: 1, term: 1, set: { x: 1 } }], commitIndex: 1 };
 

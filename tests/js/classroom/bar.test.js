@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { classStatus, createClassBar } from '../../../static/js/classroom/bar.js';
 import { emptyClassroom } from '../../../static/js/store/classroom.js';
 import { useHappyDom } from '../happy_dom.js';
+import { test } from '../suite.js';
 
 const POSITION = /** @type {any} */ ({});
 const SOLVING = { challenge: { id: 2 }, following: true };

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { describeNetwork } from '../../../static/js/classroom/network.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { isLocalOnly } from '../../../static/js/lib/urls.js';
 import { useFakeDom } from '../fake_dom.js';
+import { test } from '../suite.js';
 
 const ADDRESS = '192.168.1.20';
 const OPEN = { url: `http://${ADDRESS}:5000`, address: ADDRESS };

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { createPairingPanel } from '../../../static/js/classroom/pairing_panel.js';
 import { html } from '../../../static/js/lib/dom.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { findButton, flush, useFakeDom, visible, visibleTexts } from '../fake_dom.js';
+import { test } from '../suite.js';
 
 const LINK = { url: 'http://raft.example/remote#abc.secret', svg: '<svg/>' };
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { createTeachPanel } from '../../../static/js/classroom/panel.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { emptyClassroom } from '../../../static/js/store/classroom.js';
 import { flush } from '../fake_dom.js';
 import { useHappyDom } from '../happy_dom.js';
 import { all, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 const OPEN = { state: 'ready', url: 'http://192.168.1.20:5000', address: '192.168.1.20', addresses: ['192.168.1.20'] };
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { pollRows, questionText } from '../../../static/js/classroom/poll.js';
 import { setLanguage } from '../../../static/js/lib/i18n.js';
 import { WORDS, useEnglish } from '../english.js';
+import { test } from '../suite.js';
 
 const model = { room: 'r', session: {}, classroom: { votes: {} } };
 const practice = { en: { title: 'Lost?', choices: ['Yes', 'No'] }, zh: { title: '丢失？', choices: ['是', '否'] } };

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { rankChallenges } from '../../../static/js/classroom/challenge_picker.js';
 import { projectorStatus } from '../../../static/js/classroom/projector.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { emptyClassroom } from '../../../static/js/store/classroom.js';
 import '../english.js';
+import { test } from '../suite.js';
 
 for (const { command, branch = 'b1', seq = 9, headline } of [
   { command: { crash: 'node2' }, headline: 'A student crashed node2.' },

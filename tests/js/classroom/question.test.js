@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { choiceFeedback, pollRows } from '../../../static/js/classroom/poll.js';
 import { buttonsOf, voteStatus } from '../../../static/js/classroom/question.js';
 import '../english.js';
+import { test } from '../suite.js';
 
 const ASK = { question: '?', choices: ['a', 'b', 'c'], answer: 'c', why: 'c holds.', wrong: ['a fails.', 'b fails.'] };
 const LESSON_QUESTION = { id: 1, open: false, text: '?', choices: ASK.choices, kind: 'ask', step: 0, right: 2 };

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { composedQuestion, createQuestionForm } from '../../../static/js/classroom/compose.js';
 import { choiceTexts, questionText } from '../../../static/js/classroom/poll.js';
 import { remoteControls, remoteMode } from '../../../static/js/classroom/remote_controls.js';
@@ -7,6 +6,7 @@ import { roundSummaries } from '../../../static/js/classroom/report_sections.js'
 import { t } from '../../../static/js/lib/i18n.js';
 import { emptyClassroom } from '../../../static/js/store/classroom.js';
 import { useHappyDom } from '../happy_dom.js';
+import { test } from '../suite.js';
 
 const lesson = { steps: [0, 1, 2].map((index) => ({ index, end: 10 * index })) };
 const QUESTION = { id: 1, open: true, text: '?', choices: ['a', 'b'], answers: 3 };

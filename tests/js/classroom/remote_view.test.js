@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { STUDENT_COMMANDS } from '../../../static/js/classroom/permissions.js';
 import { createRemote } from '../../../static/js/classroom/remote.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { emptyClassroom } from '../../../static/js/store/classroom.js';
 import { findButton, flush, useFakeDom, visible, visibleTexts } from '../fake_dom.js';
+import { test } from '../suite.js';
 
 const steps = [0, 1, 2].map((index) => ({ index, end: 10 * index, title: `Title ${index}`, html: `Text ${index}` }));
 const LESSON = { title: 'Elections', steps, recap: 'Recap' };

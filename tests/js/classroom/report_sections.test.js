@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { reportSections, reportSubtitle } from '../../../static/js/classroom/report_sections.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import '../english.js';
 import { useHappyDom } from '../happy_dom.js';
+import { test } from '../suite.js';
 
 const [FIRST, LAST] = ['first', 'last'].map((id) => ({ id, title: `The ${id} lesson` }));
 const MODEL = { room: 'r', session: { lesson: LAST } };

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import test from 'node:test';
 import { countAt, countLabel, countText } from '../../../static/js/compare/counts.js';
 import { differenceTexts, ruleSetName, skippedText } from '../../../static/js/compare/texts.js';
 import { parseProtocolTarget, ruleSetsOf } from '../../../static/js/compare/targets.js';
@@ -16,6 +15,7 @@ import {
 import { createDifferences, turningPoints } from '../../../static/js/store/differences.js';
 import { createJournal } from '../../../static/js/store/journal.js';
 import { event, journalOf, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 const answer = JSON.parse(readFileSync(new URL('../../fixtures/wire/variant.json', import.meta.url), 'utf8'));
 const document = journalOf(recorded('partition'));

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import test from 'node:test';
 import {
   changesUpTo,
   createAligner,
@@ -13,6 +12,7 @@ import { nodeMappingText } from '../../../static/js/compare/texts.js';
 import { createPollThrottle } from '../../../static/js/compare/pace.js';
 import { createJournal } from '../../../static/js/store/journal.js';
 import { event } from '../recorded.js';
+import { test } from '../suite.js';
 
 const answer = JSON.parse(readFileSync(new URL('../../fixtures/wire/variant.json', import.meta.url), 'utf8'));
 

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { deflateSync } from 'node:zlib';
 import { createHandlers } from '../../../static/js/controllers/actions.js';
 import { withClassActions } from '../../../static/js/controllers/class/actions.js';
@@ -18,6 +17,7 @@ import { createPlayButton } from '../../../static/js/views/parts/playback.js';
 import { findButton, useFakeDom, visible } from '../fake_dom.js';
 import { event, recorded } from '../recorded.js';
 import { request } from '../room_page.js';
+import { test } from '../suite.js';
 
 /** Returns a headless page: a store, a player, and a fake server that records requests. */
 function page(
@@ -165,7 +165,7 @@ for (const [protocol, command, isBusy, plays] of [
   ['paxos', { write: { key: 'x', value: 2 } }, false, false],
 ]) {
   const name = `${Object.keys(command)} in ${isBusy ? 'a paused' : 'an idle'} ${protocol} sandbox`;
-  test(`a ${name} ${plays ? 'starts' : 'does not start'} playback`, async () => {
+  test.slow(`a ${name} ${plays ? 'starts' : 'does not start'} playback`, async () => {
     const { store, player, answers, asked, dispatch, onRunChanged, settle, run } = page('sandbox');
     store.opened(await request({ sandbox: { protocol, nodes: 3, seed: 1 } }));
     const serve = async ({ command }) => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { consequences } from '../../../static/js/controllers/consequences.js';
 import { openRoom } from '../room_page.js';
+import { test } from '../suite.js';
 
 const write = { write: { key: 'x', value: 1, to: 'node1' } };
 const isolate = { isolate: 'node1' };
@@ -22,7 +22,7 @@ for (const [name, actions, leaders, stored] of [
   ],
   ['a minority elects nobody', [crash(2), crash(1)], [], 0],
 ]) {
-  test(`in a guided experiment, ${name}`, async () => {
+  test.slow(`in a guided experiment, ${name}`, async () => {
     const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
     for (const action of [{ timeout: 'node1' }, ...actions]) {
       await room.run(action);
@@ -42,7 +42,7 @@ for (const [name, configuration, candidate] of [
   ['a node without a quorum of its members', { members: ['node3', 'node4', 'node5'] }, undefined],
   ['a node without a quorum of the old members', { members: ['node1', 'node2'], oldMembers: ['node4'] }, undefined],
 ]) {
-  test(`${name} starts no election`, async () => {
+  test.slow(`${name} starts no election`, async () => {
     const room = await openRoom({ sandbox: { nodes: 5, seed: 1 } });
     await room.run(crash(4), crash(5));
     const model = room.model();

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { fetchAndSeek } from '../../../static/js/controllers/earlier_events.js';
 import { fetchOtherRun, isBehind } from '../../../static/js/compare/other_run.js';
 import { EMPTY } from '../../../static/js/store/changes.js';
@@ -10,6 +9,7 @@ import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { createUndo } from '../../../static/js/controllers/undo.js';
 import { event, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** The number of events in the room. */
 const LAST = 120_000;
@@ -56,7 +56,7 @@ function latePage() {
   return { store, player, uiState, room, changed() {}, asked, model };
 }
 
-test('fetches earlier events until the requested one is loaded', async () => {
+test.slow('fetches earlier events until the requested one is loaded', async () => {
   const page = latePage();
   assert.equal(page.model().first, LAST - INITIAL_EVENTS + 1);
   await fetchAndSeek(page, 50_000);
@@ -88,7 +88,7 @@ test('undoes a command that is no longer loaded', async () => {
   assert.deepEqual(page.asked.at(-1), ['fork', { at: { branch: 'main', seq: 69_999 } }]);
 });
 
-test('comparing with a long branch fetches only the time range of the current run', async () => {
+test.slow('comparing with a long branch fetches only the time range of the current run', async () => {
   const { store, model, room } = latePage();
   const main = store.branches()[0];
   for (const [first, at] of [

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { followRoom } from '../../../static/js/controllers/follow_room.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { createRoom } from '../../../static/js/net/room.js';
@@ -10,6 +9,7 @@ import { createModel, createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { event, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** The largest gap that the server fills completely, and the number of recent events it sends for a larger one. */
 const MAX_GAP = 1000;
@@ -199,7 +199,7 @@ const STATES = [
 ];
 
 for (const [state, role, before, stays = false] of STATES) {
-  test(`restores the position after a reconnect: ${state}`, async () => {
+  test.slow(`restores the position after a reconnect: ${state}`, async () => {
     for (const ms of [SHORT, LONG]) {
       const page = await pageInRoom(role);
       before(page);
@@ -215,7 +215,7 @@ for (const [state, role, before, stays = false] of STATES) {
   });
 }
 
-test('shows a notice when the cluster is idle, covering both runs in a comparison', async () => {
+test.slow('shows a notice when the cluster is idle, covering both runs in a comparison', async () => {
   for (const [pending, expected] of /** @type {const} */ ([
     [null, /^The cluster is idle\. $/],
     [false, /^Both runs are idle/],
@@ -294,7 +294,7 @@ test('after a resync, a slow client keeps following the room or stays at its ear
   }
 });
 
-test('while earlier events reload, the user can stay at the old event or jump to the head', async () => {
+test.slow('while earlier events reload, the user can stay at the old event or jump to the head', async () => {
   for (const goes of [false, true]) {
     const page = await pageInRoom('viewer');
     const { earlier } = page.answers;

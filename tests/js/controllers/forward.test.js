@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
-import test from 'node:test';
 import { pollRows } from '../../../static/js/classroom/poll.js';
 import { remoteControls } from '../../../static/js/classroom/remote_controls.js';
 import { createHandlers } from '../../../static/js/controllers/actions.js';
@@ -22,6 +21,7 @@ import { flush } from '../fake_dom.js';
 import { useHappyDom } from '../happy_dom.js';
 import { event, recorded } from '../recorded.js';
 import { request } from '../room_page.js';
+import { test } from '../suite.js';
 
 const LESSONS = readdirSync(new URL('../../../raftviz/lessons/library', import.meta.url)).flatMap(
   (name) => /^([\w-]+)\.yaml$/.exec(name)?.[1] ?? [],
@@ -100,60 +100,68 @@ function checkPicture({ lesson, step, view, nodes, protocol }) {
   assert.deepEqual(lines.map(withoutComment), lesson.steps[step].lines.map(withoutComment), `${lesson.id} ${step}`);
 }
 
-test('in every lesson, each control reaches every step in order, with the picture that its text describes', async () => {
-  useHappyDom();
-  assert.ok(LESSONS.length > 40);
-  for (const lesson of LESSONS) {
-    const { controls, key, rest, model } = page(await openLesson(lesson));
-    const indexes = model().lesson.steps.map(({ index }) => index);
-    const expected = [indexes.slice(1), indexes.slice(0, -1).reverse()];
-    const byEvent = ['ArrowRight', 'ArrowLeft'].map((name) => () => key(name, { shiftKey: true }));
-    for (const [name, moves] of Object.entries({ ...controls, byEvent })) {
-      moves.forEach((move, direction) => {
-        const reached = [];
-        for (let presses = 0; reached.length < expected[0].length && presses < 5000; presses += 1) {
-          move();
-          const step = checkText(rest(), `${lesson}, ${name}`);
-          if (name === 'buttons' && direction === 0) checkPicture(model());
-          if (step !== null || moves !== byEvent) reached.push(step);
-        }
-        assert.deepEqual(reached, expected[direction], `${lesson}, ${name}`);
-      });
+test.slow(
+  'in every lesson, each control reaches every step in order, with the picture that its text describes',
+  async () => {
+    useHappyDom();
+    assert.ok(LESSONS.length > 40);
+    for (const lesson of LESSONS) {
+      const { controls, key, rest, model } = page(await openLesson(lesson));
+      const indexes = model().lesson.steps.map(({ index }) => index);
+      const expected = [indexes.slice(1), indexes.slice(0, -1).reverse()];
+      const byEvent = ['ArrowRight', 'ArrowLeft'].map((name) => () => key(name, { shiftKey: true }));
+      for (const [name, moves] of Object.entries({ ...controls, byEvent })) {
+        moves.forEach((move, direction) => {
+          const reached = [];
+          for (let presses = 0; reached.length < expected[0].length && presses < 5000; presses += 1) {
+            move();
+            const step = checkText(rest(), `${lesson}, ${name}`);
+            if (name === 'buttons' && direction === 0) checkPicture(model());
+            if (step !== null || moves !== byEvent) reached.push(step);
+          }
+          assert.deepEqual(reached, expected[direction], `${lesson}, ${name}`);
+        });
+      }
     }
-  }
-});
+  },
+);
 
-test('in every lesson, the button names only a move that the next step makes, and none beside a question', async () => {
-  useHappyDom();
-  /** The commands whose label has other words. */
-  const commands = { reconnect: 'heal', add: 'add_node', remove: 'remove_node' };
-  let named = 0;
-  for (const lesson of LESSONS) {
-    const { lessonPlayer, uiState, model, buttons } = page(await openLesson(lesson));
-    const { steps } = model().lesson;
-    for (const { index, ask, predict } of steps) {
-      const where = `${lesson}, step ${index + 1}`;
-      lessonPlayer.go(index);
-      if (ask || predict) assert.equal(model().move, null, where);
-      uiState.answers = { [index]: 0 };
-      const { move, events } = model();
-      if (!move) continue;
-      named += 1;
-      const next = steps[index + 1];
-      const verb = move.key.split('.')[2];
-      const made = events.slice(next.start - 1, next.end).filter(({ data }) => data.command?.[commands[verb] ?? verb]);
-      assert.ok(made.length > 0 && !next.ask, where);
-      const words = JSON.stringify([made[0].data, events[made[0].seq].node]);
-      assert.ok(
-        move.nodes.every((node) => words.includes(`"${node}"`)),
-        where,
-      );
-      buttons.update(model(), false);
-      assert.match(buttons.root.lastChild.textContent, /^Next step: (?!.*(undefined|lesson\.|\{))/, where);
+test.slow(
+  'in every lesson, the button names only a move that the next step makes, and none beside a question',
+  async () => {
+    useHappyDom();
+    /** The commands whose label has other words. */
+    const commands = { reconnect: 'heal', add: 'add_node', remove: 'remove_node' };
+    let named = 0;
+    for (const lesson of LESSONS) {
+      const { lessonPlayer, uiState, model, buttons } = page(await openLesson(lesson));
+      const { steps } = model().lesson;
+      for (const { index, ask, predict } of steps) {
+        const where = `${lesson}, step ${index + 1}`;
+        lessonPlayer.go(index);
+        if (ask || predict) assert.equal(model().move, null, where);
+        uiState.answers = { [index]: 0 };
+        const { move, events } = model();
+        if (!move) continue;
+        named += 1;
+        const next = steps[index + 1];
+        const verb = move.key.split('.')[2];
+        const made = events
+          .slice(next.start - 1, next.end)
+          .filter(({ data }) => data.command?.[commands[verb] ?? verb]);
+        assert.ok(made.length > 0 && !next.ask, where);
+        const words = JSON.stringify([made[0].data, events[made[0].seq].node]);
+        assert.ok(
+          move.nodes.every((node) => words.includes(`"${node}"`)),
+          where,
+        );
+        buttons.update(model(), false);
+        assert.match(buttons.root.lastChild.textContent, /^Next step: (?!.*(undefined|lesson\.|\{))/, where);
+      }
     }
-  }
-  assert.ok(named > 200);
-});
+    assert.ok(named > 200);
+  },
+);
 
 test("the button names a step's move while a prediction's outcome is shown, but not while the step is paused", () => {
   useHappyDom();

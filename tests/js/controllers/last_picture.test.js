@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { createLastPicture } from '../../../static/js/controllers/last_picture.js';
 import { createCursors } from '../../../static/js/store/cursors.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
@@ -7,6 +6,7 @@ import { createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 const LESSON = recorded('partition');
 const SANDBOX = {

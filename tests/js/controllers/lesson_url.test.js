@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { createLessonUrlSync } from '../../../static/js/controllers/lesson_url.js';
+import { test } from '../suite.js';
 
 /**
  * @typedef {object} Case

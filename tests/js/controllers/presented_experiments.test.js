@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { createProjectorPoll } from '../../../static/js/classroom/projector_poll.js';
 import { createHandlers } from '../../../static/js/controllers/actions.js';
 import { withClassActions } from '../../../static/js/controllers/class/actions.js';
@@ -16,6 +15,7 @@ import { leaderOf } from '../../../static/js/views/parts/roles.js';
 import { flush } from '../fake_dom.js';
 import { useHappyDom } from '../happy_dom.js';
 import { request } from '../room_page.js';
+import { test } from '../suite.js';
 
 /** Returns the controllers of a lesson's page, with a real room behind them. New events show at once if `skips`. */
 async function openLesson(lesson, { presenting = true, skips = true } = {}) {
@@ -74,33 +74,36 @@ const leaders = ({ nodes, view }) => nodes.filter((id) => view.nodes[id].state =
 const hasPartner = ({ view: { links } }, ids) =>
   ids.some((a) => ids.some((b) => a !== b && !links[`${a}>${b}`]?.cut && !links[`${b}>${a}`]?.cut));
 
-test('every step of the partition lesson plays a crash, a partition and a write, and returns to the script', async () => {
-  const { act, run, model } = await openLesson('partition');
-  for (const { index } of model().lesson.steps) {
-    const script = await act({ type: 'lessonStep', index });
-    const target = leaderOf(script) ?? 'node1';
-    const others = script.nodes.filter((id) => id !== target);
-    const write = { write: { key: 'unplanned', value: 7, to: target } };
-    for (const command of [{ crash: target }, { isolate: target }, { crash: 'node3' }, write]) {
-      const where = `step ${index + 1}, ${JSON.stringify(command)}`;
-      const after = await run(command);
-      assert.equal(after.lesson, null, where);
-      assert.deepEqual(after.view.messages, {}, where);
-      assert.ok(after.screen.hidden.includes('nextIndex'), where);
-      if (command.crash === target || command.isolate) {
-        const isReplaced = leaders(after).some((id) => id !== target);
-        assert.equal(isReplaced, hasPartner(script, others), where);
-      } else {
-        assert.equal(leaders(after).length, 1, where);
-      }
-      if (command === write && leaderOf(script) && leaders(after)[0] === target)
-        assert.equal(after.view.nodes[target].stateMachine.unplanned, 7, where);
+test.slow(
+  'every step of the partition lesson plays a crash, a partition and a write, and returns to the script',
+  async () => {
+    const { act, run, model } = await openLesson('partition');
+    for (const { index } of model().lesson.steps) {
+      const script = await act({ type: 'lessonStep', index });
+      const target = leaderOf(script) ?? 'node1';
+      const others = script.nodes.filter((id) => id !== target);
+      const write = { write: { key: 'unplanned', value: 7, to: target } };
+      for (const command of [{ crash: target }, { isolate: target }, { crash: 'node3' }, write]) {
+        const where = `step ${index + 1}, ${JSON.stringify(command)}`;
+        const after = await run(command);
+        assert.equal(after.lesson, null, where);
+        assert.deepEqual(after.view.messages, {}, where);
+        assert.ok(after.screen.hidden.includes('nextIndex'), where);
+        if (command.crash === target || command.isolate) {
+          const isReplaced = leaders(after).some((id) => id !== target);
+          assert.equal(isReplaced, hasPartner(script, others), where);
+        } else {
+          assert.equal(leaders(after).length, 1, where);
+        }
+        if (command === write && leaderOf(script) && leaders(after)[0] === target)
+          assert.equal(after.view.nodes[target].stateMachine.unplanned, 7, where);
 
-      const back = await act({ type: 'forward' });
-      assert.deepEqual([back.branch, back.step, back.seq], [script.branch, index, script.seq], where);
+        const back = await act({ type: 'forward' });
+        assert.deepEqual([back.branch, back.step, back.seq], [script.branch, index, script.seq], where);
+      }
     }
-  }
-});
+  },
+);
 
 test("an election needs a quorum of the candidate's own configuration", async () => {
   const { act, run, model } = await openLesson('joint-consensus');

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import test from 'node:test';
 import { recordSuccessor, successorOf, deleteRun, storeRun, storedRun } from '../../../static/js/net/stored_runs.js';
 import { withAncestorsOnly, parseRun, savedRun, hasUserCommands } from '../../../static/js/store/saved_run.js';
 import { createStore } from '../../../static/js/store/store.js';
@@ -9,6 +8,7 @@ import { openLinkedRun } from '../../../static/js/controllers/linked_run.js';
 import { offerSavedRun } from '../../../static/js/pages/closed_room.js';
 import { useFakeDom } from '../fake_dom.js';
 import { recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** @param {Record<string, any>} saved A run as saved by the server, which alone computes digests. */
 function withoutDigests(saved) {
@@ -95,19 +95,24 @@ test('autosaves a run only if the user did something', () => {
   assert.equal(hasUserCommands({ ...done, lesson: 'election' }), false);
 });
 
-test('trims an oversized run to the current branch and its ancestors, or returns null if it still does not fit', () => {
-  assert.equal(fitToServer(RUN), RUN);
-  const long = {
-    ...RUN,
-    branches: RUN.branches.map((each) => (each.id === 'b1' ? { ...each, name: 'x'.repeat(MAX_SESSION_BYTES) } : each)),
-  };
-  assert.deepEqual(fitToServer(long), withAncestorsOnly(RUN));
-  assert.deepEqual(
-    withAncestorsOnly(RUN).branches.map(({ id }) => id),
-    ['main', 'b2'],
-  );
-  assert.equal(fitToServer({ ...RUN, title: '字'.repeat(MAX_SESSION_BYTES / 2) }), null);
-});
+test.slow(
+  'trims an oversized run to the current branch and its ancestors, or returns null if it still does not fit',
+  () => {
+    assert.equal(fitToServer(RUN), RUN);
+    const long = {
+      ...RUN,
+      branches: RUN.branches.map((each) =>
+        each.id === 'b1' ? { ...each, name: 'x'.repeat(MAX_SESSION_BYTES) } : each,
+      ),
+    };
+    assert.deepEqual(fitToServer(long), withAncestorsOnly(RUN));
+    assert.deepEqual(
+      withAncestorsOnly(RUN).branches.map(({ id }) => id),
+      ['main', 'b2'],
+    );
+    assert.equal(fitToServer({ ...RUN, title: '字'.repeat(MAX_SESSION_BYTES / 2) }), null);
+  },
+);
 
 test('stores one run for each of the most recent rooms and rejects malformed data', () => {
   const storage = fakeStorage();

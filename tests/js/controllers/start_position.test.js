@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import {
   comparisonToRestore,
   goToEvent,
   goToStep,
   isOutsideStep,
 } from '../../../static/js/controllers/start_position.js';
+import { test } from '../suite.js';
 
 const lesson = /** @type {any} */ ({ id: 'x', steps: [{}, {}, {}, {}] });
 

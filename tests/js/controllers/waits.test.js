@@ -1,13 +1,13 @@
 /** Tests for wait diagnosis: matching waits to questions, and requesting them from the server. */
 
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { createWhyActions } from '../../../static/js/controllers/why_actions.js';
 import { whyTopic } from '../../../static/js/lib/why_topic.js';
 import { waitsAt } from '../../../static/js/net/offline_link.js';
 import { createUiState } from '../../../static/js/store/model.js';
 import { waitsFor } from '../../../static/js/store/waits.js';
 import { journalOf, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** @typedef {import('../../../static/js/types.js').Question} Question */
 /** @typedef {import('../../../static/js/store/waits.js').Wait} Wait */

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { IDLE_TIME, createDemoRun } from '../../../static/js/demo/run.js';
 import { RequestError } from '../../../static/js/net/protocol.js';
 import '../english.js';
 import { recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 const START = 20;
 const CRASH = { crash: 'node1' };

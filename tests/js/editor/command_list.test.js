@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { newCommandEdit, enterInList, hasDash } from '../../../static/js/editor/command_list.js';
+import { test } from '../suite.js';
 
 const HEAD = 'steps:\n  - title: One\n    do:\n';
 

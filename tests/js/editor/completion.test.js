@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { nodesOf, contextAt, suggestions, defaultValue } from '../../../static/js/editor/completion.js';
+import { test } from '../suite.js';
 
 /** A reduced version of the lesson schema. */
 const SCHEMA = {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { createDraftCheck, outcomeOf } from '../../../static/js/editor/draft_check.js';
 import { setLanguage } from '../../../static/js/lib/i18n.js';
 import { WORDS } from '../english.js';
+import { test } from '../suite.js';
 
 const answer = { ok: true, failures: [], warnings: [] };
 

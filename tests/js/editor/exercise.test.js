@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { exerciseAfter, isSolved } from '../../../static/js/editor/exercise.js';
+import { test } from '../suite.js';
 
 const TASK = `id: a
 steps:

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { newStepEdit } from '../../../static/js/editor/step_list.js';
+import { test } from '../suite.js';
 
 const NEW = '\n\n  - title: N\n    say: n';
 

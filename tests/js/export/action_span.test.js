@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { actionSpan } from '../../../static/js/export/action_span.js';
 import { createJournal } from '../../../static/js/store/journal.js';
 import { event } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** Commands and kinds of events, 100 ms apart. */
 const RUN = [

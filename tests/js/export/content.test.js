@@ -1,16 +1,16 @@
 /** Tests that an export does not depend on how long its dialog has been open. */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { createExportContent } from '../../../static/js/export/content.js';
 import { chosen } from '../../../static/js/export/options.js';
 import { openRoom } from '../room_page.js';
+import { test } from '../suite.js';
 
 globalThis.OffscreenCanvas = class {
   getContext = () => ({ measureText: (text) => ({ width: text.length }) });
 };
 
-test('a figure stays the same while the run plays on and evicts its oldest events', async () => {
+test.slow('a figure stays the same while the run plays on and evicts its oldest events', async () => {
   const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
   await room.run({ run_until: { leader: true } });
   const journal = room.store.journal();

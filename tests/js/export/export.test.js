@@ -1,7 +1,6 @@
 /** Tests for the export dialog: well-formed files, link encoding, and video frame timing. */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { openLinkedRun } from '../../../static/js/controllers/linked_run.js';
 import { bothRuns } from '../../../static/js/export/compared_run.js';
@@ -39,6 +38,7 @@ import { flightsAt } from '../../../static/js/store/queries.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { journalOf, seededRandom, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 const COLORS = /** @type {any} */ (new Proxy({}, { get: () => '#123456' }));
 
@@ -417,7 +417,7 @@ test('a run link keeps the comparison', () => {
   assert.equal(runLink('http://x', 'abc', null), 'http://x/run#s=abc');
 });
 
-test('rejects a link that is corrupt or decompresses to an excessive size', async () => {
+test.slow('rejects a link that is corrupt or decompresses to an excessive size', async () => {
   const packed = await pack({ format: 'raftviz-session', a: 1 });
   await assert.rejects(unpack(packed.slice(0, -4)));
   await assert.rejects(unpack(`${packed.slice(0, 5)}AAAA${packed.slice(9)}`));

@@ -1,7 +1,6 @@
 /** Tests the diagram of a whole run: its folds, the room for its messages, and its labels. */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { wholeSpan } from '../../../static/js/export/model_at.js';
 import { storyWindows } from '../../../static/js/export/story_axis.js';
 import { placeLabels, storyLabels } from '../../../static/js/export/story_labels.js';
@@ -10,6 +9,7 @@ import { toX } from '../../../static/js/geometry/time_scale.js';
 import { createJournal } from '../../../static/js/store/journal.js';
 import { openRoom } from '../room_page.js';
 import { frozen, playSplitBrain } from '../split_brain.js';
+import { test } from '../suite.js';
 
 const WIDTH = 980;
 
@@ -17,7 +17,7 @@ const windowsOf = ({ model, journal }) => storyWindows(journal, model.protocol, 
 const labelsOf = ({ model, journal }) => storyLabels(model, journal, model.last);
 const foldsOf = (windows) => windows.flatMap(({ pieces }) => pieces.filter(({ kind }) => kind === 'fold'));
 
-test('the split-brain demo fits one row with readable arrows, however long the pauses', async () => {
+test.slow('the split-brain demo fits one row with readable arrows, however long the pauses', async () => {
   for (const idle of [700, 6000]) {
     const run = frozen(await playSplitBrain(idle));
     const [window, ...more] = windowsOf(run);
@@ -48,7 +48,7 @@ test('the split-brain demo fits one row with readable arrows, however long the p
   }
 });
 
-test('a node that keeps campaigning alone takes no more room as time passes', async () => {
+test.slow('a node that keeps campaigning alone takes no more room as time passes', async () => {
   const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
   await room.run({ timeout: 'node1' }, { advance: 100 }, { isolate: 'node2' }, { advance: 3000 });
   const before = foldsOf(windowsOf(frozen(room))).length;
@@ -56,7 +56,7 @@ test('a node that keeps campaigning alone takes no more room as time passes', as
   assert.equal(foldsOf(windowsOf(frozen(room))).length, before);
 });
 
-test('a busy run wraps into rows that cover it without gaps', async () => {
+test.slow('a busy run wraps into rows that cover it without gaps', async () => {
   const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
   await room.run({ run_until: { leader: true } });
   for (let value = 0; value < 30; value += 1) await room.run({ write: { key: 'x', value } }, { advance: 100 });
@@ -75,7 +75,7 @@ test('a run without messages has an axis', async () => {
   assert.deepEqual([window.position(window.p0), window.position(window.p1)], [0, 1]);
 });
 
-test('an entry that a new leader commits again is labeled once', async () => {
+test.slow('an entry that a new leader commits again is labeled once', async () => {
   const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
   await room.run({ run_until: { leader: true } }, { advance: 50 }, { write: { key: 'x', value: 1 } }, { advance: 42 });
   await room.run({ crash: 'leader' }, { advance: 1500 }, { write: { key: 'y', value: 2 } }, { advance: 200 });
@@ -123,7 +123,7 @@ test('labels at the right edge hide no stem', () => {
   }
 });
 
-test('a page that has only the end of a run fetches its start', async () => {
+test.slow('a page that has only the end of a run fetches its start', async () => {
   const whole = frozen(await playSplitBrain(700));
   const cut = whole.model.last - 300;
   const journal = createJournal(whole.journal.viewAt(cut));

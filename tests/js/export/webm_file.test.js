@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { webmFile } from '../../../static/js/export/webm_file.js';
+import { test } from '../suite.js';
 
 /**
  * Parses consecutive EBML elements with eight-byte lengths.

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { clientRoute, placeClients, placeClientLabel } from '../../../static/js/geometry/client_positions.js';
 import { overlap } from '../../../static/js/geometry/labels.js';
 import { routePoint } from '../../../static/js/geometry/routes.js';
+import { test } from '../suite.js';
 
 /** @param {number} width @param {number} height The size of the client area. */
 const stageOf = (width, height) => ({ clientArea: { x: 600, y: 10, width, height }, width: 1000, scale: 1 });

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { partitionCommand, linksBetween, regroup, dropTarget } from '../../../static/js/geometry/node_drop.js';
 import { centerOf } from '../../../static/js/geometry/labels.js';
@@ -10,6 +9,7 @@ import { createUndoGroups, lastScriptedEvent, owningPosition } from '../../../st
 import { crossedLinks, planCut } from '../../../static/js/geometry/cut_line.js';
 import '../english.js';
 import { gestureText } from '../../../static/js/ui/gesture_text.js';
+import { test } from '../suite.js';
 
 const IDS = ['node1', 'node2', 'node3', 'node4', 'node5'];
 const context = computeLayout(IDS, { width: 970, height: 560 });

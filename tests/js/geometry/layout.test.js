@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { distanceToBox, overlap } from '../../../static/js/geometry/labels.js';
 import { distance } from '../../../static/js/geometry/message_path.js';
@@ -9,6 +8,7 @@ import { ringOrder } from '../../../static/js/geometry/sides.js';
 import { computeLayout, createLayoutCache } from '../../../static/js/views/stage/layout.js';
 import { linkFaults } from '../../../static/js/views/stage/links.js';
 import '../english.js';
+import { test } from '../suite.js';
 import { STAGES, SWEEP, names, split } from './stages.js';
 
 /** @typedef {import('../../../static/js/views/stage/layout.js').Layout} Layout */
@@ -45,7 +45,7 @@ function* layouts(sizes, partitionsOf = (ids) => [[ids]]) {
   }
 }
 
-test('nothing overlaps or is clipped, at any stage size and with any number of nodes or sides', () => {
+test.slow('nothing overlaps or is clipped, at any stage size and with any number of nodes or sides', () => {
   for (const [layout, where, textScale] of layouts(SWEEP, (ids) => [[ids], ids.map((id) => [id])])) {
     const { obstacles, clientArea, chosenArea, card, scale } = layout;
     const areas = [...obstacles, clientArea, ...(chosenArea ? [chosenArea] : [])];
@@ -125,7 +125,7 @@ test('nine rows fit above the drawer on a phone', () => {
   assert.ok(minHeight <= 340 && scale === 1, `${minHeight} px at scale ${scale}`);
 });
 
-test('a route runs from card edge to card edge, on the stage and around other cards, in its own lane', () => {
+test.slow('a route runs from card edge to card edge, on the stage and around other cards, in its own lane', () => {
   for (const [layout, where] of layouts(STAGES)) {
     const { boxes, route, scale, width, height } = layout;
     for (const [a, b] of pairsOf(layout.ids)) {

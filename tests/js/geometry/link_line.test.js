@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { linkLine } from '../../../static/js/geometry/link_line.js';
+import { test } from '../suite.js';
 
 const FROM = { x: 0, y: 100 };
 const CARD = { left: 400, top: 200, right: 700, bottom: 370 };

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { firstConflict, logColumns } from '../../../static/js/geometry/log_columns.js';
 import { seededRandom } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** @param {ReturnType<typeof logColumns>} columns @returns {string} "C" for a cell, "|" for a sliver, or a range. */
 const sketch = (columns) =>
@@ -24,7 +24,7 @@ test('long commands get fewer and wider empty slots', () => {
   assert.equal(sketch(logColumns({ last: 1, width: 270, cellWidth: 80 })), 'CCC');
 });
 
-test('columns cover every index once, fit the width and never fold a pinned or featured index', () => {
+test.slow('columns cover every index once, fit the width and never fold a pinned or featured index', () => {
   const random = seededRandom(1);
   for (let round = 0; round < 1000; round += 1) {
     const last = 1 + random([8, 30, 10000][round % 3]);

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { scrollToShow, visibleRows } from '../../../static/js/geometry/log_layout.js';
 import { termColor } from '../../../static/js/lib/protocol.js';
 import { changedPositions } from '../../../static/js/views/parts/log_changes.js';
+import { test } from '../suite.js';
 
 test('draws only the visible rows and a few around them', () => {
   const range = (/** @type {number} */ scroll, /** @type {number} */ count) => {

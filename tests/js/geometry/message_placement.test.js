@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { overlap } from '../../../static/js/geometry/labels.js';
 import { placeMessages, routeUpTo } from '../../../static/js/geometry/message_placement.js';
 import { routePoint } from '../../../static/js/geometry/routes.js';
 import { computeLayout } from '../../../static/js/views/stage/layout.js';
+import { test } from '../suite.js';
 import { names } from './stages.js';
 
 const FORMS = [

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { crossSize, isQuiet, quietDotSize, quietOpacity } from '../../../static/js/geometry/message_weight.js';
+import { test } from '../suite.js';
 
 /** @param {Record<string, any>} fields */
 const message = (fields) =>

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { overlap } from '../../../static/js/geometry/labels.js';
 import { popoverPosition } from '../../../static/js/geometry/popover_position.js';
+import { test } from '../suite.js';
 
 const bounds = { x: 0, y: 0, width: 1000, height: 600 };
 

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { cardPosition } from '../../../static/js/geometry/card_position.js';
 import { overlap, placeLabels, textWidth } from '../../../static/js/geometry/labels.js';
 import { firstCrossing, timerFractionLeft } from '../../../static/js/geometry/message_path.js';
 import { convexHull, distanceOutside, partitionSides } from '../../../static/js/geometry/sides.js';
+import { test } from '../suite.js';
 import { names } from './stages.js';
 
 test('finds where two lines cross', () => {

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import {
   firstAtLeast,
@@ -9,6 +8,7 @@ import {
   toX,
   roundTicks,
 } from '../../../static/js/geometry/time_scale.js';
+import { test } from '../suite.js';
 
 test('a time window maps time to pixels and back', () => {
   const window = { p0: 1000, p1: 3000 };

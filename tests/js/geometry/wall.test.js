@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { distanceToBox } from '../../../static/js/geometry/labels.js';
 import { firstCrossing } from '../../../static/js/geometry/message_path.js';
@@ -10,6 +9,7 @@ import { stopFraction, wallBetween, wallPath } from '../../../static/js/geometry
 import { computeLayout } from '../../../static/js/views/stage/layout.js';
 import { sideCaptions } from '../../../static/js/views/stage/sides.js';
 import '../english.js';
+import { test } from '../suite.js';
 import { STAGES, names, split } from './stages.js';
 
 /** @typedef {import('../../../static/js/geometry/wall.js').Wall} Wall */
@@ -39,7 +39,7 @@ const PARTITIONS = [
   ...['12|34|5', '1|2|3|4|5', '123|456', '123|4567', '12|345|67', '1357|2468', '1234|56789', '147|258|369'],
 ];
 
-test('a wall crosses the cut links and touches no card', () => {
+test.slow('a wall crosses the cut links and touches no card', () => {
   for (const sides of PARTITIONS.map(split)) {
     for (const layout of STAGES.flatMap((size) => ARRANGEMENTS.map((each) => stage(sides, each, size)))) {
       const where = `${sides.join('|')} in ${layout.width}×${layout.height}, ${layout.arrangement}`;

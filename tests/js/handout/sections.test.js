@@ -1,14 +1,14 @@
 /** Tests what a handout shows of a lesson or a run, and who may make one. */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { createMomentPicker } from '../../../static/js/handout/moment_picker.js';
 import { MAX_MOMENTS, lessonSections } from '../../../static/js/handout/sections.js';
 import { mayMakeHandout } from '../../../static/js/lib/teaching.js';
 import { openRoom } from '../room_page.js';
 import { frozen, playSplitBrain } from '../split_brain.js';
+import { test } from '../suite.js';
 
-test('a run starts with its actions and their outcomes checked', async () => {
+test.slow('a run starts with its actions and their outcomes checked', async () => {
   const picker = createMomentPicker(frozen(await playSplitBrain(700)), () => {});
   assert.equal(
     picker
@@ -19,7 +19,7 @@ test('a run starts with its actions and their outcomes checked', async () => {
   );
 });
 
-test('no more moments can be checked than the limit', async () => {
+test.slow('no more moments can be checked than the limit', async () => {
   const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
   await room.run({ run_until: { leader: true } });
   for (let value = 0; value < MAX_MOMENTS; value += 1) await room.run({ write: { key: 'x', value } }, { advance: 60 });
@@ -32,7 +32,7 @@ test('no more moments can be checked than the limit', async () => {
   assert.deepEqual([checked().length, offered().length], [MAX_MOMENTS, 0]);
 });
 
-test("a question's figure shows its step's end, without verdicts unless the step asks for them", async () => {
+test.slow("a question's figure shows its step's end, without verdicts unless the step asks for them", async () => {
   const seen = new Set();
   for (const lesson of ['partition', 'figure-8', 'lying-node']) {
     const run = frozen(await openRoom({ lesson }));

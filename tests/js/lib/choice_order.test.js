@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { choiceOrder } from '../../../static/js/lib/choice_order.js';
+import { test } from '../suite.js';
 
 const CHOICES = ['the leader', 'a majority', 'all nodes', 'nobody'];
 

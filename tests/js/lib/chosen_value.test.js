@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { createChosenValue } from '../../../static/js/lib/chosen_value.js';
+import { test } from '../suite.js';
 
 /** @param {string} node @param {number} term @param {string} x */
 const accepted = (node, term, x) => ({ kind: 'accepted', node, data: { term, entry: { index: 1, term, set: { x } } } });

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { setLanguage, t } from '../../../static/js/lib/i18n.js';
 import { createPhrases } from '../../../static/js/ui/phrases.js';
 import { PHRASES, WORDS, useEnglish } from '../english.js';
+import { test } from '../suite.js';
 
 test('Chinese sentences call the default client what the picture calls it, and keep other names', (context) => {
   context.after(useEnglish);

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
-import { beforeEach, test } from 'node:test';
+import { beforeEach } from 'node:test';
 import { MAX_EARLIER_DRAFTS, archiveDraft, readEarlierDrafts, storeDraft } from '../../../static/js/lib/draft.js';
+import { test } from '../suite.js';
 
 beforeEach(() => {
   const items = new Map();

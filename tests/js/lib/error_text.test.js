@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { describeError } from '../../../static/js/lib/error_text.js';
 import { setLanguage } from '../../../static/js/lib/i18n.js';
 import '../english.js';
+import { test } from '../suite.js';
 
 test("shows a server error in the page's language", () => {
   const error = {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { matchingTerms } from '../../../static/js/catalog/search.js';
 import { createTermFinder } from '../../../static/js/lib/glossary.js';
+import { test } from '../suite.js';
 
 const term = (id, name, more = {}) => ({ id, name, forms: [], synonyms: '', protocols: [], ...more });
 const TERMS = [

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import '../english.js';
 import { messageType } from '../../../static/js/lib/messages.js';
 import { inflect, t } from '../../../static/js/lib/i18n.js';
+import { test } from '../suite.js';
 
 test('inflects a word to agree with a number or a list', () => {
   const forms = [1, '1', ['A'], 0, 2, '1.5', ['A', 'B']].map((n) => inflect('{n|vote|votes}', { n }));

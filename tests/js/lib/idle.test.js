@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { createWhenIdle, fetchWhenIdle } from '../../../static/js/lib/idle.js';
+import { test } from '../suite.js';
 
 test('loads a lazy module once, when idle or on first use', async () => {
   let fetched = 0;

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { urlInLanguage } from '../../../static/js/lib/language_url.js';
 import { useHappyDom } from '../happy_dom.js';
+import { test } from '../suite.js';
 
 /** Returns the URL in `code` of a page at `url`. Only a static site has `roots`. */
 function switched(url, code, base = '', roots = null) {

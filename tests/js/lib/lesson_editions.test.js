@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
-import test from 'node:test';
 
 import { momentLink } from '../../../static/js/export/links.js';
 import { editionToLink, linkedEdition } from '../../../static/js/lib/lesson_editions.js';
+import { test } from '../suite.js';
 
 /** Returns the earlier edition that a URL opens on a page that offers `editions`. */
 function opened(url, editions = 'breaking-zab-1 election-1 own-write-1') {

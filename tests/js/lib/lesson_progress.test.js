@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import test from 'node:test';
 import {
   PROGRESS_KEY,
   answersToRestore,
@@ -10,6 +9,7 @@ import {
   scoreText,
   summarizeProgress,
 } from '../../../static/js/lib/lesson_progress.js';
+import { test } from '../suite.js';
 
 const question = { question: '?', choices: ['a', 'b'], answer: 'a' };
 const lesson = { id: 'x', steps: [{ ask: question }, {}, { predict: question }, {}, { ask: question }] };

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { findNodeNames, parseTarget } from '../../../static/js/lib/link_target.js';
+import { test } from '../suite.js';
 
 test('a link target names a node, a field, an entry or a message', () => {
   assert.deepEqual(parseTarget('node1'), { node: 'node1', field: undefined, index: undefined });

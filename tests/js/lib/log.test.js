@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { messageDetail, messageLabel } from '../../../static/js/lib/messages.js';
 import { entryAt, lastIndex, snapshotIndex } from '../../../static/js/lib/log.js';
 import { diskState, diskText, unwrittenFields } from '../../../static/js/views/parts/disk.js';
+import { test } from '../suite.js';
 
 const entry = (/** @type {number} */ index) => ({ index, term: 2, noop: true });
 

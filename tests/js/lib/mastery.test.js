@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { MASTERY_KEY, createMastery } from '../../../static/js/lib/mastery.js';
+import { test } from '../suite.js';
 
 function storageWith(text = null) {
   const items = new Map([[MASTERY_KEY, text]]);

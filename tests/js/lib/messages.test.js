@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { isQuiet } from '../../../static/js/geometry/message_weight.js';
 import { messageContents, messageDetail, messageLabel, verdictOf } from '../../../static/js/lib/messages.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { NO_KNOWLEDGE, learn } from '../../../static/js/store/knowledge.js';
 import { event } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** @type {any} */
 const OTHER = { family: 'other', lacks: ['logs', 'term'], messages: {}, verdicts: {} };

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { moveAlong, moveTo } from '../../../static/js/lib/motion.js';
+import { test } from '../suite.js';
 
 /** @returns {any} A fake element that records its animations and transform. */
 function element() {

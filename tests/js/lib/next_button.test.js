@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { forwardLabel, nextButton, upcomingMove } from '../../../static/js/lib/next_button.js';
+import { test } from '../suite.js';
 
 const LESSON = {
   steps: [

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { setImmediate as settle } from 'node:timers/promises';
 import { reloadWhenOutdated } from '../../../static/js/lib/outdated.js';
+import { test } from '../suite.js';
 
 const ORIGIN = 'https://school.example';
 const ASSETS = '/raft/assets/1';

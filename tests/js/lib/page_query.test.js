@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { readPosition } from '../../../static/js/lib/page_query.js';
 import { readEmbedQuery } from '../../../static/js/publish/embed_query.js';
+import { test } from '../suite.js';
 
 /** Returns the settings that `read` finds in a query, and the names of the values that it ignores. */
 function settingsOf(read, query) {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { withOutput } from '../../../static/js/lib/program.js';
+import { test } from '../suite.js';
 
 /** @type {any[]} */
 const EVENTS = [

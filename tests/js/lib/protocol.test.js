@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { protocolNamed, sandboxTitle } from '../../../static/js/lib/protocol.js';
 import { roleSpanColor } from '../../../static/js/views/parts/canvas_colors.js';
 import { describeCell } from '../../../static/js/views/parts/log_cells.js';
 import { leaderPointers } from '../../../static/js/views/parts/replication.js';
 import { roleLabels } from '../../../static/js/views/stage/node_description.js';
 import '../english.js';
+import { test } from '../suite.js';
 
 test('the title of a sandbox names its protocol unless it is Raft', () => {
   const titles = {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { createFrameLoop } from '../../../static/js/lib/frame_loop.js';
 import { whenSettled } from '../../../static/js/lib/settled.js';
+import { test } from '../suite.js';
 
 /** Returns a page whose frames and idle callbacks run only when the test says so. */
 function openPage({ isPlaying = false } = {}) {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { preferredLanguage, rememberLanguage } from '../../../static/js/lib/site_language.js';
+import { test } from '../suite.js';
 
 const OFFERED = ['en', 'zh'];
 

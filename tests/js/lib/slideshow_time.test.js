@@ -1,8 +1,8 @@
 /** Tests for slideshow timing. */
 
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { minutesAndSeconds, timeLeft } from '../../../static/js/lib/slideshow_time.js';
+import { test } from '../suite.js';
 
 test('formats a duration as minutes and seconds', () => {
   assert.deepEqual([-5, 0, 999, 59_999, 60_000, 3_725_000].map(minutesAndSeconds), [

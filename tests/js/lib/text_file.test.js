@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { test } from 'node:test';
 import { readText } from '../../../static/js/lib/text_file.js';
 import { readSession } from '../../../static/js/export/session_file.js';
+import { test } from '../suite.js';
 
 const SESSION = { format: 'raftviz-session', title: '分区 “1”' };
 const text = JSON.stringify(SESSION);

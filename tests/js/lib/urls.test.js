@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { framingObstacle, sharedBaseUrl, sharedPageUrl, urlOf } from '../../../static/js/lib/urls.js';
+import { test } from '../suite.js';
 
 /** @param {Record<string, string>} dataset @param {string} href */
 function setLocation(dataset, href) {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { showWheelAddress } from '../../../static/js/lib/wheel_address.js';
 import { useHappyDom } from '../happy_dom.js';
+import { test } from '../suite.js';
 
 test('the install command names the host that served the page', () => {
   useHappyDom();

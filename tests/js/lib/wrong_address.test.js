@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { explainAddress } from '../../../static/js/lib/wrong_address.js';
+import { test } from '../suite.js';
 
 const explain = (/** @type {string} */ url, file = '/zh/docs/index.html') =>
   explainAddress(new URL(url, 'https://school.example'), '/raft/assets/1', { file, disk: 'disk', moved: '{base}' });

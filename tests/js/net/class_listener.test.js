@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { listenToClass } from '../../../static/js/net/class_listener.js';
+import { test } from '../suite.js';
 
 const POLLING = { question: { open: true } };
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { createFrameQueue } from '../../../static/js/net/frame_queue.js';
 import { event, seededRandom } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** @typedef {import('../../../static/js/types.js').Frame} Frame */
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { createLessonLink } from '../../../static/js/net/lesson_link.js';
 import { RequestError } from '../../../static/js/net/protocol.js';
+import { test } from '../suite.js';
 
 const RUN = {
   session: { lesson: { id: 'election' } },

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { deflateRawSync } from 'node:zlib';
 import { createUnpacker } from '../../../static/js/net/packed_frames.js';
+import { test } from '../suite.js';
 
 const dictionary = new TextEncoder().encode('[20,"timer_fired","node1",1,{"name":"heartbeat"},[]],'.repeat(40));
 const frame = {

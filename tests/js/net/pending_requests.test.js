@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { createPendingRequests } from '../../../static/js/net/pending_requests.js';
+import { test } from '../suite.js';
 
 function setUp() {
   /** @type {number[]} */

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
-import { beforeEach, test } from 'node:test';
+import { beforeEach } from 'node:test';
+
+import { test } from '../suite.js';
 
 /** @type {Map<string, string>} */
 const held = new Map();

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { RequestError } from '../../../static/js/net/protocol.js';
 import { createRoom } from '../../../static/js/net/room.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { event, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** Returns a room connected to a fake server. `answers` supplies its responses, and `listeners` pushes its messages. */
 function openRoom(

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { deflateSync } from 'node:zlib';
 import { Socket } from 'socket.io-client';
 import { createLink, unpack } from '../../../static/js/net/socket.js';
+import { test } from '../suite.js';
 
 test('decompresses a large response', async () => {
   const answer = { ok: true, events: Array.from({ length: 2000 }, (_, i) => ({ seq: i + 1, text: '领导者 “é”' })) };

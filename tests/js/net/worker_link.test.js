@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { createRoom } from '../../../static/js/net/room.js';
 import { createWorkerLink } from '../../../static/js/net/worker_link.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { flush } from '../fake_dom.js';
 import { recorded } from '../recorded.js';
 import { openSite, panel, press } from '../site/fake_worker.js';
+import { test } from '../suite.js';
 
 const GONE = { ok: false, error: { code: 'gone', message: 'gone' } };
 const SAVED = { format: 'raftviz-session' };

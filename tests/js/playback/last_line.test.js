@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { latestMoment, momentText } from '../../../static/js/lib/moments.js';
 import { useHappyDom } from '../happy_dom.js';
+import { test } from '../suite.js';
 import { FRAME, createNetwork } from './network.js';
 import { openPage } from './page.js';
 
-test('only stepping replaces the latest moment', async (context) => {
+test.slow('only stepping replaces the latest moment', async (context) => {
   useHappyDom();
   const network = await createNetwork();
   context.after(network.close);

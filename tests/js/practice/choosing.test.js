@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { chooseKind, chooseSeed } from '../../../static/js/practice/choosing.js';
+import { test } from '../suite.js';
 
 const KINDS = ['a', 'b', 'c', 'd'].map((id) => ({ id, lesson: { id: `lesson-${id}` } }));
 const done = (...ids) => Object.fromEntries(ids.map((id) => [`lesson-${id}`, { done: true }]));

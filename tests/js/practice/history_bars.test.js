@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { chooseScale, packLanes } from '../../../static/js/geometry/history_scale.js';
 import { drawHistory } from '../../../static/js/practice/history_bars.js';
 import { useHappyDom } from '../happy_dom.js';
+import { test } from '../suite.js';
 
 useHappyDom();
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { deflateSync } from 'node:zlib';
 
 import { fetchProof, loadQuestion } from '../../../static/js/practice/loading.js';
 import { useHappyDom } from '../happy_dom.js';
+import { test } from '../suite.js';
 
 /** Makes the page part of a static site, whose files are all packs of `content`. */
 function useSite(context, content) {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { PHRASES } from '../english.js';
 import { recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 const { createProofPlayer } = await import('../../../static/js/practice/proof_player.js');
 const { proofSteps } = await import('../../../static/js/practice/proof_steps.js');

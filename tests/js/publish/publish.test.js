@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { test } from 'node:test';
 import { deflateSync } from 'node:zlib';
 import { MAX_DRAFT_BYTES } from '../../../static/js/lib/draft.js';
 import { createProgress, readProgress } from '../../../static/js/lib/lesson_progress.js';
 import { asPublished, hasLesson, lessonFragment, readLesson } from '../../../static/js/publish/lesson_link.js';
 import { embedCode, publishedLink } from '../../../static/js/publish/publication.js';
+import { test } from '../suite.js';
 
 const sample = (name) => readFileSync(new URL(`../../fixtures/links/${name}`, import.meta.url), 'utf8');
 const SOURCE = sample('lesson-v1.yaml');

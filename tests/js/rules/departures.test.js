@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { isDeparture } from '../../../static/js/lib/departures.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { violationAt } from '../../../static/js/store/violations.js';
 import { createViolation } from '../../../static/js/views/violation.js';
 import { openRoom, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 const options = { rules: { commit: 'replicas >= nodes / 2 and entryTerm == currentTerm' } };
 

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { withVerdict } from '../../../static/js/export/links.js';
 import { unpack } from '../../../static/js/export/packing.js';
@@ -11,6 +10,7 @@ import { ruleText } from '../../../static/js/rules/texts.js';
 import { flush } from '../fake_dom.js';
 import { useHappyDom } from '../happy_dom.js';
 import { all, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 const RULES = { wins: 'votes >= 1' };
 const EVIDENCE = { harm: ['two.leaders', { nodes: ['node1', 'node2'] }], nodes: 4, steps: 6, difference: 5, event: 20 };

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { hasTranslation, t } from '../../../static/js/lib/i18n.js';
 import { LESSON_RULES } from '../../../static/js/lib/lesson_rules.js';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
@@ -9,6 +8,7 @@ import { splitAt } from '../../../static/js/rules/field.js';
 import { createRulesPane } from '../../../static/js/rules/pane.js';
 import { flush } from '../fake_dom.js';
 import { all, openRoom, request, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 const { rulebook } = protocolNamed('raft');
 
@@ -148,7 +148,7 @@ test('the last use follows the cursor', async () => {
   assert.deepEqual(texts('.rule-status code'), []);
 });
 
-test('a node that stopped on a rule counts as a use of that rule only', async () => {
+test.slow('a node that stopped on a rule counts as a use of that rule only', async () => {
   const page = await openPane('wins', { rules: { wins: 'votes/0 >= 4', truncate: 'True' } });
   await page.room.run({ timeout: 'node2' });
   page.draw();
@@ -157,7 +157,7 @@ test('a node that stopped on a rule counts as a use of that rule only', async ()
   assert.deepEqual(texts('.rule-status code'), []);
 });
 
-test('a suggestion that waits for the connection says so', async () => {
+test.slow('a suggestion that waits for the connection says so', async () => {
   const page = await openPane('wins', {}, { connection: 'reconnecting' });
   all(suggestion(1))[0].click();
   page.draw();
@@ -206,7 +206,7 @@ test('a viewer cannot replace a shared cluster, and gets a link to a copy', asyn
   assert.equal(new URL(all('.rules-pane a')[0].href, 'http://localhost').searchParams.get('rules'), 'wins=votes >= 2');
 });
 
-test("a teacher's rule takes the class to a cluster with the same settings", async () => {
+test.slow("a teacher's rule takes the class to a cluster with the same settings", async () => {
   const classroom = { taught: true, detours: 1, detour: { number: 1, query: '?latency=7' } };
   const page = await openPane('wins', {}, { classroom });
   await page.enter('True');

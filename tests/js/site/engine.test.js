@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { fetchComputed, prefetchEngine } from '../../../static/js/lib/engine.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { flush } from '../fake_dom.js';
+import { test } from '../suite.js';
 import { openSite, panel, press } from './fake_worker.js';
 
 const PAGE = { status: 201, type: 'text/plain', body: 'made', headers: { 'X-Count': '3' } };

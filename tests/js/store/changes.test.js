@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { applyEvents, EMPTY } from '../../../static/js/store/changes.js';
 import { event, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** @param {Array<[Array<string|number>, any]>} changes */
 const eventWith = (...changes) => [event(1, { changes })];

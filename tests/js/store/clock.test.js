@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { createClock, createPageTime, followHead, JITTER } from '../../../static/js/store/clock.js';
+import { test } from '../suite.js';
 
 test('the clock continues without a jump when its rate changes', () => {
   const clock = createClock(1000, 1, 50);

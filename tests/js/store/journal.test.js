@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { createJournal } from '../../../static/js/store/journal.js';
 import { flightsAt } from '../../../static/js/store/queries.js';
 import { event, journalOf, seededRandom, recorded, replayNaively } from '../recorded.js';
+import { test } from '../suite.js';
 
 for (const name of /** @type {const} */ (['election', 'partition', 'sandbox'])) {
   test(`${name}: states match those recorded by the simulation`, () => {
@@ -11,7 +11,7 @@ for (const name of /** @type {const} */ (['election', 'partition', 'sandbox'])) 
     for (const view of answer.views) assert.deepEqual(journal.viewAt(view.seq), view, `after event ${view.seq}`);
   });
 
-  test(`${name}: seeking to any event matches a naive replay`, () => {
+  test.slow(`${name}: seeking to any event matches a naive replay`, () => {
     const answer = recorded(name);
     const journal = journalOf(answer);
     const next = seededRandom(7);
@@ -89,7 +89,7 @@ test('the head advances in time without new events', () => {
   assert.equal(journal.now(), 700);
 });
 
-test('a seek among 100,000 events applies at most 256 of them', () => {
+test.slow('a seek among 100,000 events applies at most 256 of them', () => {
   const journal = createJournal();
   journal.append([event(1, { changes: [[['nodes', 'n'], { state: 'follower', term: 0, log: [], crashed: false }]] })]);
   let applied = 0;

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import { createObserverSlot } from '../../../static/js/controllers/observer_slot.js';
 import { createKnowledge, learn, NO_KNOWLEDGE } from '../../../static/js/store/knowledge.js';
 import { knownMatchIndex, createObserverModel } from '../../../static/js/store/observer.js';
 import { event, journalOf, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** @typedef {import('../../../static/js/types.js').Model} Model */
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { createScreenActions } from '../../../static/js/controllers/screen_actions.js';
 import { createScreenCache, hiddenFeatures } from '../../../static/js/store/lesson_screen.js';
+import { test } from '../suite.js';
 
 /** @param {Array<Record<string, any>>} steps */
 const lesson = (steps) => /** @type {any} */ ({ steps });

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import test from 'node:test';
 import { createStore } from '../../../static/js/store/store.js';
 import { fetchLessonTranslation, withTranslation } from '../../../static/js/store/lesson_texts.js';
 import { readingTime } from '../../../static/js/store/lesson_player.js';
 import { createPhrases } from '../../../static/js/ui/phrases.js';
 import { PHRASES } from '../english.js';
 import { event, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** @param {string} path */
 const read = (path) => JSON.parse(readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8'));

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { markOf } from '../../../static/js/store/marks.js';
 import { supportsAction } from '../../../static/js/lib/protocol.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { ALL_MOMENTS, kindsOf, momentOf } from '../../../static/js/lib/moment_kinds.js';
 import { adjacentEvent, nextMark, previousMark, stepAt } from '../../../static/js/store/queries.js';
 import { event, journalOf, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 /**
  * @param {string} kind

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { advanceModel, createModel, createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** Returns a player that follows a recorded run from its start, and the arguments that a model is built from. */
 function liveRun(isPlaying = true) {

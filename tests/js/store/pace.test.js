@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { frameAt, frameCount } from '../../../static/js/export/video.js';
 import { idleStretches } from '../../../static/js/lib/idle_stretch.js';
@@ -8,6 +7,7 @@ import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { fastForwardLegs, narratedRate } from '../../../static/js/store/pace.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { openRoom } from '../room_page.js';
+import { test } from '../suite.js';
 
 const WRITE = { write: { key: 'x', value: 1 } };
 
@@ -23,13 +23,13 @@ async function record(commands, sandbox = {}) {
   return { journal, protocol, from, stretches, span: { p0: journal.pOf(from), p1: journal.end() } };
 }
 
-test('an idle stretch has more than three rounds of heartbeats', async () => {
+test.slow('an idle stretch has more than three rounds of heartbeats', async () => {
   assert.equal((await record([{ advance: 150 }])).stretches.length, 0);
   assert.equal((await record([{ advance: 200 }])).stretches.length, 1);
 });
 
 for (const sandbox of [{}, { options: { check_quorum: true } }, { protocol: 'multipaxos' }, { protocol: 'zab' }]) {
-  test(`only a write divides the idle time of ${JSON.stringify(sandbox)}`, async () => {
+  test.slow(`only a write divides the idle time of ${JSON.stringify(sandbox)}`, async () => {
     const { journal, from, stretches } = await record([{ advance: 1000 }, WRITE, { advance: 1000 }], sandbox);
     const moments = journal.story.moments.filter(({ seq }) => seq > from);
     assert.equal(stretches.length, 2);

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { createJournal } from '../../../static/js/store/journal.js';
 import { createPlayer, FADE_TIME, PAUSE_GRACE_TIME } from '../../../static/js/store/player.js';
 import { flightsAt } from '../../../static/js/store/queries.js';
 import { createLessonPlayer, readingTime } from '../../../static/js/store/lesson_player.js';
 import { event, journalOf, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** @typedef {import('../../../static/js/store/player.js').Player} Player */
 

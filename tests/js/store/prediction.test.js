@@ -1,7 +1,6 @@
 /** Tests for free prediction: turns, visible changes, candidate values, grading and the score. */
 
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { newRound, withTurn } from '../../../static/js/store/prediction_round.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import {
@@ -13,6 +12,7 @@ import {
   displayValue,
 } from '../../../static/js/store/prediction.js';
 import { journalOf, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 const election = journalOf(recorded('election'));
 const sandbox = journalOf(recorded('sandbox'));

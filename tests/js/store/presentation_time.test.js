@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { COMMAND_GAP, MIN_FLIGHT_TIME } from '../../../static/js/lib/presentation_gaps.js';
 import { createJournal } from '../../../static/js/store/journal.js';
 import { flightsAt, LINGER } from '../../../static/js/store/queries.js';
 import { event, journalOf, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 const MESSAGE = {
   id: 1,

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { createSituationFetcher } from '../../../static/js/controllers/situation_fetcher.js';
 import { isRoutine } from '../../../static/js/lib/routine.js';
@@ -8,11 +7,12 @@ import { createSituations, situationAt, situationIn } from '../../../static/js/s
 import { createStore } from '../../../static/js/store/store.js';
 import { flush } from '../fake_dom.js';
 import { openRoom, request } from '../room_page.js';
+import { test } from '../suite.js';
 
 const SECOND = { advance: 1000 };
 
 for (const protocol of ['raft', 'multi-paxos', 'zab']) {
-  test(`${protocol}: the situation follows the cursor`, async () => {
+  test.slow(`${protocol}: the situation follows the cursor`, async () => {
     const room = await openRoom({ sandbox: { nodes: 3, seed: 1, protocol } });
     await room.run(SECOND);
     const { situation, seq } = room.model();
@@ -93,15 +93,18 @@ test('a page that joins asks nothing, and a rewind through every event asks once
   assert.equal(responses.length, 1);
 });
 
-test('a rewind through an idle cluster asks nothing, however many replays its events would take', async (context) => {
-  const { store, visit, responses } = await joinAfterFailover(context, { advance: 10_000 }, { advance: 10_000 });
-  const { first, last, events } = store.journal();
-  const start = Math.max(first, events.findLast((event) => !isRoutine(event))?.seq ?? 0);
-  const present = await visit(last());
-  assert.ok(last() - start > 2000);
-  for (const seq of [last() - 1, last() - 2000, start]) assert.equal(await visit(seq), present);
-  assert.equal(responses.length, 0);
-});
+test.slow(
+  'a rewind through an idle cluster asks nothing, however many replays its events would take',
+  async (context) => {
+    const { store, visit, responses } = await joinAfterFailover(context, { advance: 10_000 }, { advance: 10_000 });
+    const { first, last, events } = store.journal();
+    const start = Math.max(first, events.findLast((event) => !isRoutine(event))?.seq ?? 0);
+    const present = await visit(last());
+    assert.ok(last() - start > 2000);
+    for (const seq of [last() - 1, last() - 2000, start]) assert.equal(await visit(seq), present);
+    assert.equal(responses.length, 0);
+  },
+);
 
 test('a situation extends over routine events in both directions, up to a change', () => {
   const situations = createSituations();

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { latestMoment, lostMoments, momentsAt } from '../../../static/js/lib/moments.js';
 import { createJournal } from '../../../static/js/store/journal.js';
 import { KEYFRAME_INTERVAL } from '../../../static/js/store/keyframes.js';
@@ -8,6 +7,7 @@ import { createModel, createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { event, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** @import { Journal } from '../../../static/js/store/journal.js' */
 

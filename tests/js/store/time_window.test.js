@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import {
   MIN_WINDOW,
@@ -10,6 +9,7 @@ import {
   clampWindow,
   zoomWindow,
 } from '../../../static/js/store/time_window.js';
+import { test } from '../suite.js';
 
 /** @param {Partial<import('../../../static/js/store/time_window.js').WindowInputs>} [fields] */
 const playbackState = (fields = {}) => ({

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { violationAt } from '../../../static/js/store/violations.js';
+import { test } from '../suite.js';
 
 /** @type {any} */
 const journal = { events: [5, 25].map((seq) => ({ seq, kind: 'invariant_violated' })) };

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { t } from '../../../static/js/lib/i18n.js';
 import { momentText } from '../../../static/js/lib/moments.js';
@@ -9,6 +8,7 @@ import { createPhrases } from '../../../static/js/ui/phrases.js';
 import { createStatus } from '../../../static/js/views/status.js';
 import { PHRASES } from '../english.js';
 import { openRoom, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 const explain = createPhrases(PHRASES.en);
 
@@ -69,7 +69,7 @@ async function listen(readSuggestion, readSituation) {
   return { room, update, take, hear, election, leader: nodes.find((id) => view.nodes[id].state === 'leader') };
 }
 
-test('announces each moment once, in order, and no single event', async () => {
+test.slow('announces each moment once, in order, and no single event', async () => {
   const { room, election, hear } = await listen();
   assert.ok(election.length > 0);
   const heard = [...election, ...(await hear({ write: { key: 'x', value: 1 } }))];
@@ -189,7 +189,7 @@ test('announces a suggestion once, after the events that led to it', async () =>
   assert.deepEqual(take(), []);
 });
 
-test('announces a changed situation once, and only if the story has no sentence of its own', async () => {
+test.slow('announces a changed situation once, and only if the story has no sentence of its own', async () => {
   let situation = '';
   const { room, update, take } = await listen(undefined, () => situation);
   const { seq } = room.model();

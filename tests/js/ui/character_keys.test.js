@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { areCharacterKeysOn, guardCharacterKeys, setCharacterKeys } from '../../../static/js/ui/character_keys.js';
 import { createHelp } from '../../../static/js/ui/help.js';
 import { useHappyDom } from '../happy_dom.js';
+import { test } from '../suite.js';
 
 /** Opens a page, and returns a function that says whether a key press reaches the page's handlers. */
 function openPage(storage) {

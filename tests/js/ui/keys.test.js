@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { presentsOnF5 } from '../../../static/js/lib/presenting.js';
 import { writeStoredValue } from '../../../static/js/lib/storage.js';
 import { rememberPresented, rememberTaught } from '../../../static/js/lib/taught_rooms.js';
 import { emptyClassroom } from '../../../static/js/store/classroom.js';
 import { BINDINGS, actionFor, listenToKeys } from '../../../static/js/ui/keys.js';
+import { test } from '../suite.js';
 
 /**
  * @param {import('../../../static/js/ui/keys.js').Binding} binding

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { messageDetail, messageLabel } from '../../../static/js/lib/messages.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { actionFor, BINDINGS } from '../../../static/js/ui/keys.js';
@@ -10,6 +9,7 @@ import { createFrameLoop } from '../../../static/js/lib/frame_loop.js';
 import { withThousands, milliseconds, nextRate, RATES, snapRate, speedText } from '../../../static/js/lib/format.js';
 import { event, recorded } from '../recorded.js';
 import { PHRASES } from '../english.js';
+import { test } from '../suite.js';
 
 /** @param {string} key @param {Partial<KeyboardEvent>} [held] */
 const press = (key, held = {}) =>

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { createWakeLock } from '../../../static/js/ui/wake_lock.js';
 import { flush } from '../fake_dom.js';
+import { test } from '../suite.js';
 
 /** Returns functions that present and that hide the page. Both wait for the browser's answer. */
 function openPage(wakeLock) {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { advanceOnTrack, placeMessages } from '../../../static/js/geometry/message_placement.js';
 import { hasOnlyTimePassed, skipBetweenEvents } from '../../../static/js/views/parts/between_events.js';
+import { test } from '../suite.js';
 
 const view = {};
 

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { t } from '../../../static/js/lib/i18n.js';
 import { latestMoment, momentText } from '../../../static/js/lib/moments.js';
@@ -9,6 +8,7 @@ import { createCaption } from '../../../static/js/views/strip/caption.js';
 import { stepText } from '../../../static/js/views/strip/last_step.js';
 import { PHRASES } from '../english.js';
 import { openRoom } from '../room_page.js';
+import { test } from '../suite.js';
 
 const SECOND = { advance: 1000 };
 const LIVE = { playing: true, live: true };
@@ -37,7 +37,7 @@ async function openCaption(protocol = 'raft') {
 }
 
 for (const protocol of ['raft', 'multi-paxos', 'zab']) {
-  test(`${protocol}: Now stays while an isolated node keeps failing to be elected`, async () => {
+  test.slow(`${protocol}: Now stays while an isolated node keeps failing to be elected`, async () => {
     const { room, root, show, follower } = await openCaption(protocol);
     await room.run({ isolate: follower }, SECOND);
     const now = explain(room.model().situation).text;
@@ -50,7 +50,7 @@ for (const protocol of ['raft', 'multi-paxos', 'zab']) {
   });
 }
 
-test('on the projector, Now names an old leader beside the new one', async () => {
+test.slow('on the projector, Now names an old leader beside the new one', async () => {
   const { room, show } = await openCaption();
   const { leader, stale } = room.model().situation;
   const projected = () => show({ classroom: { ...room.model().classroom, projecting: true } }).now;
@@ -68,7 +68,7 @@ test('Last is the latest moment, unless the user has taken a step', async () => 
   for (const fields of [LIVE, {}]) assert.equal(show(fields).last, textOf(latestMoment(room.model()).say));
 });
 
-test('a step that has a moment includes it', async () => {
+test.slow('a step that has a moment includes it', async () => {
   const { room, show } = await openCaption();
   for (const { seq, say } of room.model().moments) {
     await room.seekSeq(seq);
@@ -88,7 +88,7 @@ test('a click on Last asks about its moment or step, and a click on Now about th
   assert.deepEqual(asked, [['event', latestMoment(room.model()).about], ['all'], ['event', step.seq]]);
 });
 
-test('a lost entry stays beside later moments and steps until the next action', async () => {
+test.slow('a lost entry stays beside later moments and steps until the next action', async () => {
   const { room, root, show, follower, asked } = await openCaption();
   const write = (key, to) => ({ write: { key, value: 1, client: key, ...(to && { to }) } });
   const { leader } = room.model().situation;

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { setLanguage, t } from '../../../static/js/lib/i18n.js';
 import { WORDS, useEnglish } from '../english.js';
 import { all, nodes, openRoom, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 const WRITE = { write: { key: 'x', value: 1 } };
 const SETTLE = { settle: true };
@@ -44,20 +44,23 @@ test('a primary shows waitingFor only while it waits, and its store is larger th
   assert.equal(all('.phase-badge').length, 1);
 });
 
-test('the Chinese cards of two-phase commit and primary-backup have no English but node names', async (context) => {
-  context.after(useEnglish);
-  setLanguage('zh', WORDS.zh);
-  for (const protocol of ['2pc', 'primary-backup']) {
-    const room = await sandbox(protocol, protocol === '2pc' ? {} : { synchronous: true });
-    for (const commands of [[], [WRITE, { advance: 15 }], [SETTLE], [{ isolate: 'node3' }, WRITE, SETTLE]]) {
-      await room.run(...commands);
-      const shown = texts('#stage .node text').join(' ');
-      assert.doesNotMatch(shown.replaceAll('node', ''), /[a-z]{2}/i);
+test.slow(
+  'the Chinese cards of two-phase commit and primary-backup have no English but node names',
+  async (context) => {
+    context.after(useEnglish);
+    setLanguage('zh', WORDS.zh);
+    for (const protocol of ['2pc', 'primary-backup']) {
+      const room = await sandbox(protocol, protocol === '2pc' ? {} : { synchronous: true });
+      for (const commands of [[], [WRITE, { advance: 15 }], [SETTLE], [{ isolate: 'node3' }, WRITE, SETTLE]]) {
+        await room.run(...commands);
+        const shown = texts('#stage .node text').join(' ');
+        assert.doesNotMatch(shown.replaceAll('node', ''), /[a-z]{2}/i);
+      }
     }
-  }
-});
+  },
+);
 
-test('only a node with a bug of its own is marked, also for a screen reader', async () => {
+test.slow('only a node with a bug of its own is marked, also for a screen reader', async () => {
   const room = await sandbox('raft');
   const marked = () => all('[data-badge=buggy]').map((each) => each.closest('.node').getAttribute('data-node'));
   await room.run({ option: { node: 'node2', bugs: ['vote-twice'] } });

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { overlap } from '../../../static/js/geometry/labels.js';
 import { setLanguage } from '../../../static/js/lib/i18n.js';
@@ -15,6 +14,7 @@ import { placeBadges } from '../../../static/js/views/stage/node_icons.js';
 import { WORDS, useEnglish } from '../english.js';
 import { names, split } from '../geometry/stages.js';
 import { seededRandom } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** @type {import('../../../static/js/views/stage/card/regions.js').CardSize[]} */
 const SIZES = [
@@ -204,7 +204,7 @@ function* cardSizes(size) {
   }
 }
 
-test('in a laptop window, a Raft card in any role shows its five fields at 12 px or more', () => {
+test.slow('in a laptop window, a Raft card in any role shows its five fields at 12 px or more', () => {
   const log = Array.from({ length: 40 }, (_, i) => entry(i + 1, 12, i + 1));
   for (const size of LAPTOP_STAGES.flatMap((stage) => [...cardSizes(stage)])) {
     for (const state of ['follower', 'precandidate', 'candidate', 'leader']) {
@@ -246,7 +246,7 @@ test('a ring of five keeps its fields next to Inspect and under the banner of a 
   }
 });
 
-test('a candidate of any size keeps its log where it was, and shows its votes', () => {
+test.slow('a candidate of any size keeps its log where it was, and shows its votes', () => {
   const models = ['follower', 'candidate'].map((state) => modelOf({ node1: follower({ state, votesGranted: [1] }) }));
   for (const size of SIZES) {
     const [before, after] = models.map((model) => cardIn(model, 'node1', size));
@@ -692,37 +692,40 @@ test('a participant of any size shows its phase and its store, and a coordinator
   }
 });
 
-test('text is at least 11 px, stays on its card and never overlaps, in every shape, protocol and language', (context) => {
-  context.after(useEnglish);
-  const random = seededRandom(2);
-  for (const language of ['en', 'zh']) {
-    setLanguage(language, WORDS[language]);
-    const models = Array.from({ length: 110 }, (_, i) => (i < 60 ? randomModel : randomModelWithRoles)(random));
-    for (const model of [...models, ...loglessModels()]) {
-      const scene = createSceneCache()(model);
-      for (const size of SIZES) {
-        const card = drawCard(cardIn(model, model.nodes[0], size, scene));
-        const setting = `${model.protocol.name} ${Object.values(size)}`;
-        const marks = textMarks(card);
-        const badges = flatten(card).filter(({ key }) => key === 'badge-box');
-        const boxes = marks.map(boundsOf);
-        boxes.forEach((box, i) => {
-          const where = `"${textOf(marks[i])}" on ${setting}`;
-          assert.ok(marks[i].attributes['font-size'] >= 11, `${where} is too small`);
-          assert.ok(
-            box.x >= 0 && box.x + box.width <= size.width && box.y + box.height <= size.height,
-            `${where} sticks out`,
-          );
-          const isCovered =
-            marks[i].key !== 'badge-text' && badges.some(({ attributes }) => overlap(box, grow(attributes, -1)));
-          assert.ok(!isCovered, `${where} is under a badge`);
-          const other = boxes.findIndex((each, j) => j < i && overlap(box, each));
-          assert.ok(other < 0, `${where} overlaps "${other < 0 ? '' : textOf(marks[other])}"`);
-        });
+test.slow(
+  'text is at least 11 px, stays on its card and never overlaps, in every shape, protocol and language',
+  (context) => {
+    context.after(useEnglish);
+    const random = seededRandom(2);
+    for (const language of ['en', 'zh']) {
+      setLanguage(language, WORDS[language]);
+      const models = Array.from({ length: 110 }, (_, i) => (i < 60 ? randomModel : randomModelWithRoles)(random));
+      for (const model of [...models, ...loglessModels()]) {
+        const scene = createSceneCache()(model);
+        for (const size of SIZES) {
+          const card = drawCard(cardIn(model, model.nodes[0], size, scene));
+          const setting = `${model.protocol.name} ${Object.values(size)}`;
+          const marks = textMarks(card);
+          const badges = flatten(card).filter(({ key }) => key === 'badge-box');
+          const boxes = marks.map(boundsOf);
+          boxes.forEach((box, i) => {
+            const where = `"${textOf(marks[i])}" on ${setting}`;
+            assert.ok(marks[i].attributes['font-size'] >= 11, `${where} is too small`);
+            assert.ok(
+              box.x >= 0 && box.x + box.width <= size.width && box.y + box.height <= size.height,
+              `${where} sticks out`,
+            );
+            const isCovered =
+              marks[i].key !== 'badge-text' && badges.some(({ attributes }) => overlap(box, grow(attributes, -1)));
+            assert.ok(!isCovered, `${where} is under a badge`);
+            const other = boxes.findIndex((each, j) => j < i && overlap(box, each));
+            assert.ok(other < 0, `${where} overlaps "${other < 0 ? '' : textOf(marks[other])}"`);
+          });
+        }
       }
     }
-  }
-});
+  },
+);
 
 test('column headings never touch each other', () => {
   const log = [1, 2, 3].map((index) => entry(index, 1, index));

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import { causesOf } from '../../../static/js/views/parts/causes.js';
 import { questionText, sourceEvent } from '../../../static/js/views/parts/why_question.js';
 import { journalOf, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** @typedef {import('../../../static/js/types.js').Model} Model */
 /** @typedef {import('../../../static/js/types.js').Question} Question */

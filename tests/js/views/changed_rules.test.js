@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { ruleUsesBefore } from '../../../static/js/lib/changed_rules.js';
 import { addMark } from '../../../static/js/store/marks.js';
 import { adjacentEvent } from '../../../static/js/store/queries.js';
@@ -8,6 +7,7 @@ import { createHeadlines } from '../../../static/js/views/parts/narration.js';
 import { explainRejection } from '../../../static/js/views/parts/rejections.js';
 import { activeOptions } from '../../../static/js/views/parts/options.js';
 import { event } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** @param {string} rule @param {boolean} value */
 const use = (rule, value) => ({ kind: 'rule_used', cause: 1, data: { rule, value, raft: true } });

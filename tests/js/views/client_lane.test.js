@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { CLIENT_ICONS } from '../../../static/js/lib/client_icons.js';
 import { clientEventIcon, createClientLane } from '../../../static/js/views/parts/client_lane.js';
 import { lastMessageText } from '../../../static/js/views/stage/clients.js';
 import { event, journalOf, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 test('each kind of client event has a distinct icon', () => {
   const icon = (/** @type {string} */ kind, /** @type {object} */ data) => clientEventIcon(event(1, { kind, data }));

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { placeIntervals } from '../../../static/js/geometry/intervals.js';
 import { createHistory } from '../../../static/js/lib/client_history.js';
 import { layOutHistory } from '../../../static/js/views/client_timeline.js';
 import { event } from '../recorded.js';
+import { test } from '../suite.js';
 
 const WRITE = { op: 'set', key: 'x', value: 1 };
 const READ = { op: 'read', key: 'x' };

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { storeResult } from '../../../static/js/lib/challenge_progress.js';
 import { t } from '../../../static/js/lib/i18n.js';
@@ -9,6 +8,7 @@ import { createTakeaways } from '../../../static/js/views/parts/takeaways.js';
 import { flush } from '../fake_dom.js';
 import { useHappyDom } from '../happy_dom.js';
 import { all, openRoom, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 function useParser() {
   document.fonts = new EventTarget();
@@ -62,14 +62,14 @@ test('a lesson offers practice in its first kind of question that is not mastere
   assert.deepEqual(practice(), ['/practice/election']);
 });
 
-test('a Go deeper lesson leads to the next number, and the last lesson to the course', async () => {
+test.slow('a Go deeper lesson leads to the next number, and the last lesson to the course', async () => {
   await finish('partition-paper');
   assert.equal(offers()[0], '/lesson/two-sides');
   await finish('lying-node');
   assert.equal(offers()[0], '/');
 });
 
-test('only the first lesson links to the chapter on why consensus is needed', async () => {
+test.slow('only the first lesson links to the chapter on why consensus is needed', async () => {
   const link = '/#chapter-why-consensus';
   await finish('what-is-consensus');
   assert.equal(offers().at(-1), link);
@@ -77,7 +77,7 @@ test('only the first lesson links to the chapter on why consensus is needed', as
   assert.ok(!offers().includes(link));
 });
 
-test('lists three questions, missed ones first, and the rest on request', async () => {
+test.slow('lists three questions, missed ones first, and the rest on request', async () => {
   const answer = ({ ask, predict }, isRight) =>
     (ask ?? predict).choices.findIndex((choice) => (choice === (ask ?? predict).answer) === isRight);
   const { lesson, actions } = await finish('course-quiz', ({ steps }) => ({
@@ -138,7 +138,7 @@ test("a takeaway's headline is its first sentence, whatever the recap's markup",
   );
 });
 
-test("a class's summary does not count the course's lessons", async () => {
+test.slow("a class's summary does not count the course's lessons", async () => {
   const { model, show } = await finish('partition');
   assert.match(texts('.completion-head small')[0], /\d/);
   show({ classroom: { ...model.classroom, taught: true } });

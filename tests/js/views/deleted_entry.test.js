@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { explainViolation } from '../../../static/js/views/stage/card/violation.js';
 import { openRoom } from '../room_page.js';
+import { test } from '../suite.js';
 
-test('the entry that is marked as deleted is the one that the node lacks', async () => {
+test.slow('the entry that is marked as deleted is the one that the node lacks', async () => {
   const page = await openRoom({ lesson: 'reordered-appends' });
   const model = page.model();
   const events = Array.from({ length: page.store.journal().last() }, (_, at) => model.event(at + 1));

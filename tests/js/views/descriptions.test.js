@@ -1,7 +1,6 @@
 // What a screen reader can get from the stage, the timeline and a question.
 
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { createQuestion } from '../../../static/js/views/parts/question.js';
 import { createScrub } from '../../../static/js/views/scrub.js';
@@ -9,6 +8,7 @@ import { createStage } from '../../../static/js/views/stage/stage.js';
 import { createSummary } from '../../../static/js/views/stage/summary.js';
 import { useHappyDom } from '../happy_dom.js';
 import { all, nodes, openRoom, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 const SIDES = [['node1'], ['node2', 'node3']];
 
@@ -19,7 +19,7 @@ async function committed(config = {}) {
   return room;
 }
 
-test('the summary is current while the sandbox plays', async () => {
+test.slow('the summary is current while the sandbox plays', async () => {
   const room = await committed();
   const root = document.createElement('div');
   const stage = createStage(root, () => {});
@@ -44,7 +44,7 @@ test('heartbeats do not rebuild the summary', async () => {
   update(Object.defineProperty(room.model(), 'protocol', { get: () => assert.fail('the summary was rebuilt') }));
 });
 
-test("a card's name has its entries and its store", async () => {
+test.slow("a card's name has its entries and its store", async () => {
   const room = await committed();
   await room.run({ partition: SIDES }, { write: { key: 'y', value: 2, to: 'node1' } }, { advance: 20 });
   assert.deepEqual(nodes('node1')[0].split('; ').slice(1), [
@@ -54,7 +54,7 @@ test("a card's name has its entries and its store", async () => {
   ]);
 });
 
-test("a card's name leaves out the early entries of a long log", async () => {
+test.slow("a card's name leaves out the early entries of a long log", async () => {
   const room = await committed();
   for (let value = 2; value <= 12; value += 1) await room.run({ write: { key: 'x', value } });
   await room.run({ advance: 100 });

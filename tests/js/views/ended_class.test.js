@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { t } from '../../../static/js/lib/i18n.js';
 import { createStatus } from '../../../static/js/views/status.js';
 import { openRoom } from '../room_page.js';
+import { test } from '../suite.js';
 
 test('an ended class gives only that reason, whether or not the page has seen its events', async () => {
   const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import { legendTexts } from '../../../static/js/views/strip/legend.js';
 import { transfersOf } from '../../../static/js/views/stage/entry_transfers.js';
 import { formsOf } from '../../../static/js/views/stage/envelopes.js';
+import { test } from '../suite.js';
 
 /** @param {any} fields @returns {any} */
 function flightOf(fields) {

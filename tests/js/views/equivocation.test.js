@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { t } from '../../../static/js/lib/i18n.js';
 import { openRoom, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 const SETTLE = { settle: true };
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { describeError } from '../../../static/js/lib/error_text.js';
 import { validateField } from '../../../static/js/views/parts/forms.js';
+import { test } from '../suite.js';
 
 test("forms enforce the server's length limits for keys and values", () => {
   assert.equal(validateField('key', 'k'.repeat(200)), null);

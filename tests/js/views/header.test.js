@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { createHeader } from '../../../static/js/views/header.js';
 import { openRoom } from '../room_page.js';
+import { test } from '../suite.js';
 
 test("the header offers Present only to a sandbox's presenter", async () => {
   const open = async (what) => ({ ...(await openRoom(what)).model(), room: 'a', role: 'presenter' });

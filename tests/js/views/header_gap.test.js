@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { createStatus } from '../../../static/js/views/status.js';
 import { openRoom } from '../room_page.js';
+import { test } from '../suite.js';
 
 /** Replaces the header's controls with buttons that have these boxes. */
 function layOutHeader(...boxes) {

@@ -1,10 +1,10 @@
 /** Tests the first picture of a page that is hidden. */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { runInNewContext } from 'node:vm';
 import { createPicture, stillOf } from '../../../static/js/opening/picture.js';
 import { openRoom } from '../room_page.js';
+import { test } from '../suite.js';
 
 test('drawing a stage without a size ends', async () => {
   const room = await openRoom({ lesson: 'partition' });

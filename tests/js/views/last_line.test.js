@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { createLastLine, describeLosses } from '../../../static/js/views/strip/last_line.js';
 import { event } from '../recorded.js';
+import { test } from '../suite.js';
 
 const moment = (seq, more) => ({ seq, about: seq, say: [`moment ${seq}`], ...more });
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { t } from '../../../static/js/lib/i18n.js';
 import { hiddenFeatures } from '../../../static/js/store/lesson_screen.js';
 import { all, openRoom, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 /** Returns the length of each node's timer bar at a presentation time. */
 function barsAt(room, p) {
@@ -18,7 +18,7 @@ function barsDuring(room, number) {
   return Array.from({ length: 30 }, (_, i) => barsAt(room, from + ((to - from) * i) / 30));
 }
 
-test('in the election lesson, three timers race, and heartbeats refill those of the followers', async () => {
+test.slow('in the election lesson, three timers race, and heartbeats refill those of the followers', async () => {
   const room = await openRoom({ lesson: 'election' });
   const race = barsDuring(room, 2);
   const [full] = race[0];

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 
 import { overlap } from '../../../static/js/geometry/labels.js';
@@ -22,6 +21,7 @@ import { createWall } from '../../../static/js/views/stage/wall.js';
 import { reducedMotion, useHappyDom } from '../happy_dom.js';
 import { recorded } from '../recorded.js';
 import { openRoom, request } from '../room_page.js';
+import { test } from '../suite.js';
 
 const never = () => 0;
 
@@ -81,9 +81,9 @@ function heartbeatFrames(fields = {}) {
   }));
 }
 
-test('a live stage draws the same messages as one that redraws everything', () => assertSameMessages(playLive()));
+test.slow('a live stage draws the same messages as one that redraws everything', () => assertSameMessages(playLive()));
 
-test('heartbeats are redrawn in full if they do not simply move', () => {
+test.slow('heartbeats are redrawn in full if they do not simply move', () => {
   const [{ flights, session }] = heartbeatFrames();
   assertSameMessages(heartbeatFrames({ selection: { kind: 'message', id: String(flights[0].id) } }));
   assertSameMessages(
@@ -142,7 +142,7 @@ test('a timer that is reset, canceled or set shows at once', () => {
   assert.ok(half > 0 && barWith(timer(0)) > half);
 });
 
-test('a proposer shows a request as soon as its client sends it', () => {
+test.slow('a proposer shows a request as soon as its client sends it', () => {
   const [start] = playLive();
   const [id] = start.nodes;
   const nodes = { ...start.view.nodes, [id]: { ...start.view.nodes[id], state: 'candidate', term: 1 } };
@@ -155,7 +155,7 @@ test('a proposer shows a request as soon as its client sends it', () => {
   assert.match(layer.textContent, /x=77/);
 });
 
-test('the timers are not redrawn in the frame after the cards', () => {
+test.slow('the timers are not redrawn in the frame after the cards', () => {
   const { root, stage } = mountStage();
   const models = playLive();
   let checked = 0;
@@ -170,7 +170,7 @@ test('the timers are not redrawn in the frame after the cards', () => {
   assert.ok(checked > 0);
 });
 
-test('cards that keep their size are rearranged when a poll opens', () => {
+test.slow('cards that keep their size are rearranged when a poll opens', () => {
   const model = playLive().at(-1);
   const rows = computeLayout(model.nodes, { width: 400, height: 700, isProjected: true }, { arrangement: 'rows' });
   const poll = { ...rows, isPoll: true };
@@ -184,7 +184,7 @@ test('cards that keep their size are rearranged when a poll opens', () => {
   assert.deepEqual(cellAfter([rows, poll]), cellAfter([poll]));
 });
 
-test('a live stage draws the same cards and timers as a new one, whenever it is paused', () => {
+test.slow('a live stage draws the same cards and timers as a new one, whenever it is paused', () => {
   const live = mountStage();
   const read = (/** @type {Element} */ root) => [
     root.querySelector('.layer-nodes')?.textContent,
@@ -200,7 +200,7 @@ test('a live stage draws the same cards and timers as a new one, whenever it is 
   });
 });
 
-test('during playback, the time left is redrawn less often than the timer bars', () => {
+test.slow('during playback, the time left is redrawn less often than the timer bars', () => {
   const { root, stage } = mountStage();
   const [labels, bars] = [new Set(), new Set()];
   const [model] = playLive();
@@ -212,7 +212,7 @@ test('during playback, the time left is redrawn less often than the timer bars',
   assert.deepEqual([labels.size, bars.size], [3, 9]);
 });
 
-test("the page's stage keeps moving between two events", async () => {
+test.slow("the page's stage keeps moving between two events", async () => {
   const { createViews } = await import('../../../static/js/views/index.js');
   const root = Object.assign(document.createElement('div'), { id: 'stage' });
   document.body.append(root);
@@ -260,7 +260,7 @@ test("the wall's label leaves free the places where messages stop", () => {
   }
 });
 
-test('a heartbeat redraws no card, wherever the cursor is among the events that have arrived', async () => {
+test.slow('a heartbeat redraws no card, wherever the cursor is among the events that have arrived', async () => {
   const room = await openRoom({ sandbox: { nodes: 5, seed: 1 } });
   await room.run({ run_until: { leader: true } }, { write: { key: 'x', value: 1 } }, { advance: 200 });
   const journal = room.store.journal();

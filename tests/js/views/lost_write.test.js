@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { findLostWrite } from '../../../static/js/views/strip/lost_write.js';
+import { test } from '../suite.js';
 
 const STALE = { index: 1, term: 1, set: { y: 2 } };
 const NEWER = { index: 1, term: 2, set: { z: 3 } };

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { partitionSides } from '../../../static/js/geometry/sides.js';
 import { ARRIVAL_GAP, COMMAND_GAP } from '../../../static/js/lib/presentation_gaps.js';
@@ -11,6 +10,7 @@ import { isHeadline } from '../../../static/js/views/parts/narration.js';
 import { createLayoutCache, isNodeJoining } from '../../../static/js/views/stage/layout.js';
 import { sideCaptions } from '../../../static/js/views/stage/sides.js';
 import { event } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** @typedef {import('../../../static/js/types.js').Model} Model */
 

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { t } from '../../../static/js/lib/i18n.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { isStaleLeader, leaderOf } from '../../../static/js/views/parts/roles.js';
 import { menuFor } from '../../../static/js/views/stage/menu_items.js';
+import { test } from '../suite.js';
 
 /** @typedef {import('../../../static/js/types.js').Model} Model */
 

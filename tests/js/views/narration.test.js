@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { createHeadlines, isHeadline } from '../../../static/js/views/parts/narration.js';
 import { event, journalOf, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** @typedef {import('../../../static/js/types.js').WireEvent} WireEvent */
 /** @typedef {import('../../../static/js/types.js').Mark} Mark */
@@ -131,7 +131,7 @@ test('scans only new events as the cursor advances', () => {
   assert.ok(next.looks() < 12, String(next.looks()));
 });
 
-test('incremental headlines match those computed from scratch', () => {
+test.slow('incremental headlines match those computed from scratch', () => {
   for (const name of /** @type {const} */ (['sandbox', 'partition'])) {
     const journal = journalOf(recorded(name));
     const headlines = createHeadlines();

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { createChosenValue } from '../../../static/js/lib/chosen_value.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { moveTexts, nextMove } from '../../../static/js/views/strip/next_move.js';
 import { ENDING_GUARD_TIME } from '../../../static/js/views/strip/suggestion.js';
 import { all, openRoom, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 /** Returns the suggested move for the state that a room displays. */
 function suggested(room) {
@@ -33,7 +33,7 @@ async function watch(room) {
 }
 
 for (const [protocol, tour] of Object.entries(TOURS)) {
-  test(`the server accepts each suggested move in ${protocol}`, async ({ mock }) => {
+  test.slow(`the server accepts each suggested move in ${protocol}`, async ({ mock }) => {
     const room = await openRoom({ sandbox: { protocol, nodes: 5, seed: 1 } });
     mock.timers.enable({ apis: ['setTimeout'] });
     await room.run({ run_until: { leader: true } }, { advance: 100 });
@@ -53,39 +53,45 @@ for (const [protocol, tour] of Object.entries(TOURS)) {
   });
 }
 
-test('an ending that the user has moved on from returns after rewinding, until the next fault', async ({ mock }) => {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
-  mock.timers.enable({ apis: ['setTimeout'] });
-  await room.run({ run_until: { leader: true } }, { advance: 100 });
-  for (const _ of TOUR.slice(0, TOUR.indexOf('lost'))) {
+test.slow(
+  'an ending that the user has moved on from returns after rewinding, until the next fault',
+  async ({ mock }) => {
+    const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+    mock.timers.enable({ apis: ['setTimeout'] });
+    await room.run({ run_until: { leader: true } }, { advance: 100 });
+    for (const _ of TOUR.slice(0, TOUR.indexOf('lost'))) {
+      click();
+      await room.run({ advance: 1 });
+      await watch(room);
+    }
+    mock.timers.tick(ENDING_GUARD_TIME);
     click();
-    await room.run({ advance: 1 });
+    assert.equal(shownMove(), 'crash');
+    room.seek(0);
+    await room.run();
+    assert.equal(shownMove(), 'lost');
+    await room.run({ advance: 100 }, { crash: 'node1' });
     await watch(room);
-  }
-  mock.timers.tick(ENDING_GUARD_TIME);
-  click();
-  assert.equal(shownMove(), 'crash');
-  room.seek(0);
-  await room.run();
-  assert.equal(shownMove(), 'lost');
-  await room.run({ advance: 100 }, { crash: 'node1' });
-  await watch(room);
-  assert.equal(shownMove(), 'restart');
-});
+    assert.equal(shownMove(), 'restart');
+  },
+);
 
-test('a second click sends nothing until the first move shows, even if a leader is elected meanwhile', async () => {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
-  await room.run({ run_until: { leader: true } });
-  const { p } = room.model();
-  room.seek(0);
-  click();
-  room.seek(p);
-  click();
-  await room.run();
-  assert.equal(room.model().events.filter(({ data }) => data.command?.write).length, 1);
-});
+test.slow(
+  'a second click sends nothing until the first move shows, even if a leader is elected meanwhile',
+  async () => {
+    const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+    await room.run({ run_until: { leader: true } });
+    const { p } = room.model();
+    room.seek(0);
+    click();
+    room.seek(p);
+    click();
+    await room.run();
+    assert.equal(room.model().events.filter(({ data }) => data.command?.write).length, 1);
+  },
+);
 
-test('two-phase commit blocks every participant at the second click', async () => {
+test.slow('two-phase commit blocks every participant at the second click', async () => {
   for (const nodes of [3, 5]) {
     const room = await openRoom({ sandbox: { protocol: '2pc', nodes, seed: nodes } });
     for (const name of ['write', 'block']) {
@@ -116,17 +122,22 @@ test('an outcome that does not come is not watched forever', async () => {
 });
 
 for (const protocol of ['raft', 'multipaxos']) {
-  test(`a leader that is heard but cannot hear leaves no election to watch, and no side a quorum, in ${protocol}`, async () => {
-    const room = await openRoom({ sandbox: { protocol, nodes: 3, seed: 7 } });
-    await room.run({ advance: 1000 });
-    const { nodes, situation } = room.model();
-    const cuts = nodes.filter((id) => id !== situation.leader).map((from) => ({ cut: { from, to: situation.leader } }));
-    await room.run(...cuts);
-    assert.deepEqual([suggested(room).name, suggested(room).node], ['stranded', situation.leader]);
-    await room.run(...suggested(room).commands, { advance: 1000 });
-    assert.equal(shownMove(), 'heal');
-    assert.deepEqual(texts('.side-name tspan').sort(), [t('side.blocked'), t('side.no_quorum')].sort());
-  });
+  test.slow(
+    `a leader that is heard but cannot hear leaves no election to watch, and no side a quorum, in ${protocol}`,
+    async () => {
+      const room = await openRoom({ sandbox: { protocol, nodes: 3, seed: 7 } });
+      await room.run({ advance: 1000 });
+      const { nodes, situation } = room.model();
+      const cuts = nodes
+        .filter((id) => id !== situation.leader)
+        .map((from) => ({ cut: { from, to: situation.leader } }));
+      await room.run(...cuts);
+      assert.deepEqual([suggested(room).name, suggested(room).node], ['stranded', situation.leader]);
+      await room.run(...suggested(room).commands, { advance: 1000 });
+      assert.equal(shownMove(), 'heal');
+      assert.deepEqual(texts('.side-name tspan').sort(), [t('side.blocked'), t('side.no_quorum')].sort());
+    },
+  );
 }
 
 test('an election is promised only if the situation does', async () => {
@@ -140,7 +151,7 @@ test('an election is promised only if the situation does', async () => {
   assert.equal(moveWith({ ...model.situation, outlook: 'blocked' }), 'restart');
 });
 
-test('the suggestion follows the displayed state, not the latest one', async () => {
+test.slow('the suggestion follows the displayed state, not the latest one', async () => {
   const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
   await room.run(
     { run_until: { leader: true } },

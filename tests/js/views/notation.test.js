@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import '../english.js';
 import { MAX_ABBREVIATION, entryLabel, value as printed } from '../../../static/js/lib/format.js';
@@ -13,6 +12,7 @@ import {
   logText,
 } from '../../../static/js/views/notation.js';
 import { lastMessageText } from '../../../static/js/views/stage/clients.js';
+import { test } from '../suite.js';
 
 const RAFT = PROTOCOLS.raft;
 

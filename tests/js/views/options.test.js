@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { bugNoticeText, earlierBugs } from '../../../static/js/views/bug_notice.js';
 import { unusedName, partitionGroups } from '../../../static/js/views/parts/command_fields.js';
@@ -18,6 +17,7 @@ import {
   OPTIONS,
 } from '../../../static/js/views/parts/options.js';
 import { useHappyDom } from '../happy_dom.js';
+import { test } from '../suite.js';
 
 test('lists only the options that differ from the defaults', () => {
   const defaults = { pre_vote: false, read_mode: 'linearizable', membership: 'single', bugs: [] };

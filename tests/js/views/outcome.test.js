@@ -1,9 +1,9 @@
 /** Tests for explaining a prediction's outcome: the event that changed a field, or why it did not change. */
 
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { reasonOf, describeOutcome } from '../../../static/js/views/parts/outcome.js';
 import { event } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** @typedef {import('../../../static/js/types.js').Model} Model */
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import test, { beforeEach } from 'node:test';
+import { beforeEach } from 'node:test';
 
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { createClientTimeline } from '../../../static/js/views/client_timeline.js';
@@ -8,6 +8,7 @@ import { createViews } from '../../../static/js/views/index.js';
 import { waitingSection } from '../../../static/js/views/parts/waiting.js';
 import { findButton, useFakeDom, visible, visibleTexts } from '../fake_dom.js';
 import { event } from '../recorded.js';
+import { test } from '../suite.js';
 
 let root;
 

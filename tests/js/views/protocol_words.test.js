@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { t } from '../../../static/js/lib/i18n.js';
 import { createHelp } from '../../../static/js/ui/help.js';
@@ -8,6 +7,7 @@ import { moreGroups } from '../../../static/js/views/parts/tool_menus.js';
 import { createSafety } from '../../../static/js/views/safety.js';
 import { createWhy } from '../../../static/js/views/why.js';
 import { all, control, openRoom, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 const sandbox = (protocol) => openRoom({ sandbox: { protocol, options: {}, nodes: 3, seed: 1 } });
 
@@ -19,7 +19,7 @@ function panel(room, create) {
 }
 
 for (const protocol of ['raft', 'primary-backup', '2pc']) {
-  test(`the controls of ${protocol} mention elections, logs and reads only if it has them`, async () => {
+  test.slow(`the controls of ${protocol} mention elections, logs and reads only if it has them`, async () => {
     const room = await sandbox(protocol);
     const [isRaft, hasReads] = [protocol === 'raft', protocol !== '2pc'];
     await room.tool('Actions…');

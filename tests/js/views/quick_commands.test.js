@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import { crashTarget, duelCommand, splitCommand } from '../../../static/js/views/parts/quick_commands.js';
+import { test } from '../suite.js';
 
 test('a duel uses the first two running nodes and is available until a value is chosen', () => {
   /** @type {Array<[what: string, nodes: Record<string, object>, duel: string[]|null]>} */

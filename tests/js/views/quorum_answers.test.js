@@ -1,11 +1,11 @@
 // The cases in which "Why?" must not name a quorum, a partition or an election. Real runs are in tests/explanations.
 
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import { explainCommit } from '../../../static/js/views/parts/commit_answer.js';
 import { explainStepDown } from '../../../static/js/views/parts/step_down_answer.js';
+import { test } from '../suite.js';
 
 /** Returns the name of the summary of the last event, in a run of three nodes whose state never changes. */
 function summaryOf(

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { explainNoMoment } from '../../../static/js/controllers/next_moment.js';
 import { partitionSides } from '../../../static/js/geometry/sides.js';
@@ -24,6 +23,7 @@ import { menuFor, quickItemsFor } from '../../../static/js/views/stage/menu_item
 import { describeNode } from '../../../static/js/views/stage/node_description.js';
 import { sideCaptions, wallVerdict } from '../../../static/js/views/stage/sides.js';
 import { event } from '../recorded.js';
+import { test } from '../suite.js';
 
 const { raft, paxos, multipaxos, zab } = PROTOCOLS;
 const IDS = ['a', 'b', 'c', 'd', 'e'];

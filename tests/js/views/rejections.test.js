@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { whyTopic, topicOfSelection } from '../../../static/js/lib/why_topic.js';
 import { questionOf } from '../../../static/js/store/question.js';
 import { causesOf } from '../../../static/js/views/parts/causes.js';
 import { questionText, sourceEvent } from '../../../static/js/views/parts/why_question.js';
 import { explainRejection } from '../../../static/js/views/parts/rejections.js';
 import { journalOf, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 /** @typedef {import('../../../static/js/types.js').Model} Model */
 /** @typedef {import('../../../static/js/types.js').WireEvent} WireEvent */

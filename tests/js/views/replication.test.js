@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import {
   replicaCounts,
   createAnsweredLookup,
@@ -7,6 +6,7 @@ import {
   stageOf,
 } from '../../../static/js/views/parts/replication.js';
 import { journalOf, recorded } from '../recorded.js';
+import { test } from '../suite.js';
 
 const answer = recorded('partition');
 const journal = journalOf(answer);

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { leaderOf } from '../../../static/js/views/parts/roles.js';
 import { clusterMenu } from '../../../static/js/views/parts/header_menus.js';
 import { all, button, control, fill, nodes, openRoom, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 const sandbox = (config = {}) => openRoom({ sandbox: { nodes: 3, seed: 1, ...config } });
 
@@ -57,7 +57,7 @@ const CARD_FIELDS = {
 };
 
 for (const [protocol, expected] of Object.entries(CARD_FIELDS)) {
-  test(`a card shows the fields of ${protocol}`, async () => {
+  test.slow(`a card shows the fields of ${protocol}`, async () => {
     const room = await sandbox({ protocol });
     if (protocol !== 'paxos') await room.run({ timeout: 'node1' }, { advance: 600 });
     await room.run({ write: { key: 'x', value: 7, to: 'node1' } }, { advance: 200 });
@@ -107,7 +107,7 @@ test('the wall says that clients can cross it', async () => {
   assert.deepEqual(texts('.wall-label.on'), ['Partition · clients can cross']);
 });
 
-test('faults are injected and healed from the toolbar', async () => {
+test.slow('faults are injected and healed from the toolbar', async () => {
   const room = await elected({ nodes: 5 });
   const links = (has = () => true) => Object.values(room.model().view.links).filter(has).length;
   const [isCut, isLossy] = [({ cut }) => cut, ({ loss }) => loss === 0.3];
@@ -127,7 +127,7 @@ test('faults are injected and healed from the toolbar', async () => {
   assert.equal((await button('Heal')).getAttribute('aria-disabled'), 'true');
 });
 
-test('extra clicks on Crash leader crash nothing else', async (context) => {
+test.slow('extra clicks on Crash leader crash nothing else', async (context) => {
   context.mock.timers.enable({ apis: ['setTimeout'] }); // The reason is removed after a while.
   const room = await elected({ nodes: 5 });
   await room.run({ split: [2, 3] }, { advance: 1000 });
@@ -158,7 +158,7 @@ test('the inject form names an invalid field', async () => {
   assert.match(await room.submit(), /Choose two different nodes/);
 });
 
-test('timeouts are changed during a run, and a learner serves a read', async () => {
+test.slow('timeouts are changed during a run, and a learner serves a read', async () => {
   const room = await sandbox({ options: { learners: ['node3'], election_quorum: 2 } });
   assert.equal(texts('[role=note]').join().trim(), 'Quorums: 2 of 2 voters to elect, 2 to commit.');
   await room.act('Set election timeouts');
@@ -195,7 +195,7 @@ test('the header offers new clusters of three to nine nodes', async () => {
   );
 });
 
-test('changed options are shown in the cluster menu', async () => {
+test.slow('changed options are shown in the cluster menu', async () => {
   const room = await sandbox();
   await room.act('Change options');
   fill('Reads', 'lease-based');
@@ -230,7 +230,7 @@ test('the bug notice is shown while the bug is enabled', async () => {
   assert.deepEqual(notices(), []);
 });
 
-test('an added node catches up and is absent from earlier states', async () => {
+test.slow('an added node catches up and is absent from earlier states', async () => {
   const room = await committed();
   await room.act('Add a node');
   assert.equal(control('Node').value, 'node4');
@@ -248,7 +248,7 @@ test('an added node catches up and is absent from earlier states', async () => {
   assert.deepEqual([nodes('node4', 'follower').length, texts('[data-node-line]').length], [1, 4]);
 });
 
-test('a member is removed and added again from its menu', async () => {
+test.slow('a member is removed and added again from its menu', async () => {
   const room = await committed({ pre_vote: true });
   const id = room.model().nodes.find((each) => each !== leaderOf(room.model()));
   await room.doToNode(id, 'Remove from cluster');
@@ -275,7 +275,7 @@ test('a lesson that does not ask for the client history has none', async () => {
   assert.equal(document.getElementById('history').hidden, true);
 });
 
-test('the arrow of a reply ends with its step', async () => {
+test.slow('the arrow of a reply ends with its step', async () => {
   const room = await openRoom({ lesson: 'what-is-consensus' });
   const replies = room.model().lesson.steps.map(({ index }) => {
     room.showStep(index);

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { createStatus } from '../../../static/js/views/status.js';
 import { all, openRoom, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 test('a shutdown notice takes the place of the connection banner until it is dismissed', async () => {
   const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });

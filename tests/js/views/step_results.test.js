@@ -1,10 +1,10 @@
 // Step forward on a network that loses, duplicates and reorders messages.
 
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { t } from '../../../static/js/lib/i18n.js';
 import { findStep } from '../../../static/js/lib/steps.js';
 import { openSandbox } from '../stepping_page.js';
+import { test } from '../suite.js';
 
 const DECISIONS =
   `client_reply role_changed phase_changed configuration_changed learner_changed log_appended log_truncated
@@ -62,7 +62,7 @@ async function checkPresses(page, count) {
 }
 
 for (const protocol of ['raft', 'paxos', 'multipaxos', 'zab', 'primary-backup', '2pc']) {
-  test(`${protocol}: a press tells every decision, and never only that a message arrived`, async () => {
+  test.slow(`${protocol}: a press tells every decision, and never only that a message arrived`, async () => {
     const options = protocol === 'raft' ? { snapshot_threshold: 2 } : {};
     const page = await openSandbox({ nodes: 3, seed: 7, protocol, options });
     const requests = protocol === 'paxos' ? [write(1)] : [write(1), write(2)];
@@ -86,7 +86,7 @@ test('a long series of entries is told by its first entry and its last index', a
   assert.ok(texts.some((text) => [3, 4, 5].some((count) => text.includes(t('step.more', { count, index: 6 })))));
 });
 
-test('a check for a quorum tells that the leader stays', async () => {
+test.slow('a check for a quorum tells that the leader stays', async () => {
   const page = await openSandbox({ nodes: 3, seed: 7, protocol: 'zab' });
   await page.run({ advance: 1000 });
   const stays = t('step.stays', { node: page.model().view.nodes.node1.leader });

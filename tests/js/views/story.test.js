@@ -1,7 +1,6 @@
 // The story that the suggestions tell in the sandbox. tests/explanations/test_story.py runs it with more seeds.
 
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { createChosenValue } from '../../../static/js/lib/chosen_value.js';
 import { entryLabel } from '../../../static/js/lib/format.js';
@@ -12,6 +11,7 @@ import { createStore } from '../../../static/js/store/store.js';
 import { moveTexts, nextMove } from '../../../static/js/views/strip/next_move.js';
 import { leaderOf } from '../../../static/js/views/parts/roles.js';
 import { request } from '../room_page.js';
+import { test } from '../suite.js';
 
 const SEEDS = Number(process.env.STORY_SEEDS ?? 4);
 
@@ -103,7 +103,7 @@ async function tellStory(nodes, seed) {
 }
 
 for (const nodes of [3, 5]) {
-  test(`five clicks tell the whole story with ${nodes} nodes`, async () => {
+  test.slow(`five clicks tell the whole story with ${nodes} nodes`, async () => {
     await forEachSeed((seed) => tellStory(nodes, seed), SEEDS);
   });
 }
@@ -118,7 +118,7 @@ async function strandWrite(...setup) {
   return sandbox;
 }
 
-test('after an early heal, one more write resolves the old entry and ends the story', async () => {
+test.slow('after an early heal, one more write resolves the old entry and ends the story', async () => {
   const { model, run, next } = await strandWrite();
   await run({ heal: true });
   const move = await next();
@@ -142,7 +142,7 @@ test('one more write commits an old entry that the new leader holds, and nothing
   assert.equal(model().view.nodes[to].stateMachine.w, 0);
 });
 
-test('a write that its client retries is not reported as lost', async () => {
+test.slow('a write that its client retries is not reported as lost', async () => {
   const other = { write: { key: 'z', value: 3, client: 'ann' } };
   for (const [setup, retry] of [
     [[{ client: { client: 'client', patience: 5000 } }], []],
@@ -173,7 +173,7 @@ async function openDialogue(protocol, seed, nodes = 5) {
 }
 
 for (const protocol of ['raft', 'multipaxos', 'zab']) {
-  test(`the suggestions lead through a partition and a crash in ${protocol}`, () =>
+  test.slow(`the suggestions lead through a partition and a crash in ${protocol}`, () =>
     forEachSeed(async (seed) => {
       const nodes = seed % 2 === 0 ? 5 : 3;
       const { model, follow } = await openDialogue(protocol, seed, nodes);
@@ -193,9 +193,10 @@ for (const protocol of ['raft', 'multipaxos', 'zab']) {
       assert.notEqual(leaderOf(model()) ?? crash.node, crash.node);
       await follow('partition');
       assert.ok(!outcomesOf(model(), 'y').includes('ok'));
-    }));
+    }),
+  );
 
-  test(`dropping a crashed leader's messages loses its last write in ${protocol}`, () =>
+  test.slow(`dropping a crashed leader's messages loses its last write in ${protocol}`, () =>
     forEachSeed(async (seed) => {
       const { model, run, follow } = await openDialogue(protocol, seed);
       const crash = leaderOf(model());
@@ -206,7 +207,8 @@ for (const protocol of ['raft', 'multipaxos', 'zab']) {
       await run({ write: { key: 'z', value: 3 } });
       await follow('restart');
       assert.deepEqual((await follow('lost')).params, { entry: 'y=2', replacement: 'z=3' });
-    }));
+    }),
+  );
 }
 
 /** Asserts that `ids` follow the leader, and know that `count` entries are committed. */
@@ -248,12 +250,15 @@ async function clickAtOnce(protocol, nodes, seed) {
 
 for (const protocol of ['raft', 'multipaxos', 'zab']) {
   for (const nodes of [3, 5]) {
-    test(`clicks at the first instant tell the same story in ${protocol} with ${nodes} nodes`, () =>
-      forEachSeed((seed) => clickAtOnce(protocol, nodes, seed)));
+    test.slow(`clicks at the first instant tell the same story in ${protocol} with ${nodes} nodes`, () =>
+      forEachSeed((seed) => clickAtOnce(protocol, nodes, seed)),
+    );
   }
 }
 
-test('the first write is not sent to a leader that a rival is about to depose', () => clickAtOnce('multipaxos', 3, 5));
+test.slow('the first write is not sent to a leader that a rival is about to depose', () =>
+  clickAtOnce('multipaxos', 3, 5),
+);
 
 test('a leader that will commit an old entry with its no-op needs no write', async () => {
   const { model, run, next } = await openSandbox({ nodes: 3, seed: 1, options: { noop_on_election: true } });
@@ -263,7 +268,7 @@ test('a leader that will commit an old entry with its no-op needs no write', asy
   assert.equal((await next()).name, 'partition');
 });
 
-test('the suggestion does not wait for nodes that will never learn of a commit', async () => {
+test.slow('the suggestion does not wait for nodes that will never learn of a commit', async () => {
   const cases = [
     [{}, (leader, other) => ({ crash: other })],
     [{}, (leader, other) => ({ pause: other })],
@@ -298,7 +303,7 @@ test('an even split has no quorum', async () => {
   assert.equal(model().situation.outlook, 'blocked');
 });
 
-test('a duel is followed by its winner, which a later proposal does not change', () =>
+test.slow('a duel is followed by its winner, which a later proposal does not change', () =>
   forEachSeed(async (seed) => {
     const { model, run, next } = await openSandbox({ protocol: 'paxos', nodes: seed % 2 === 0 ? 5 : 3, seed });
     await run({ duel: ['node1', 'node2'] });
@@ -309,4 +314,5 @@ test('a duel is followed by its winner, which a later proposal does not change',
     assert.deepEqual([name, params], ['final', move.params]);
     await run({ advance: 1000 });
     assert.deepEqual(new Set(logsOf(model())), new Set([params.value]));
-  }));
+  }),
+);

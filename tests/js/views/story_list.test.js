@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { t } from '../../../static/js/lib/i18n.js';
 import { createEvents } from '../../../static/js/views/events.js';
 import { MAX_LINES } from '../../../static/js/views/parts/story_list.js';
 import { all, button, openRoom, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 /** Opens the story of `count` moments, one per event, whose texts are their numbers. The second is a verdict. */
 async function openStory(count) {

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import { nextWrite, splitSizes, writeCommand, writeCommands } from '../../../static/js/views/parts/quick_commands.js';
 import { bugGroups, moreGroups } from '../../../static/js/views/parts/tool_menus.js';
@@ -8,6 +7,7 @@ import { quickItemsFor } from '../../../static/js/views/stage/menu_items.js';
 import { openRoom } from '../room_page.js';
 import { createToolbar, healFault } from '../../../static/js/views/toolbar.js';
 import { violationText } from '../../../static/js/views/violation.js';
+import { test } from '../suite.js';
 
 /**
  * Returns a model of a three-node cluster.

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { t } from '../../../static/js/lib/i18n.js';
 import { commitLimitText } from '../../../static/js/views/parts/verdicts.js';
 import { withoutRepeats } from '../../../static/js/views/parts/waiting.js';
 import { createWhy } from '../../../static/js/views/why.js';
 import { all, openRoom, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 const SETTLE = { advance: 300 };
 const write = (key, value) => ({ write: { key, value, client: key } });
@@ -23,7 +23,7 @@ function askCommitIndex(room, found = []) {
 }
 
 for (const protocol of ['raft', 'multipaxos', 'zab']) {
-  test(`in ${protocol}, the answer about commitIndex starts with the next entry and names it`, async () => {
+  test.slow(`in ${protocol}, the answer about commitIndex starts with the next entry and names it`, async () => {
     const room = await openRoom({ sandbox: { protocol, options: {}, nodes: 3, seed: 1 } });
     await room.run({ advance: 1000 }, write('x', 1), SETTLE, write('y', 2), SETTLE);
     const { seq } = room
@@ -40,7 +40,7 @@ for (const protocol of ['raft', 'multipaxos', 'zab']) {
   });
 }
 
-test('without a next entry, the answer about commitIndex gives the state of the node', async () => {
+test.slow('without a next entry, the answer about commitIndex gives the state of the node', async () => {
   const room = await openRoom({ sandbox: { protocol: 'raft', options: {}, nodes: 3, seed: 1 } });
   assert.equal(all('.why-chain', askCommitIndex(room)).length, 0);
   const steps = { empty: { advance: 1000 }, end: write('x', 1), down: { crash: 'node1' } };

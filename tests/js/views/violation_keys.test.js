@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { VIOLATION_KEYS } from '../../../static/js/views/stage/card/violation.js';
 import { PHRASES } from '../english.js';
+import { test } from '../suite.js';
 
 test('the stage tells apart only violations that the catalog has', () => {
   assert.deepEqual(

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { createWhyActions } from '../../../static/js/controllers/why_actions.js';
 import { createModel, createUiState } from '../../../static/js/store/model.js';
@@ -10,6 +9,7 @@ import { createWhy } from '../../../static/js/views/why.js';
 import { PHRASES } from '../english.js';
 import { flush } from '../fake_dom.js';
 import { all, openRoom, request, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 const explain = ({ say }) => ({ text: JSON.stringify(say), sources: [] });
 
@@ -57,7 +57,7 @@ async function openWhy(context, ...commands) {
 
 const CRASHED = [{ advance: 1000 }, { crash: 'leader' }, { advance: 1000 }];
 
-test('the headline changes with the situation, and the old details go with it', async (context) => {
+test.slow('the headline changes with the situation, and the old details go with it', async (context) => {
   const { root, draw, stay, start, last } = await openWhy(context, ...CRASHED);
   const before = draw(start).situation;
   assert.ok(all('.why-not', root).length > 0);
@@ -69,7 +69,7 @@ test('the headline changes with the situation, and the old details go with it', 
   assert.ok(all('.why-not', root).length > 0);
 });
 
-test('heartbeats cause no requests, and leave the fix in place', async (context) => {
+test.slow('heartbeats cause no requests, and leave the fix in place', async (context) => {
   const { root, stay, start, last, responses, gestures } = await openWhy(context, ...CRASHED, { advance: 200 });
   const [fix] = all('.why-help', root);
   for (let seq = start; seq <= last; seq += 1) await stay(seq);
@@ -88,7 +88,7 @@ test('commands that only let time pass leave the details in place', async (conte
   assert.deepEqual(texts('.why-not', root), details);
 });
 
-test('details that a routine event can outdate are shown only at the resting cursor', async (context) => {
+test.slow('details that a routine event can outdate are shown only at the resting cursor', async (context) => {
   const { root, draw, stay, last, responses } = await openWhy(
     context,
     { advance: 1000 },
@@ -117,7 +117,7 @@ test('a question about an event that the branch lacks is not sent', async (conte
   assert.equal(responses.length, 1);
 });
 
-test('a burst of changes causes one request', async (context) => {
+test.slow('a burst of changes causes one request', async (context) => {
   const { draw, start, last, responses } = await openWhy(context, ...CRASHED);
   for (let seq = start; seq <= last; seq += 1) {
     draw(seq);
@@ -136,7 +136,7 @@ test('a student who follows a live class asks only if the teacher does not', asy
   assert.equal(responses.length, 2);
 });
 
-test('an answer about an event stays, and gives its time', async (context) => {
+test.slow('an answer about an event stays, and gives its time', async (context) => {
   const { root, stay, start, last, handlers } = await openWhy(context, ...CRASHED);
   handlers.why({ question: { kind: 'event', seq: start - 1 } });
   await stay(start);

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { newRound } from '../../../static/js/store/prediction_round.js';
 import { createCaption } from '../../../static/js/views/strip/caption.js';
 import { describeCluster } from '../../../static/js/views/stage/summary.js';
-import { openRoom } from '../room_page.js';
-import { openLesson } from './withheld_verdicts.js';
+import { openRoom, request } from '../room_page.js';
+import { test } from '../suite.js';
+import { VERDICT_NAMES, openLesson } from './withheld_verdicts.js';
 
-test('the chosen value is hidden from the step before its question until the answer', async () => {
+test.slow('the chosen value is hidden from the step before its question until the answer', async () => {
   const { uiState, verdictsAt } = await openLesson('one-value');
   assert.deepEqual(
     [3, 4, 5].map((step) => verdictsAt(step).includes('chosen')),
@@ -17,7 +17,7 @@ test('the chosen value is hidden from the step before its question until the ans
   assert.ok(verdictsAt(5).includes('chosen'));
 });
 
-test('Show everything overrides a step, but not an open question', async () => {
+test.slow('Show everything overrides a step, but not an open question', async () => {
   const { uiState, verdictsAt } = await openLesson('two-sides');
   assert.deepEqual(verdictsAt(1), []);
   uiState.everything = true;
@@ -25,7 +25,7 @@ test('Show everything overrides a step, but not an open question', async () => {
   assert.deepEqual(verdictsAt(2), []);
 });
 
-test('in a class, the verdicts wait for the reveal, whether or not the student has answered', async () => {
+test.slow('in a class, the verdicts wait for the reveal, whether or not the student has answered', async () => {
   const { uiState, verdictsAt } = await openLesson('two-sides');
   for (const answers of [{}, { 2: 1 }]) {
     uiState.answers = answers;
@@ -73,4 +73,20 @@ test("a sandbox withholds its situation during a teacher's poll and until a free
   assert.equal(isShown({ round: newRound() }), false);
   const turn = { mark: 'right', to: model().seq, changes: [] };
   assert.equal(isShown({ round: { ...newRound(), turn } }), true);
+});
+
+test.slow('no lesson shows a verdict beside an open question, and the verdicts return with the answer', async () => {
+  const returned = new Set();
+  for (const lesson of await request('lessons')) {
+    const { steps, uiState, model, verdictsAt } = await openLesson(lesson);
+    for (const { index, ask, predict, shows, hides } of steps) {
+      if (!(ask ?? predict) || shows?.includes('verdicts')) continue;
+      const where = `${lesson}, step ${index + 1}`;
+      assert.deepEqual(verdictsAt(index), [], where);
+      uiState.answers[index] = 0;
+      for (const name of verdictsAt(index)) returned.add(name);
+      assert.equal(model().screen.hidden.includes('verdicts'), Boolean(hides?.includes('verdicts')), where);
+    }
+  }
+  assert.deepEqual([...returned].sort(), [...VERDICT_NAMES].sort());
 });

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { consequences } from '../../../static/js/controllers/consequences.js';
 import { t } from '../../../static/js/lib/i18n.js';
@@ -13,6 +12,7 @@ import { createViolation } from '../../../static/js/views/violation.js';
 import { createWhy } from '../../../static/js/views/why.js';
 import { WORDS } from '../english.js';
 import { all, openRoom, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 const WRITE = { write: { key: 'x', value: 1 } };
 
@@ -52,15 +52,18 @@ test('the sides of a partition are labeled only if the protocol has quorums', as
   assert.deepEqual(labels, [true, false, false]);
 });
 
-test('a lost write is an expected result in primary-backup, but a bug in two-phase commit is a violation', async () => {
-  const backup = await sandbox('primary-backup');
-  await backup.run({ isolate: 'node1' }, WRITE, { advance: 400 });
-  assert.equal(bannerTitle(backup), t('violation.expected'));
+test.slow(
+  'a lost write is an expected result in primary-backup, but a bug in two-phase commit is a violation',
+  async () => {
+    const backup = await sandbox('primary-backup');
+    await backup.run({ isolate: 'node1' }, WRITE, { advance: 400 });
+    assert.equal(bannerTitle(backup), t('violation.expected'));
 
-  const commit = await sandbox('2pc', { bugs: ['abort-when-prepared'] });
-  await commit.run(WRITE, { deliver: { type: 'VoteRequest', reply: false } }, { timeout: 'node2' }, { advance: 100 });
-  assert.equal(bannerTitle(commit), t('violation.title'));
-});
+    const commit = await sandbox('2pc', { bugs: ['abort-when-prepared'] });
+    await commit.run(WRITE, { deliver: { type: 'VoteRequest', reply: false } }, { timeout: 'node2' }, { advance: 100 });
+    assert.equal(bannerTitle(commit), t('violation.title'));
+  },
+);
 
 test('"Why?" counts no votes and no quorum in primary-backup', async () => {
   const room = await sandbox('primary-backup', { synchronous: true });
@@ -89,7 +92,7 @@ for (const [protocol, role] of [
   ['primary-backup', 'primary'],
   ['2pc', 'participant'],
 ]) {
-  test(`the server accepts the consequences of crashing two of three nodes in ${protocol}`, async () => {
+  test.slow(`the server accepts the consequences of crashing two of three nodes in ${protocol}`, async () => {
     const room = await sandbox(protocol);
     await room.run({ crash: 'node1' }, { crash: 'node3' });
     for (const command of consequences(room.model)) await room.run(command);

@@ -125,18 +125,20 @@ def run_without_bug(lesson: Lesson) -> tuple[Simulation, int]:
     return sim, left_out
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_stories_and_harmful_bugs_match_one_to_one():
     assert sorted(name for name in BUGS if name not in {*PROGRESS_ONLY, *FIXED_BUGS}) == STORIES
     for name in STORIES:
         assert (story(name).id, story(name).cluster["options"]["bugs"]) == (name, [name])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", STORIES)
 def test_story_meets_its_expectations(name):
     assert [str(failure) for failure in run_story(name).failures] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", STORIES)
 def test_first_major_violation_is_documented_property(name):
     violated = [event.data["property"] for event in run_story(name).simulation.violations]
@@ -169,6 +171,7 @@ def test_cited_events_contradict_each_other(name):
             assert cause == other or (cause["kind"], cause["ok"]) == ("checked", False)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", STORIES)
 def test_story_ends_with_major_violation(name):
     """The last step expects the violation event."""
@@ -177,6 +180,7 @@ def test_story_ends_with_major_violation(name):
     assert any(each["property"] in MAJOR_PROPERTIES for each in violations)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", STORIES)
 def test_story_has_no_violations_without_bug(name):
     lesson = story(name)

@@ -134,6 +134,7 @@ def test_rejoin_of_partitioned_leader(made: Make, seed: int) -> None:
     assert not set(alone) & set(cluster.agreed.values())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("hints", [False, True])
 @pytest.mark.parametrize("seed", campaign(range(1, 4)))
 def test_leader_backs_up_quickly_over_incorrect_logs(made: Make, seed: int, hints: bool) -> None:

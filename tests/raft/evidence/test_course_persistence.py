@@ -77,6 +77,7 @@ def test_persist_3(made: Make, seed: int) -> None:
     cluster.agree(3)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("noop", [False, True])
 @pytest.mark.parametrize("seed", SEEDS)
 def test_figure_8(made: Make, seed: int, noop: bool) -> None:
@@ -117,6 +118,7 @@ def _a_leader(cluster: Cluster) -> str:
     return next(server for server in cluster.up_and_connected() if cluster.leads(server))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_figure_8_unreliable(made: Make, seed: int) -> None:
     """Like `test_figure_8`, but with disconnects instead of crashes, and late, reordered messages."""
@@ -161,6 +163,7 @@ class ChurnClient:
             self.waits_for = [(one, value) for one in started_at if one is not None]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("unreliable", [False, True], ids=["reliable", "unreliable"])
 @pytest.mark.parametrize("seed", SEEDS)
 def test_churn(made: Make, seed: int, unreliable: bool) -> None:

@@ -32,6 +32,7 @@ def test_snapshots_basic(made: Make, seed: int) -> None:
     assert all(cluster.sim.state(server)["snapshot"]["index"] >= 50 for server in cluster.servers)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("away", "unreliable"),
     [

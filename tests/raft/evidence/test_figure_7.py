@@ -32,6 +32,7 @@ def figure_7(hints: bool = False, leads: bool = True) -> Scene:
     return Scene(["leader", *FOLLOWERS], given=given, options={"conflict_hints": hints})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("hints", [False, True], ids=["one by one", "hints"])
 @pytest.mark.parametrize("follower", FOLLOWERS)
 def test_rejections_until_logs_match(follower: str, hints: bool) -> None:

@@ -99,6 +99,7 @@ class TestReplication:
             assert seen.setdefault((entry["index"], entry["term"]), entry) == entry
         assert len(seen) > 5
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("seed", SEEDS)
     def test_log_matching_same_index_and_term_imply_same_prefix(self, seed):
         """Compare every log that ever existed with every other, entry by entry."""
@@ -266,6 +267,7 @@ class TestCommittingEarlierTerms:
 class TestSafetyArgument:
     """§5.4.3, verified on the full history of node states, independently of the built-in checks."""
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("seed", SEEDS)
     def test_leader_completeness_and_state_machine_safety_hold(self, seed):
         lines = list(trace(busy_run(seed).events))
@@ -341,6 +343,7 @@ class TestCrashesOfFollowersAndCandidates:
 class TestTiming:
     """§5.6."""
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("latency", [[0, 0], [1, 2], [100, 400], [0, 1000]])
     def test_safety_does_not_depend_on_timing(self, latency):
         sim = Simulation(5, seed=9, timers="auto", timing={"latency": latency})

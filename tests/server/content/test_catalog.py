@@ -81,6 +81,7 @@ def test_room_and_translation_carry_the_lessons_position() -> None:
     assert LessonLibrary([lessons.find("election")]).texts("election", "zh")["course"] is None
 
 
+@pytest.mark.slow
 def test_row_has_metadata_and_search_text() -> None:
     rows = rows_of(LIBRARY.course("zh"))
     row, lesson = rows["election"], lessons.find("election")
@@ -94,6 +95,7 @@ def test_row_has_metadata_and_search_text() -> None:
         assert term["name"] in texts[f"/lesson/{term['lesson']}"]
 
 
+@pytest.mark.slow
 def test_search_has_no_notes_or_explanations_of_answers() -> None:
     lesson = lessons.loads(lessons.starter_lesson(), "mine.yaml")
     ask = Ask("asked?", ("secret", "no"), "secret", "secret", ("", "secret"))
@@ -120,7 +122,7 @@ def test_custom_lessons_and_challenges_get_their_own_chapter() -> None:
     assert "own" not in ids(build_catalog(LIBRARY.course("en")))
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_home_page_renders_the_course_on_the_server(server: Server) -> None:
     page = unescape(requests.get(f"{server.url}/?lang=en", timeout=DEADLINE).text)
     assert re.findall(r'href="/lesson/([\w-]+)"', page) == [ORDER[0], *ORDER]
@@ -135,7 +137,7 @@ def test_home_page_renders_the_course_on_the_server(server: Server) -> None:
         assert page.count(f' id="{name}"') == 1, name
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "path",
     [

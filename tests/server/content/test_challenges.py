@@ -33,6 +33,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[MeteredServer]:
     running.close()
 
 
+@pytest.mark.slow
 def test_teachers_challenge_is_listed_and_is_not_a_lesson(server: MeteredServer) -> None:
     browser = server.app.test_client()
     cards = browser.get("/api/challenges.json?lang=zh").json["challenges"]

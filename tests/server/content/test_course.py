@@ -98,7 +98,6 @@ def test_outcome_matches_a_fork_that_runs_the_prediction(served: LessonLibrary) 
     assert len(served.start("election").branch.simulation.events) == len(run.simulation.events)
 
 
-@pytest.mark.integration
 @pytest.mark.slow
 def test_every_library_prediction_has_an_outcome(served: LessonLibrary) -> None:
     for own in lessons.library():
@@ -114,7 +113,7 @@ def test_no_outcome_without_a_prediction(served: LessonLibrary, step: int) -> No
         served.outcome("election", step)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_outcomes_over_http(server: Server) -> None:
     run = lessons.run(lessons.find("election"))
     step = next(each for each in run.steps if each.predict)
@@ -131,7 +130,7 @@ def test_notes_request_requires_a_language() -> None:
         parse("notes", ({},))
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_only_the_presenter_can_read_notes(join: Callable[..., Client]) -> None:
     presenter, viewer = join(), join()
     opened = presenter.open(lesson="prevote")

@@ -9,7 +9,7 @@ import requests
 
 from tests.server.process import DEADLINE, Client, Server
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 
 def test_recording_is_cacheable(server: Server) -> None:

@@ -55,6 +55,7 @@ def metered(tmp_path: Any) -> Iterator[MeteredServer]:
     server.close()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", [lesson(), LEADERS], ids=["lesson", "challenge"])
 def test_class_shares_one_run_but_not_its_moves(
     metered: MeteredServer, runs: list[str], text: str

@@ -45,7 +45,7 @@ def post_draft(
     return requests.post(f"{server.url}/api/draft", body, headers=headers, timeout=DEADLINE)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_draft_runs_like_a_lesson(server: Server) -> None:
     answer = post_draft(server, LESSON)
     assert answer.status_code == 200
@@ -61,7 +61,7 @@ def test_draft_runs_like_a_lesson(server: Server) -> None:
     assert result["failures"] == []
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("lang", ["en", "zh"])
 def test_solution_of_a_draft_challenge_is_checked(server: Server, lang: str) -> None:
     url = f"{server.url}/api/challenge-template.yaml?lang={lang}"
@@ -74,7 +74,7 @@ def test_solution_of_a_draft_challenge_is_checked(server: Server, lang: str) -> 
     assert [each["line"] for each in result["warnings"]] == [20]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_failed_expectation_is_reported_with_its_line(server: Server) -> None:
     result = post_draft(server, LESSON.replace("leader: node1", "leader: node2")).json()
     (failure,) = result["failures"]
@@ -82,7 +82,7 @@ def test_failed_expectation_is_reported_with_its_line(server: Server) -> None:
     assert "leader: expected node2, got node1" in failure["message"]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "line", "expected"),
     [
@@ -111,7 +111,7 @@ def test_invalid_draft_is_reported_with_its_line(
     assert "Traceback" not in answer.text
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("first", "second"),
     [
@@ -129,7 +129,7 @@ def test_all_errors_of_a_draft_are_reported(server: Server, first: str, second: 
     assert (result["error"], result["more"]) == (result["errors"][0], False)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("body", "kind", "status", "expected"),
     [
@@ -168,7 +168,7 @@ def test_drafts_are_rate_limited_per_browser_and_per_address() -> None:
     assert tries("ann", "ann", None, None) == [True, False, True, False]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("known", [True, False], ids=["with cookies", "without"])
 def test_class_behind_one_address_is_not_rate_limited(known: bool) -> None:
     now = [0.0]
@@ -203,7 +203,7 @@ def test_slow_draft_times_out() -> None:
     assert not result["ok"] and "takes more than 3 seconds" in result["error"]["message"]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_draft_can_be_opened_as_a_room(server: Server, join: Join) -> None:
     author, student = join(), join()
     opened = author.open(draft=LESSON)
@@ -220,7 +220,7 @@ def test_draft_can_be_opened_as_a_room(server: Server, join: Join) -> None:
     assert "node7" in rejected["message"]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_run_can_be_recorded_as_a_lesson(join: Join) -> None:
     author = join()
     author.open(sandbox={"nodes": 3, "seed": 4})
@@ -235,7 +235,7 @@ def test_run_can_be_recorded_as_a_lesson(join: Join) -> None:
     assert "branch 'b9' does not exist" in author.error("record", {"branch": "b9"})["message"]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_lesson_source_and_schema_are_served(server: Server) -> None:
     text = requests.get(f"{server.url}/api/lessons/election.yaml", timeout=DEADLINE).text
     assert lessons.loads(text, "election.yaml").id == "election"

@@ -9,7 +9,7 @@ from raftviz.engine.core.commands import COMMANDS
 from raftviz.lessons import lesson_schema
 from tests.server.process import DEADLINE, Server
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize(("lang", "hint"), [("en", "Use a-z, 0-9"), ("zh", "请用 a-z、0-9")])

@@ -23,7 +23,7 @@ def get(server: Server, path: str) -> requests.Response:
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_page_links_to_every_planned_lesson_and_exercise(server: Server, language: str) -> None:
     assert 'href="/teach"' in get(server, "/").text
     page = unescape(get(server, f"/lectures?lang={language}").text)
@@ -41,7 +41,7 @@ def test_page_links_to_every_planned_lesson_and_exercise(server: Server, languag
         assert localized.summary in page
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["sheet", "lectures"])
 def test_narrow_screen_styles_do_not_apply_to_print(server: Server, name: str) -> None:
     """A printed A4 page is as narrow as a small window, where tables become lists without headers."""
@@ -80,7 +80,7 @@ def test_exercise_has_the_title_of_its_challenge(language: str) -> None:
         assert len({each.texts.get(language, each).title for each in pair}) == 1, name
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_introduction_names_the_button_that_starts_a_class(server: Server, language: str) -> None:
     page = get(server, f"/teach?lang={language}").text
@@ -88,7 +88,7 @@ def test_introduction_names_the_button_that_starts_a_class(server: Server, langu
     assert label in re.findall(r"</h1>\s*<p>(.*?)</p>", page)[0]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_url_selects_a_plan(server: Server) -> None:
     for plan in lecture_plans("en"):
         page = get(server, f"/teach?plan={plan['id']}").text
@@ -100,7 +100,7 @@ def test_url_selects_a_plan(server: Server) -> None:
         assert get(server, path).status_code == 400
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_plans_show_the_numbers_of_the_course(server: Server) -> None:
     planned = [
         number_of(stop["lesson"])
@@ -114,14 +114,14 @@ def test_plans_show_the_numbers_of_the_course(server: Server) -> None:
     assert re.findall(r'scope="row">(\d+) · ', get(server, "/lectures").text) == expected
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_solutions_are_linked_only_from_the_answer_key(server: Server) -> None:
     blank, answered = (get(server, f"/lectures{query}").text for query in ("", "?answers=1"))
     assert "solution=" not in blank
     assert re.findall(r"solution=([\w-]+)", answered) == list(EXERCISES)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_exercise_is_served_without_its_solution(server: Server) -> None:
     for folder, ok in (("exercises", False), ("solutions", True)):
         text = get(server, f"/api/{folder}/two-leaders.yaml?lang=zh").text
@@ -129,7 +129,7 @@ def test_exercise_is_served_without_its_solution(server: Server) -> None:
         assert lessons.run(lessons.loads(text, "two-leaders.yaml")).ok is ok
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("asked", ["exercise", "solution"])
 def test_unknown_exercise_is_404_with_a_suggestion(server: Server, asked: str) -> None:
     page = get(server, f"/edit?{asked}=two-leader")
@@ -140,7 +140,7 @@ def test_unknown_exercise_is_404_with_a_suggestion(server: Server, asked: str) -
     assert localized.json()["error"]["facts"]["known"][0] == "two-leaders"
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_teach_page_has_the_command_that_grades_each_plan(
     server: Server, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

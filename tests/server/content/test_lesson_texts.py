@@ -16,7 +16,7 @@ from tests.lessons.cached_runs import played
 from tests.lessons.samples import LESSON, TEXTS
 from tests.server.process import DEADLINE, Client, Server
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 LIBRARY = lessons.library()
 
@@ -33,7 +33,7 @@ def title(text: str) -> str:
 
 
 @pytest.mark.parametrize("lesson", LIBRARY, ids=lambda lesson: lesson.id)
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_translation_endpoint_matches_the_translated_run(
     server: Server, lesson: lessons.Lesson
 ) -> None:
@@ -134,7 +134,6 @@ def test_room_data_is_english_while_its_page_is_translated(
     assert title(page(server, f"{room}?lang=en")).startswith("Leader election")
 
 
-@pytest.mark.integration
 def test_custom_lesson_translation_is_served_and_validated(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

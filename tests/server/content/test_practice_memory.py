@@ -52,6 +52,7 @@ def garbage(root: Path) -> dict[str, int]:
     return json.loads(subprocess.check_output([sys.executable, "-m", __name__], cwd=root))
 
 
+@pytest.mark.slow
 def test_abandoned_simulation_counts_as_garbage(garbage: dict[str, int]) -> None:
     assert garbage["abandoned"] > 0
 

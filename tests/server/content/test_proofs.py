@@ -8,7 +8,7 @@ import requests
 from raftviz.practice.catalog import KINDS
 from tests.server.process import DEADLINE, Server
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 
 def test_proof_starts_from_the_picture_and_ends_with_the_answer(server: Server) -> None:

@@ -5,6 +5,8 @@ from __future__ import annotations
 import time
 from typing import Any
 
+import pytest
+
 from raftviz.server.app import create_http_app
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits
@@ -32,6 +34,7 @@ def test_a_site_records_the_side_by_side_runs() -> None:
     assert all(each["events"] and each["upto"] == len(run["events"]) for each in variants.values())
 
 
+@pytest.mark.slow
 def test_notes_are_recorded_only_if_the_site_includes_them() -> None:
     assert "room" not in fetch_run("partition", None)
     assert fetch_run("partition", Site())["room"]["notes"] == {}

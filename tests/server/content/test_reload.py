@@ -83,7 +83,6 @@ def test_refresh_handles_a_changed_lesson_id(file: Path) -> None:
     assert len(served.lessons()) == count
 
 
-@pytest.mark.integration
 @pytest.mark.slow
 def test_server_reloads_a_changed_lesson_and_notifies_clients(file: Path) -> None:
     server = Server(["-m", "raftviz", "serve", "--lesson", str(file)])

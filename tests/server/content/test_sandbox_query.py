@@ -34,6 +34,7 @@ def options_of(client: FlaskClient, query: str) -> Any:
     return start_sandbox(json.loads(unescape(config)), Limits()).session["options"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("query", "name", "value"),
     [

@@ -69,6 +69,7 @@ def test_saved_lesson_with_a_branch_reopens_as_that_lesson(
     assert branch.encoded == first.room.active.encoded
 
 
+@pytest.mark.slow
 def test_lesson_saved_by_an_earlier_version_reopens_as_that_lesson(
     served: LessonLibrary, root: Path
 ) -> None:
@@ -89,6 +90,7 @@ def test_lesson_saved_by_an_earlier_version_reopens_as_that_lesson(
         )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["figure-8", "check-quorum"])
 def test_lesson_is_recognized_under_legacy_rules(served: LessonLibrary, name: str) -> None:
     """One lesson toggles bugs in its steps; the other runs differently under the current rules."""
@@ -98,6 +100,7 @@ def test_lesson_is_recognized_under_legacy_rules(served: LessonLibrary, name: st
     assert replay_saved(then, served).session["lesson"]["id"] == name
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_saved_run_reopens_with_its_protocol(served: LessonLibrary, protocol: str) -> None:
     simulation = Simulation(protocol=protocol, timers="auto")
@@ -229,6 +232,7 @@ def test_saving_a_future_moment_is_rejected(served: LessonLibrary) -> None:
 # Over the socket
 
 
+@pytest.mark.slow
 def test_viewer_can_save_a_session_and_open_it_in_a_new_room(join: Join) -> None:
     presenter, viewer = join(), join()
     opened = presenter.open(sandbox={"nodes": 3, "seed": 5})
@@ -310,6 +314,7 @@ def get_page(server: Server, path: str) -> requests.Response:
     return requests.get(server.url + path, headers={"Accept": "text/html"}, timeout=DEADLINE)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "status"),
     [
@@ -335,6 +340,7 @@ def test_embed_page_can_be_framed(server: Server, path: str, status: int) -> Non
     assert "-raftviz-embed." in answer.text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "path",
     [
@@ -355,6 +361,7 @@ def test_other_pages_cannot_be_framed_by_other_sites(server: Server, path: str) 
     assert headers["Cross-Origin-Resource-Policy"] == "same-origin"
 
 
+@pytest.mark.slow
 def test_lesson_run_endpoint_is_complete_and_cacheable(server: Server, join: Join) -> None:
     address = "/api/lessons/partition/run.json"
     response = get_page(server, address)
@@ -374,6 +381,7 @@ def test_pages_pass_on_the_requested_event_and_branch(server: Server) -> None:
     assert 'data-branch="&lt;b&gt;"' in get_page(server, "/run?branch=<b>").text
 
 
+@pytest.mark.slow
 def test_opening_serializes_only_the_events_that_the_client_gets(
     served: LessonLibrary, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -404,6 +412,7 @@ def test_opening_serializes_only_the_events_that_the_client_gets(
         assert json.loads(branch.encoded[2_500]) == wire(run)[2_500]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_run_exported_as_a_lesson_meets_its_own_expectations(protocol: str) -> None:
     simulation = Simulation(3, protocol=protocol, timers="auto")
@@ -413,7 +422,7 @@ def test_run_exported_as_a_lesson_meets_its_own_expectations(protocol: str) -> N
     assert lessons.run(lessons.loads(recorded(simulation, "run"), "run.yaml")).ok
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_run_from_before_a_check_keeps_its_lesson(join) -> None:
     text = (
         "id: wipe\ntitle: Wipe\nsummary: A lost disk.\ncluster: {protocol: 2pc}\n"

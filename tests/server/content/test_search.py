@@ -28,6 +28,7 @@ def static(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return folder
 
 
+@pytest.mark.slow
 def test_first_search_loads_no_builtin_lesson(
     static: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -39,10 +40,12 @@ def test_first_search_loads_no_builtin_lesson(
     assert documents == search_documents(LIBRARY, "zh")
 
 
+@pytest.mark.slow
 def test_search_works_without_the_stored_file(static: Path, tmp_path: Path) -> None:
     assert search_documents(LIBRARY, "en", tmp_path) == search_documents(LIBRARY, "en", static)
 
 
+@pytest.mark.slow
 def test_teachers_lesson_is_searched_even_with_a_builtin_id(static: Path) -> None:
     starter = lessons.loads(lessons.starter_lesson(), "mine.yaml")
     mine = replace(starter, steps=(replace(starter.steps[0], say="aardvark"),))
@@ -52,6 +55,7 @@ def test_teachers_lesson_is_searched_even_with_a_builtin_id(static: Path) -> Non
     assert found == ["/lesson/election", f"/lesson/{mine.id}"]
 
 
+@pytest.mark.slow
 def test_title_brings_the_synonyms_of_terms_that_all_protocols_share(static: Path) -> None:
     terms = [term for term in glossary("en") if term["synonyms"]]
     shared = next(term for term in terms if not term["protocols"])

@@ -39,7 +39,7 @@ def classes(frame: ET.Element) -> list[str]:
     return [name for each in frame.iter() for name in each.get("class", "").split()]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @for_each("lesson", [lesson.id for lesson in lessons.library()])
 def test_every_lesson_has_a_nonempty_thumbnail(lesson: str) -> None:
     run = played(lesson)
@@ -61,7 +61,7 @@ def test_every_lesson_has_a_nonempty_thumbnail(lesson: str) -> None:
     assert len(moving) < 40_000
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_no_two_lessons_share_a_thumbnail() -> None:
     library = lessons.library()
     drawn = {
@@ -100,7 +100,7 @@ def get(server: Server, path: str, **headers: str) -> requests.Response:
     return requests.get(f"{server.url}/api/lessons/{path}", headers=headers, timeout=DEADLINE)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_thumbnails_over_http(server: Server) -> None:
     answer = get(server, "election/picture.svg?moves=1")
     assert answer.headers["Content-Type"].startswith("image/svg+xml")
@@ -116,7 +116,7 @@ def test_thumbnails_over_http(server: Server) -> None:
     assert "#121519" not in light.text + other.text
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "status", "expected"),
     [

@@ -15,6 +15,7 @@ from tests.lessons.cached_runs import played
 from tests.server.process import DEADLINE, Server
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_only_the_answer_key_shows_answers(server: Server, language: str) -> None:
     run = translate_run(played("partition"), language)
@@ -38,6 +39,7 @@ def test_only_the_answer_key_shows_answers(server: Server, language: str) -> Non
     assert answered.count('class="right"') == len(asking)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "zh"])
 @pytest.mark.parametrize("lesson", ["predict-it", "course-quiz"])
 def test_step_text_is_included_without_revealing_the_previous_answer(

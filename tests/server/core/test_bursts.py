@@ -62,6 +62,7 @@ def work_for_a_slice(metered: MeteredServer) -> None:
     yield_point()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "status"), [("/healthz", 200), ("/static/icon.svg", 200), ("/api/missing", 404)]
 )
@@ -78,6 +79,7 @@ def test_command_overtakes_a_crowd_of_requests(
     assert set(served) == {status}
 
 
+@pytest.mark.slow
 def test_command_overtakes_a_crowd_that_opens_rooms(
     metered: MeteredServer, teacher: MeteredClient
 ) -> None:
@@ -147,6 +149,7 @@ def test_lone_visitor_goes_ahead_of_long_jobs(metered: MeteredServer) -> None:
     assert len(slices) - before <= 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("url", "turns"),
     [
@@ -171,6 +174,7 @@ def test_visitor_of_an_idle_server_waits_for_nothing(metered: MeteredServer) -> 
     assert {call.args for call in sleep.call_args_list} <= {(0,)}
 
 
+@pytest.mark.slow
 def test_crowd_that_follows_one_link_shares_its_question(
     metered: MeteredServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:

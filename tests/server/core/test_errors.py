@@ -43,6 +43,7 @@ def serialized_once(cause: str) -> dict[str, Any]:
     return dict(serialized_error(cause))
 
 
+@pytest.mark.slow
 @for_each("cause", CAUSES)
 def test_english_text_matches_the_python_message(cause: str) -> None:
     serialized = serialized_once(cause)
@@ -72,6 +73,7 @@ def test_message_is_capitalized_and_ends_with_a_period() -> None:
         assert (message["en"][-1], message["zh"][-1]) == (".", "。")
 
 
+@pytest.mark.slow
 @for_each("cause", CAUSES)
 def test_chinese_text_contains_no_untranslated_words(cause: str) -> None:
     serialized = serialized_once(cause)

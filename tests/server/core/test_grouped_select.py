@@ -65,6 +65,7 @@ print(type(app.selects.select).__name__)
 """
 
 
+@pytest.mark.slow
 def test_event_loop_groups_its_sockets_on_windows() -> None:
     command = [sys.executable, "-c", IMPORT_APP_ON_WINDOWS]
     output = subprocess.check_output(command, cwd=ROOT, text=True, timeout=DEADLINE)

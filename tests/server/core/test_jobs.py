@@ -50,6 +50,7 @@ def test_long_request_reports_progress_and_can_be_canceled(metered: MeteredServe
     assert len(metered.rooms) == metered.app.scheduler.long_jobs == 0
 
 
+@pytest.mark.slow
 def test_cancel_ignores_other_jobs_and_messages_stay_in_order(metered: MeteredServer) -> None:
     client, other = MeteredClient(metered), MeteredClient(metered)
     client.request("open", SANDBOX)
@@ -61,6 +62,7 @@ def test_cancel_ignores_other_jobs_and_messages_stay_in_order(metered: MeteredSe
     assert client.response(first)["ok"]
 
 
+@pytest.mark.slow
 def test_socket_is_read_while_a_request_runs(
     metered: MeteredServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -86,6 +88,7 @@ def test_long_log_is_stored_and_loaded_in_parts(
     assert client.request("save", {})["session"]["branches"] == saved["branches"]
 
 
+@pytest.mark.slow
 def test_request_stops_when_its_client_leaves(metered: MeteredServer) -> None:
     client = MeteredClient(metered)
     client.send("open", long_session())
@@ -96,6 +99,7 @@ def test_request_stops_when_its_client_leaves(metered: MeteredServer) -> None:
     assert len(metered.rooms) == metered.app.scheduler.long_jobs == 0
 
 
+@pytest.mark.slow
 def test_canceled_command_is_rolled_back_and_nobody_sees_it(metered: MeteredServer) -> None:
     presenter, viewer = MeteredClient(metered), MeteredClient(metered, "b")
     room = presenter.request("open", SANDBOX)["room"]
@@ -111,6 +115,7 @@ def test_canceled_command_is_rolled_back_and_nobody_sees_it(metered: MeteredServ
     assert presenter.request("do", {"command": {"advance": 300}})["last"] == expected[-1].seq
 
 
+@pytest.mark.slow
 def test_room_loads_for_a_waiting_client_when_the_first_leaves(metered: MeteredServer) -> None:
     first, second = MeteredClient(metered), MeteredClient(metered, "b")
     room = first.request("open", SANDBOX)["room"]
@@ -125,6 +130,7 @@ def test_room_loads_for_a_waiting_client_when_the_first_leaves(metered: MeteredS
     assert len(metered.rooms.find(room).members) == 1
 
 
+@pytest.mark.slow
 def test_class_that_opens_a_lesson_at_once_shares_one_run(
     metered: MeteredServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -139,6 +145,7 @@ def test_class_that_opens_a_lesson_at_once_shares_one_run(
     assert run.call_count == 1
 
 
+@pytest.mark.slow
 def test_long_requests_are_limited_per_browser_and_address(metered: MeteredServer) -> None:
     def rejection(browser: str) -> tuple[str, str]:
         error = MeteredClient(metered, browser).request("open", long_session())["error"]
@@ -175,6 +182,7 @@ def deflated(text: str) -> str:
     return json.dumps({"protocol": 1, "deflated": packed})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "payload", "kind"),
     [

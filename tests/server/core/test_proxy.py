@@ -117,7 +117,7 @@ def test_invalid_proxy_settings_are_rejected() -> None:
         parse_networks("127.0.0.1,nginx", "RAFTVIZ_PROXIES")
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_every_url_on_a_page_includes_the_prefix(server: Server) -> None:
     lessons = ("/lesson/partition?lang=zh", "/lesson/possible-logs/sheet", "/embed?lesson=election")
     for path in ("/", *lessons, "/edit", "/nowhere"):

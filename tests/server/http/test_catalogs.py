@@ -61,6 +61,7 @@ def catalog_query(browser: FlaskClient, path: str) -> str:
     return query
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", ["/practice", "/sandbox", "/possible?history=A: W(x,1) 0 5"])
 def test_page_preloads_the_catalog_that_it_will_request(browser: FlaskClient, path: str) -> None:
     url = "/static/words/en.json"

@@ -23,7 +23,7 @@ CASES = {
 }
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize(("path", "cookie", "accepts", "expected"), CASES.values(), ids=CASES)
 def test_page_language_is_negotiated(
     server: Server, path: str, cookie: str | None, accepts: str | None, expected: str
@@ -38,7 +38,7 @@ def test_page_language_is_negotiated(
     assert f"words/{expected}.json" in page.text
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_language_from_the_url_is_remembered(server: Server) -> None:
     with requests.Session() as browser:
         browser.headers["Accept"] = "text/html"
@@ -48,7 +48,7 @@ def test_language_from_the_url_is_remembered(server: Server) -> None:
         assert '<html lang="zh"' in browser.get(server.url, timeout=DEADLINE).text
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("path", ["/", "/sandbox?nodes=3&seed=4", "/lesson/election?step=2", "/no"])
 def test_language_switch_links_to_the_same_page(server: Server, path: str) -> None:
     headers = {"Accept": "text/html", "Accept-Language": "en"}

@@ -80,6 +80,7 @@ def test_edited_lesson_is_not_served_with_its_old_opening(app: flask.Flask) -> N
         assert find_opening("partition", current, "fr") is None
 
 
+@pytest.mark.slow
 def test_teachers_own_lesson_waits_for_its_room(tmp_path: Path) -> None:
     file = tmp_path / "partition.yaml"
     file.write_text(LessonLibrary().find("partition").tree.text, encoding="utf-8")
@@ -139,6 +140,7 @@ def test_sandbox_preview_has_only_what_every_seed_shares(app: flask.Flask) -> No
         assert shown["changes"] == json.loads(start.branch.encoded[:1][0])["changes"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_only_a_site_previews_other_clusters(app: flask.Flask, protocol: str) -> None:
     url = f"/api/sandbox/run.json?protocol={protocol}&nodes=9"

@@ -24,7 +24,7 @@ def test_addresses_are_grouped_by_subnet(address: str, stands_for: str) -> None:
     assert subnet(address) == stands_for
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_visitor_cookie_is_set_once_and_never_by_embeds(server: Server) -> None:
     def given(browser: requests.Session, path: str) -> str | None:
         answer = browser.get(server.url + path, timeout=DEADLINE, headers={"Accept": "text/html"})

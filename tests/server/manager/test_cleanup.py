@@ -110,6 +110,7 @@ cleanup.MAX_HEAP_GROWTH = 1.001
 """
 
 
+@pytest.mark.slow
 def test_server_without_rooms_collects_the_garbage_of_pages() -> None:
     server = Server(script=REPORT_COLLECTIONS + RUN_APP, port=0, RAFTVIZ_DATA="none")
     try:

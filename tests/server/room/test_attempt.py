@@ -74,7 +74,7 @@ def test_setup_cannot_be_changed() -> None:
     harness.do({"timeout": "node2"}, "main", before + 1)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_overlong_attempt_must_be_reset(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("raftviz.server.room.attempt.MAX_EVENTS", 500)
     harness = open_room(BUSY)
@@ -92,6 +92,7 @@ def test_fork_within_a_step_meets_no_goal() -> None:
         assert not goals(harness.room)["solved"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("timers", ["manual", "auto"])
 @pytest.mark.parametrize("seed", range(4))
 def test_solution_replays_any_attempt_exactly(timers: str, seed: int) -> None:

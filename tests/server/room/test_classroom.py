@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.room.classroom import AWAY_SECONDS
 from raftviz.server.wire.requests import Do, Play, Teach
@@ -15,6 +17,7 @@ def room_with_student() -> RoomHarness:
     return harness
 
 
+@pytest.mark.slow
 def test_playback_pauses_while_the_teacher_is_away() -> None:
     harness = room_with_student()
     harness.request(Play(1.0))

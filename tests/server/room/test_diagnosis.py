@@ -34,6 +34,7 @@ def branch_with_pending_read() -> Branch:
     return branch
 
 
+@pytest.mark.slow
 def test_diagnosis_matches_the_simulation_and_is_cached() -> None:
     branch, slept = branch_with_pending_read(), []
     waits = DiagnosisCache(lambda: 0.0, slept.append)

@@ -78,7 +78,7 @@ def test_long_session_can_be_reopened(join: Callable[..., Client]) -> None:
     assert len(opened["branches"]) == LIMITS.branches
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
@@ -94,7 +94,7 @@ def test_session_that_cannot_be_decompressed_is_rejected(
     assert expected in join().error("open", {"protocol": 1, "deflated": text})["message"]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_room_can_run_past_its_in_memory_event_limit() -> None:
     """Old events are evicted, so memory use is bounded even though the history is not."""
     harness = sandbox()

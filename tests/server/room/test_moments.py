@@ -51,6 +51,7 @@ def join(simulation: Simulation, *, is_reopened: bool) -> Any:
     return branch.since(0, Limits(**SHORT))
 
 
+@pytest.mark.slow
 def test_frames_and_reloads_have_the_moments_of_a_playing_run() -> None:
     harness = sandbox(nodes=5)
     screen = screen_of(harness)
@@ -69,6 +70,7 @@ def test_frames_and_reloads_have_the_moments_of_a_playing_run() -> None:
     assert harness.room.welcome(ClientRole.VIEWER, None)["events"].decode() == expected
 
 
+@pytest.mark.slow
 def test_fork_inside_or_after_a_step_has_the_moments_of_its_own_run() -> None:
     for moment in lost_write().story()[::3]:
         for at in (moment.seq - 1, moment.seq):
@@ -87,6 +89,7 @@ def test_recording_for_a_website_has_the_lessons_moments() -> None:
     assert events == wire(room.active.simulation) and any("moment" in each for each in events)
 
 
+@pytest.mark.slow
 def test_idle_room_keeps_its_latest_moment_and_loss_after_a_restart(tmp_path: Path) -> None:
     stored = StoredRooms(tmp_path / "first", LessonLibrary(), **SHORT)
     room = stored.rooms.create(start_sandbox({"nodes": 5, "seed": 7}, Limits()), "a", 0.0)
@@ -105,6 +108,7 @@ def test_idle_room_keeps_its_latest_moment_and_loss_after_a_restart(tmp_path: Pa
     assert shown(room.welcome(ClientRole.VIEWER, None)) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_reopened", [False, True])
 def test_next_action_ends_a_loss_in_a_snapshot(is_reopened: bool) -> None:
     simulation = lost_write()
@@ -114,6 +118,7 @@ def test_next_action_ends_a_loss_in_a_snapshot(is_reopened: bool) -> None:
     assert (latest["seq"], losses) == (simulation.story()[-1].seq, [])
 
 
+@pytest.mark.slow
 def test_reopened_run_finds_a_moment_long_after_the_last_action() -> None:
     timing = {"election_timeout": [8_000, 9_000], "heartbeat": 20}
     simulation = Simulation(nodes=5, seed=7, timers="auto", timing=timing)
@@ -126,6 +131,7 @@ def test_reopened_run_finds_a_moment_long_after_the_last_action() -> None:
     assert shown(join(simulation, is_reopened=True)) == shown({"events": wire(simulation)})
 
 
+@pytest.mark.slow
 def test_branch_keeps_one_teller_and_frees_it(monkeypatch: pytest.MonkeyPatch) -> None:
     tellers: list[weakref.ref[Teller]] = []
     create = Simulation.teller
@@ -155,6 +161,7 @@ def test_fault_in_the_story_does_not_hold_back_events(
     assert [record.levelname for record in caplog.records] == ["ERROR"]
 
 
+@pytest.mark.slow
 def test_reopened_run_is_searched_only_so_far_back(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("raftviz.server.room.recap._MAX_SEARCHED_EVENTS", BLOCK)
     simulation = lost_write()

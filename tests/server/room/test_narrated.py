@@ -46,6 +46,7 @@ def test_hold_stops_time_at_the_moment_and_sends_no_frames():
     assert not hold(harness)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
 def test_pace_does_not_change_the_run(protocol):
     paced = held_on_leader(protocol=protocol)
@@ -119,6 +120,7 @@ def test_moment_inside_a_jump_in_time_is_not_held():
     assert not hold(harness)
 
 
+@pytest.mark.slow
 def test_first_leader_appears_within_six_seconds():
     waits = [held_on_leader(nodes=5, seed=seed).now - 100 for seed in range(11)]
     assert median(waits) <= 6

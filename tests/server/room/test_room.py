@@ -235,6 +235,7 @@ def test_busy_room_gets_25_ticks_per_second(rate: float) -> None:
     assert harness.room.active.simulation.now_us >= 97 * player.SLICE_US
 
 
+@pytest.mark.slow
 def test_top_speed_is_reached_within_the_event_limit(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(player, "EVENTS_PER_TICK", 150)  # Enough for a short tick only.
     harness = sandbox()
@@ -350,6 +351,7 @@ def test_command_is_rejected_at_the_server_event_quota() -> None:
     assert "the server has reached its event limit" in str(harness.do_rejected({"crash": "node1"}))
 
 
+@pytest.mark.slow
 def test_empty_room_stops_playing() -> None:
     harness = sandbox()
     harness.request(Play(1))
@@ -430,6 +432,7 @@ def test_long_history_is_sent_as_a_snapshot() -> None:
     )
 
 
+@pytest.mark.slow
 def test_welcome_ends_where_the_next_frame_begins() -> None:
     harness = sandbox()
     harness.request(Play(10))

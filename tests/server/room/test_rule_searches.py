@@ -176,6 +176,7 @@ def test_time_limit_does_not_discard_a_failure_that_is_being_shrunk() -> None:
     assert _search_with_time_for(1, UNSAFE)["state"] == "unsafe"
 
 
+@pytest.mark.slow
 def test_time_limit_does_not_discard_a_stall_or_its_notes() -> None:
     response = _search_with_time_for(135, {"wins": "votes >= nodes / 2 + 1"})
     assert (response["state"], response["runs"], len(response["notes"])) == ("stall", 136, 2)
@@ -238,7 +239,7 @@ def test_invalid_rules_are_rejected(rules: object) -> None:
     assert open_host()("find_failure", rules=rules)["error"]["code"] in ("command", "bad_request")
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_viewer_may_search_and_the_room_does_not_change(join: Callable[..., Client]) -> None:
     teacher, student = join(), join()
     student.open(room=teacher.open(sandbox={})["room"])

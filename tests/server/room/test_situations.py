@@ -60,6 +60,7 @@ def new_cache() -> DiagnosisCache:
     return DiagnosisCache(lambda: 0, lambda _: None)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_playing_room_describes_only_changes_and_sends_only_new_situations(
     protocol: str, monkeypatch: pytest.MonkeyPatch
@@ -83,6 +84,7 @@ def test_playing_room_describes_only_changes_and_sends_only_new_situations(
     assert situation == expected(harness, situation["seq"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rule", RULES)
 def test_idle_cluster_has_a_situation_under_a_changed_rule(rule: str) -> None:
     forms = {"condition": "({}) and nodes > 0", "number": "{} + 0", "node": "None"}
@@ -146,6 +148,7 @@ def test_client_that_catches_up_gets_the_situation_of_its_branch() -> None:
     assert current == expected(harness, harness.room.active.last) != latest
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_brief_answer_is_exact_throughout_its_range(
     protocol: str, monkeypatch: pytest.MonkeyPatch
@@ -175,6 +178,7 @@ def test_more_writes_need_no_more_summaries(protocol: str, monkeypatch) -> None:
     assert len(summaries) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [2, FIRST_MEMBERS_SEED + 1])
 def test_skipping_writes_loses_no_summary(seed: int) -> None:
     check_summaries("raft", seed)
@@ -194,6 +198,7 @@ def test_class_shares_one_replay_until_the_branch_outgrows_it(monkeypatch) -> No
             cache.explain(branch, missing, brief=True)
 
 
+@pytest.mark.slow
 def test_exported_page_records_the_situations_except_on_a_lessons_own_run() -> None:
     branch = after_failover().room.active
     recorded = precompute_waits(branch)["situations"]

@@ -130,7 +130,7 @@ def get(server: Server, path: str, language: str = "en") -> str:
     return unescape(answer.text)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @for_each("path", EXPECTED_MESSAGES)
 @for_each(("language", "space"), [("en", " "), ("zh", "")])
 def test_error_page_is_translated(server: Server, path: str, language: str, space: str) -> None:
@@ -141,7 +141,7 @@ def test_error_page_is_translated(server: Server, path: str, language: str, spac
     assert space.join(paragraphs) == EXPECTED_MESSAGES[path][language == "zh"]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "first", "count"),
     [

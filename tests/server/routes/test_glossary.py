@@ -68,6 +68,7 @@ def test_unknown_language_gets_the_english_page_but_no_json(browser: FlaskClient
     assert browser.get("/api/glossary/xx.json").status_code == 404
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_exported_page_embeds_the_glossary(language: str) -> None:
     page = lesson_page(lessons.find("election"), language)

@@ -106,7 +106,7 @@ def read_metrics(server: Server) -> dict[str, float]:
     return {name: float(value) for name, value in re.findall(r"^(raftviz\S+) (\S+)$", text, re.M)}
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_metrics_and_logs_contain_no_user_data(
     watched: Server, join: Callable[..., Client]
 ) -> None:

@@ -28,6 +28,7 @@ def get(server: Server, path: str, accept: str = "text/html", **headers: str) ->
     return requests.get(server.url + path, headers={"Accept": accept, **headers}, timeout=DEADLINE)
 
 
+@pytest.mark.slow
 def test_responses_have_security_headers(server: Server) -> None:
     for path in (
         "/",
@@ -101,6 +102,7 @@ def without_hashed_code(response: requests.Response) -> str:
     return text
 
 
+@pytest.mark.slow
 def test_pages_have_no_inline_code_or_external_resources(server: Server) -> None:
     for path in ("/", "/lesson/election", "/lesson/election?step=2", "/sandbox", "/nowhere"):
         text = without_hashed_code(get(server, path))
@@ -117,6 +119,7 @@ def test_room_page_includes_the_room_id(server: Server, join: Callable[..., Clie
     assert f'data-room="{room}"' in get(server, f"/room/{room}").text
 
 
+@pytest.mark.slow
 @for_each(
     ("path", "status", "word"),
     [
@@ -207,6 +210,7 @@ def test_static_files_are_cached_and_compressed(server: Server) -> None:
     assert "Cache-Control" not in get(server, "/static/nothing.js").headers
 
 
+@pytest.mark.slow
 def test_files_that_pages_load_are_hashed_compressed_and_immutable(server: Server) -> None:
     loaded = re.compile(r'(?<!<a )(?:src|href)="/static/dist/([^"]+)')  # A link loads nothing.
     pending = [

@@ -20,6 +20,7 @@ def browser() -> FlaskClient:
     return app.test_client()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("typed", "problem"),
     [

@@ -44,6 +44,7 @@ def browser() -> FlaskClient:
     return app.test_client()
 
 
+@pytest.mark.slow
 def test_every_page_is_reachable_under_a_prefix_and_every_link_works(browser: FlaskClient) -> None:
     index = f"{PREFIX}/docs/"
     documents: dict[str, Document] = {}
@@ -84,6 +85,7 @@ def test_other_files_are_not_found(browser: FlaskClient, path: str) -> None:
     assert browser.get(f"/docs/{path}").status_code == 404
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "target"), [("/", "/docs/"), ("/", "/docs/tutorial"), ("/format", "/docs/events")]
 )
@@ -97,6 +99,7 @@ def test_image_has_its_media_type(browser: FlaskClient, name: str, kind: str) ->
         assert response.mimetype == f"image/{kind}"
 
 
+@pytest.mark.slow
 def test_search_documents_lead_to_the_pages_and_their_headings(browser: FlaskClient) -> None:
     documents = {
         each["path"]: each for each in browser.get("/api/search/manual.json").json["documents"]

@@ -70,6 +70,7 @@ def test_public_package_stays_out_of_caches() -> None:
     assert response.cache_control.no_store
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_one_file")
 def test_only_teachers_get_the_package_if_there_is_a_key() -> None:
     teacher = visit(KEY)
@@ -93,7 +94,7 @@ def test_download_takes_turns_with_other_tasks(monkeypatch: pytest.MonkeyPatch) 
     assert pause.call_count > 10
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_simultaneous_requests_share_one_build_that_yields(monkeypatch: pytest.MonkeyPatch) -> None:
     build = Mock(wraps=wheel.build_wheel)
     monkeypatch.setattr(wheel, "build_wheel", build)
@@ -109,7 +110,7 @@ def test_simultaneous_requests_share_one_build_that_yields(monkeypatch: pytest.M
     assert server.meter.longest < 3 * CALLS_PER_SLICE < server.meter.work
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_package_has_no_notes_and_ignores_a_teachers_files(tmp_path: Path) -> None:
     package = visit().get(URL).data
     ZipFile(io.BytesIO(package)).extractall(tmp_path)

@@ -34,6 +34,7 @@ def test_question_page_does_not_depend_on_its_query(client: FlaskClient) -> None
     assert "Link" not in client.get("/practice/vote?v=1&seed=x").headers
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", VERSIONS)
 @pytest.mark.parametrize("kind", KINDS)
 def test_both_languages_have_the_same_question(

@@ -77,6 +77,7 @@ def test_offline_page_has_answers_and_outcomes_but_no_notes() -> None:
     assert json.loads(baked(page, "/api/lessons/first-vote/outcome/2.json"))["events"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("line", ["", "skip_idle: false\n", "skip_idle: true\n"])
 def test_published_lesson_tells_the_page_to_skip_idle_stretches_only_if_set(line: str) -> None:
     client = browser()
@@ -86,6 +87,7 @@ def test_published_lesson_tells_the_page_to_skip_idle_stretches_only_if_set(line
     assert lesson.get("skipsIdle", "absent") == (True if "true" in line else "absent")
 
 
+@pytest.mark.slow
 def test_lesson_text_adds_no_markup_to_the_offline_page() -> None:
     hostile = '"></title></script></body><link rel="stylesheet" href="/static/../app.py"><b x='
     write = "[{settle: true}, {write: {key: x, value: VALUE}}]"
@@ -97,6 +99,7 @@ def test_lesson_text_adds_no_markup_to_the_offline_page() -> None:
     assert recording(page)["open"]["session"]["title"] == hostile
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", ROUTES)
 def test_publishing_has_the_limits_of_a_draft(path: str) -> None:
     def kind(client: FlaskClient, text: str = SAMPLE, **options: str) -> str:
@@ -170,6 +173,7 @@ def test_published_challenge_opens_as_a_challenge(join: Join) -> None:
     assert session["challenge"]["id"] == "two-leaders"
 
 
+@pytest.mark.slow
 def test_challenge_has_only_the_optional_parts_that_its_author_includes(join: Join) -> None:
     walkthrough = (
         "recap: Isolate node1.\ntry: Isolate it.\nsteps: [{do: {isolate: node1}, panel: clients}]"
@@ -186,6 +190,7 @@ def test_challenge_has_only_the_optional_parts_that_its_author_includes(join: Jo
         assert (opened["best"], opened["panel"]) == (2, "clients")
 
 
+@pytest.mark.slow
 def test_copy_without_a_solution_is_playable_but_not_checked() -> None:
     source = post(browser(), "/api/publish", LEADERS)["source"]
     verdict = challenges.verify(lessons.loads(source, "c.yaml"), LEADERS_SOLUTION)
@@ -212,6 +217,7 @@ def test_publishing_reports_the_checks_that_a_challenge_fails() -> None:
     assert [each["kind"] for each in published["problems"]] == ["challenge.long"]
 
 
+@pytest.mark.slow
 def test_earlier_run_that_changes_an_option_keeps_the_text_of_its_draft(join: Join) -> None:
     root = Path(__file__).parents[3]
     draft = (root / "raftviz/lessons/library/check-quorum.yaml").read_text("utf-8")

@@ -91,6 +91,7 @@ def teacher(server, join):
     return join(Cookie=f"{COOKIE}={response.cookies[COOKIE]}")
 
 
+@pytest.mark.slow
 def test_no_route_serves_secrets_without_the_key(app):
     values = {"lesson_id": LESSON, "language": "zh", "step": PREDICT.index + 1}
     values |= {"kind_id": "vote", "version": 1, "seed": 1, "number": 0}
@@ -112,6 +113,7 @@ def test_no_route_serves_secrets_without_the_key(app):
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "path",
     [
@@ -143,7 +145,7 @@ def test_signing_in_continues_to_the_page_and_signing_out_ends_access(app):
     assert browser.get(path).status_code == 403
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("scheme", "secure"), [("https", True), ("HTTPS, http", True), ("http", False), ("", False)]
 )
@@ -178,7 +180,7 @@ def test_short_key_is_rejected_without_being_printed(key):
     assert key not in str(caught.value)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_creating_a_room_grants_no_access(join, teacher):
     assert leaks(teacher.open(lesson=LESSON))
     assert leaks(teacher.request_ok("notes", {"language": "en"}))
@@ -197,7 +199,7 @@ def test_creating_a_room_grants_no_access(join, teacher):
     assert not leaks(responses)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_student_gets_feedback_only_for_an_answer(join):
     student = join()
     student.open(lesson=LESSON)
@@ -214,7 +216,7 @@ def test_student_gets_feedback_only_for_an_answer(join):
     assert student.error("answer", {**GUESS, "step": 99})["where"] == "answer.step"
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_draft_shows_its_answers_only_to_its_author(join):
     author = join()
     room = author.open(draft=RUN.lesson.tree.text)
@@ -224,7 +226,7 @@ def test_draft_shows_its_answers_only_to_its_author(join):
     assert viewer.request_ok("answer", GUESS)["question"]["answer"] == PREDICT.predict.answer
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_open_question_cannot_be_looked_up_in_another_room(join, teacher):
     outsider = join()
     outsider.open(lesson=LESSON)
@@ -239,7 +241,7 @@ def test_open_question_cannot_be_looked_up_in_another_room(join, teacher):
     outsider.request_ok("answer", GUESS)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_embed_gets_feedback_unless_a_class_is_answering(server, teacher):
     def answer(step=PREDICT.index, choice=0, lang="en"):
         url = f"{server.url}/api/lessons/{LESSON}/answers/{step}/{choice}?lang={lang}"
@@ -257,7 +259,7 @@ def test_embed_gets_feedback_unless_a_class_is_answering(server, teacher):
     assert answer()["ok"]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_embed_of_an_earlier_edition_withholds_the_answer_too(server, teacher):
     step = next(each.index for each in played("election").steps if each.ask or each.predict)
     teacher.open(lesson="election")
@@ -267,7 +269,7 @@ def test_embed_of_an_earlier_edition_withholds_the_answer_too(server, teacher):
     teacher.request_ok("close", {"question": number})
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_class_gets_an_answer_only_after_its_question_closes(join, public_server):
     teacher, student = join(public_server), join(public_server)
     room = teacher.open(lesson=LESSON)["room"]
@@ -301,7 +303,7 @@ def test_answers_stay_withheld_while_the_teacher_is_away(join, teacher):
     assert student.error("answer", {**GUESS, "step": later.index})["code"] == "forbidden"
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_answer_stays_withheld_while_its_poll_is_open_or_set_aside(join, teacher):
     room = teacher.open(lesson=LESSON)["room"]
     teacher.request_ok("teach", {"on": True})

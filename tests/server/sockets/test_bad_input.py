@@ -13,7 +13,7 @@ import websocket
 
 from tests.server.process import DEADLINE, Client, RawSocket, Server
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 Join = Callable[..., Client]
 

@@ -22,6 +22,7 @@ def classroom(join: Join) -> tuple[Client, Client]:
     return teacher, student
 
 
+@pytest.mark.slow
 def test_solution_is_counted_once_and_replayed_for_the_teacher(
     classroom: tuple[Client, Client],
 ) -> None:
@@ -43,6 +44,7 @@ def test_solution_is_counted_once_and_replayed_for_the_teacher(
     assert student.request_ok("submit", request)["moves"] == moves
 
 
+@pytest.mark.slow
 def test_authors_solution_is_replayed_but_not_counted(classroom: tuple[Client, Client]) -> None:
     teacher, student = classroom
     teacher.request_ok("replay", {"assignment": 1, "solution": 0})

@@ -54,6 +54,7 @@ def room_in(*steps: Json) -> Room:
     )
 
 
+@pytest.mark.slow
 def test_draft_resumes_after_a_fix_and_restarts_with_other_steps(join: Join, server: Server):
     teacher, student = join(), join()
     welcome = teacher.open(draft=source(ELECT, LEADER))
@@ -87,6 +88,7 @@ def test_draft_resumes_after_a_fix_and_restarts_with_other_steps(join: Join, ser
     assert question["rounds"] == [[0, 1], [1, 0]]
 
 
+@pytest.mark.slow
 def test_draft_is_never_the_next_lesson_and_a_bad_one_changes_nothing(join: Join) -> None:
     lecture = start_lecture(join(), join(), join())
     teacher, welcome = lecture.teacher, {"room": lecture.room, "token": lecture.token}
@@ -188,7 +190,7 @@ def restart(tmp_path: Path) -> Iterator[Callable[..., Client]]:
         yield start
 
 
-@pytest.mark.slow
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("steps", "asked"),
     [([ELECT, NODES, LEADER], "Who leads?"), ([ELECT, {**LEADER, "title": "Reworded"}], "谁？")],

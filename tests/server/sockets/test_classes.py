@@ -52,6 +52,7 @@ def test_join_code_is_normalized(server: Server, lecture: tuple[Client, dict[str
         assert (found.status_code, found.headers["Location"]) == (303, f"/room/{room['room']}")
 
 
+@pytest.mark.slow
 def test_guessing_join_codes_is_rate_limited(
     server: Server, lecture: tuple[Client, dict[str, Any]]
 ) -> None:
@@ -74,6 +75,7 @@ def test_qr_code_is_served_only_for_existing_rooms(
     assert get(server, "/room/<script>/qr.svg").status_code == 404
 
 
+@pytest.mark.slow
 def test_late_joiner_receives_the_teacher_position(
     join: Join, lecture: tuple[Client, dict[str, Any]]
 ) -> None:
@@ -88,6 +90,7 @@ def test_late_joiner_receives_the_teacher_position(
     teacher.wait_for(lambda: any(each["people"] == 2 for each in teacher.received("class")), "two")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "payload"),
     [
@@ -128,6 +131,7 @@ def test_students_cannot_send_teacher_requests(
     assert student.error(name, payload)["code"] == "forbidden"
 
 
+@pytest.mark.slow
 def test_student_who_opens_another_room_is_no_longer_counted(
     join: Join, lecture: tuple[Client, dict[str, Any]]
 ) -> None:
@@ -254,6 +258,7 @@ def test_log_contains_no_tokens_or_join_codes(
     assert key not in log and room["token"] not in log and room["code"] not in log
 
 
+@pytest.mark.slow
 def test_listener_is_counted_and_hears_polls_but_gets_no_frames(
     lecture: tuple[Client, dict[str, Any]], join: Join
 ) -> None:
@@ -270,6 +275,7 @@ def test_listener_is_counted_and_hears_polls_but_gets_no_frames(
     teacher.wait_for(lambda: teacher.received("class")[-1]["people"] == 0)
 
 
+@pytest.mark.slow
 def test_class_survives_many_abrupt_reconnects(
     server: Server, lecture: tuple[Client, dict[str, Any]], join: Join
 ) -> None:

@@ -32,6 +32,7 @@ def lecture(join: Join) -> Lecture:
     return start_lecture(join(), join(), join())
 
 
+@pytest.mark.slow
 def test_next_lesson_keeps_the_class_and_extends_its_report(lecture: Lecture, join: Join) -> None:
     teacher, remote, student = lecture.teacher, lecture.remote, lecture.student
     teacher.request_ok("do", {"command": {"crash": "node1"}})
@@ -68,6 +69,7 @@ def test_earlier_lesson_neither_reveals_an_answer_nor_moves_the_class(
     assert student.error("answer", {"step": step, "choice": 0})["kind"] == "answer.withheld"
 
 
+@pytest.mark.slow
 def test_class_moves_to_any_lesson_and_the_plan_continues_from_there(lecture: Lecture) -> None:
     teacher, student = lecture.teacher, lecture.student
     moves = [
@@ -147,6 +149,7 @@ def test_only_the_planned_lesson_can_be_next(lecture: Lecture) -> None:
     assert teacher.error("next", {"lesson": "leader-crash"})["kind"] == "lecture.next"
 
 
+@pytest.mark.slow
 def test_ended_class_keeps_its_report_for_the_teacher_only(
     lecture: Lecture, join: Join, server: Server
 ) -> None:

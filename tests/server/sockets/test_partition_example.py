@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+import pytest
+
 from tests.server.process import Client
 
 LEADER = "node1: {state: leader, term: 1, votedFor: 1, log: []}"
@@ -44,6 +46,7 @@ STATE_LINES = [
 ]
 
 
+@pytest.mark.essential
 def test_partition_lesson_sends_the_example_state_lines_in_order(
     join: Callable[..., Client],
 ) -> None:
@@ -53,6 +56,7 @@ def test_partition_lesson_sends_the_example_state_lines_in_order(
     assert positions == sorted(positions)
 
 
+@pytest.mark.essential
 def test_majority_commits_a_write_during_a_partition(join: Callable[..., Client]) -> None:
     client = join()
     room = client.open(sandbox={"nodes": 3, "seed": 7})

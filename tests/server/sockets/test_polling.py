@@ -12,7 +12,7 @@ import requests
 
 from tests.server.process import DEADLINE, RawSocket, Server
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 CLOSE, PING, PONG, CONNECT = "1", "2", "3", "40"
 SEPARATOR = "\x1e"

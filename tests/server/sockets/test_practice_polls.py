@@ -49,6 +49,7 @@ def test_every_kind_makes_a_poll_with_the_question_s_answer(kind: str) -> None:
         ]
 
 
+@pytest.mark.slow
 def test_election_poll_asks_about_one_node_and_alternates_its_answer() -> None:
     for seed in range(12):
         question = KINDS["election"].generate(seed)
@@ -111,6 +112,7 @@ def test_ask_needs_a_question_or_a_known_kind(join: Join) -> None:
         assert (error["kind"], error["where"]) == (kind, where)
 
 
+@pytest.mark.slow
 def test_room_reopens_with_its_practice_poll(join: Join, tmp_path: Path) -> None:
     first = Server(RAFTVIZ_DATA=str(tmp_path))
     try:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-pytestmark = pytest.mark.integration
+pytestmark = pytest.mark.slow
 
 GO = {"button": "go", "step": 2, "version": 0, "device": "laptop", "number": 1}
 

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from raftviz.server.storage.redis_errors import UNREACHABLE, Failure
-from tests.campaigns import slow
+from tests.campaigns import swept
 from tests.server.process import DEADLINE, Client
 from tests.server.redis_helpers import (
     ControlledServer,
@@ -124,7 +124,7 @@ def test_client_that_has_rejoined_is_disconnected_when_the_owner_notices_a_loss(
         lecture.assert_student_catches_up()
 
 
-@pytest.mark.parametrize("which", [FRAME_SUBSCRIPTION, slow(b"SUBSCRIBE")])
+@pytest.mark.parametrize("which", [FRAME_SUBSCRIPTION, swept(b"SUBSCRIBE")])
 def test_process_with_a_silently_dead_subscription_is_not_ready(
     which: bytes, lecture: Lecture
 ) -> None:
@@ -139,7 +139,6 @@ def test_process_with_a_silently_dead_subscription_is_not_ready(
     lecture.assert_student_catches_up()
 
 
-@pytest.mark.slow
 def test_all_connections_die_silently(lecture: Lecture) -> None:
     for proxy in lecture.proxies:
         proxy.silence()
@@ -158,7 +157,6 @@ def test_idle_connections_are_replaced_when_a_subscription_fails(redis: RedisSer
         assert client.execute("PING")
 
 
-@pytest.mark.slow
 def test_join_is_retried_if_the_owner_missed_it(lecture: Lecture) -> None:
     lecture.owner_proxy.silence_at = b'"name":"open"'
     with closing(Client(lecture.peer)) as late:
@@ -166,7 +164,6 @@ def test_join_is_retried_if_the_owner_missed_it(lecture: Lecture) -> None:
     lecture.owner_proxy.wait_until_silenced()
 
 
-@pytest.mark.slow
 def test_failover_is_followed_while_the_old_primary_stays_up(
     lecture: Lecture, redis: RedisServer, tmp_path: Path
 ) -> None:
@@ -191,7 +188,7 @@ def test_failover_is_followed_while_the_old_primary_stays_up(
 
 @pytest.mark.parametrize(
     ("long", "first"),
-    [(False, "owner"), slow(True, "owner"), slow(True, "peer")],
+    [(False, "owner"), swept(True, "owner"), swept(True, "peer")],
 )
 def test_room_rejects_commands_during_a_redis_outage_and_recovers(
     long: bool, first: str, lecture: Lecture, redis: RedisServer
@@ -233,7 +230,6 @@ def test_room_rejects_commands_during_a_redis_outage_and_recovers(
     assert all(events[each["first"] - 1]["kind"] == "command" for each in acknowledged)
 
 
-@pytest.mark.slow
 def test_pending_requests_get_an_error_when_redis_goes_down(
     lecture: Lecture, redis: RedisServer
 ) -> None:
@@ -251,7 +247,6 @@ def test_pending_requests_get_an_error_when_redis_goes_down(
         assert [answer()["error"]["kind"] for answer in answers] == ["room.unsure", "rooms.away"]
 
 
-@pytest.mark.slow
 def test_pending_relayed_request_fails_when_redis_goes_down(
     lecture: Lecture, redis: RedisServer
 ) -> None:

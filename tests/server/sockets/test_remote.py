@@ -84,6 +84,7 @@ def test_remotes_and_co_presenters_are_revoked_separately(join: Join) -> None:
     helper.request_ok("pause")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("signed_in", [True, False])
 def test_remote_has_the_access_of_the_teacher_who_paired_it_in_that_room_only(
     signed_in: bool, join: Join, keyed: Server
@@ -106,6 +107,7 @@ def test_draft_outside_the_library_has_no_notes(join: Join) -> None:
     assert teacher.request_ok("notes", NOTES)["steps"] == []
 
 
+@pytest.mark.slow
 def test_pairing_link_carries_the_code_in_its_fragment(join: Join, server: Server) -> None:
     room = join().open(sandbox={})["room"]
 

@@ -19,6 +19,7 @@ from tests.server.room_helpers import wire
 Join = Callable[..., Client]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("transport", ["websocket", "polling"])
 def test_opening_a_lesson_returns_the_whole_run(join: Join, transport: str) -> None:
     client = join(transport=transport)
@@ -48,6 +49,7 @@ def test_compressed_response_matches_the_plain_one(join: Join) -> None:
     assert again.keys() == {"ok", "packed"}
 
 
+@pytest.mark.slow
 def test_server_events_match_a_standalone_simulation(join: Join) -> None:
     client = join()
     answer = client.open(sandbox={"nodes": 5, "seed": 11, "options": {"leader_stickiness": True}})
@@ -129,6 +131,7 @@ def test_command_in_the_past_forks_for_all_clients(join: Join) -> None:
     assert again["branch"] == "main"
 
 
+@pytest.mark.slow
 def test_playing_pausing_and_speed(join: Join) -> None:
     client = join()
     answer = client.open(sandbox={"nodes": 3, "seed": 1})

@@ -217,7 +217,6 @@ def test_rpc_call_fails_if_its_response_may_have_been_lost(store: RedisServer) -
     silent.close()
 
 
-@pytest.mark.slow
 def test_frozen_former_owner_cannot_write(
     store: RedisServer, join: Join, open_page: OpenPage, request: pytest.FixtureRequest
 ) -> None:
@@ -279,7 +278,6 @@ def test_another_process_takes_over_when_the_owner_is_killed(
     assert all(events[each["first"] - 1]["kind"] == "command" for each in acknowledged)
 
 
-@pytest.mark.slow
 def test_takeover_does_not_wait_for_the_lease_of_a_dead_process(
     store: RedisServer, join: Join
 ) -> None:

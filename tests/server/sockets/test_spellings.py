@@ -12,7 +12,7 @@ from tests.server.process import Client
 Join = Callable[..., Client]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_session_holds_only_canonical_forms(join: Join) -> None:
     client = join()
     timing = {"election_timeout": 1000}
@@ -30,7 +30,7 @@ def test_session_holds_only_canonical_forms(join: Join) -> None:
     ]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_duration_with_a_unit_is_held_to_the_limit(join: Join) -> None:
     client = join()
     client.open(sandbox={"nodes": 3, "seed": 1})

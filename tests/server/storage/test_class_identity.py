@@ -90,6 +90,7 @@ def test_round_follows_its_own_poll_rather_than_an_equal_one(tmp_path: Path) -> 
         assert [question["rounds"] for question in report] == [[[1, 0], [0, 1]], [[0, 1]]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "is_draft", "resumes"),
     [

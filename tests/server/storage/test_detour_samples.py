@@ -33,6 +33,7 @@ def check_class_returns(stored, room_id):
     assert [branch.id for branch in room.branches] == ["main", "b1"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("number", range(4, SCHEMA_VERSION + 1))
 def test_class_in_sqlite_returns(number, tmp_path, caplog):
     with closing(sqlite3.connect(tmp_path / "rooms.sqlite3")) as connection:

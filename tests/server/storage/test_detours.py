@@ -49,6 +49,7 @@ def test_lesson_waits_through_restarts(stored: StoredRooms) -> None:
     check_lesson_waits(stored, restart)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", campaign(range(8)))
 def test_first_sandbox_waits_like_a_lesson(stored: StoredRooms, seed: int) -> None:
     check_random_detours(stored, restart, seed)
@@ -79,6 +80,7 @@ def test_repeated_and_late_requests_do_nothing(stored: StoredRooms) -> None:
         assert observable_state(room) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("exit_to", ["lesson", "detour", "another lesson"])
 def test_leaving_closes_only_the_polls_that_name_its_nodes(
     stored: StoredRooms, exit_to: str

@@ -53,6 +53,7 @@ def check_class_continues(stored, room):
     assert observable_state(stored.load(room.id)) == observable_state(room)
 
 
+@pytest.mark.slow
 def test_class_in_sqlite_continues(tmp_path):
     with closing(sqlite3.connect(tmp_path / "rooms.sqlite3")) as connection:
         connection.executescript((FOLDER / "room.sql").read_text("utf-8"))

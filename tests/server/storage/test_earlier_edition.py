@@ -50,6 +50,7 @@ def assert_whole(name, session, branches):
     assert not any(each.data.get("type") == "ReadIndex" for each in main.simulation.events)
 
 
+@pytest.mark.slow
 @EACH
 def test_session_opens_as_the_lesson(name):
     (saved,) = SAMPLES[name]["browser"]["storage"].values()
@@ -59,6 +60,7 @@ def test_session_opens_as_the_lesson(name):
     assert_whole(name, start.session, (start.branch, *start.others))
 
 
+@pytest.mark.slow
 @EACH
 def test_sqlite_room_opens_as_the_lesson(name, tmp_path):
     room = load_sqlite_room(FOLDER / f"{name}.sql", tmp_path)
@@ -72,7 +74,7 @@ def test_redis_room_opens_as_the_lesson(name, redis_server):
     assert_whole(name, start.session, (start.branch, *start.others))
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_notes_and_prediction_belong_to_the_saved_run(join):
     (saved,) = SAMPLES["earlier"]["browser"]["storage"].values()
     client = join()

@@ -63,6 +63,7 @@ def test_stored_sandbox_keeps_its_read(tmp_path):
     assert last_reply(load_room("sandbox", tmp_path).active.simulation) == SERVED
 
 
+@pytest.mark.slow
 def test_stored_lesson_keeps_its_edition_and_its_read(tmp_path):
     room = load_room("lesson", tmp_path)
     assert edition_id(room.session) == "breaking-zab-1"
@@ -82,6 +83,7 @@ def test_run_saved_from_a_stored_challenge_is_graded(tmp_path):
     assert (result.challenge, result.result) == ("zab-elect-node3", "solved")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["solution.json", "challenge-run.json"])
 def test_work_is_graded_against_a_challenge_that_needs_the_earlier_rule(name, tmp_path, capsys):
     shutil.copy(SAMPLES / name, tmp_path)
@@ -104,7 +106,7 @@ def test_published_lesson_has_the_earlier_rule_only_if_that_makes_it_pass(expect
     assert last_reply(drafts().start(lesson_text(expected)).branch.simulation) == reply
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_run_of_a_published_lesson_keeps_the_lesson(join):
     document = json.loads(lesson_text("local"))
     document["steps"][0]["do"][-1] = local_read("node3", "bob")
@@ -115,6 +117,7 @@ def test_run_of_a_published_lesson_keeps_the_lesson(join):
     assert (opened["lesson"]["id"], opened["replayed"]) == ("mine", {"differs": []})
 
 
+@pytest.mark.slow
 def test_check_names_the_one_bug_that_a_file_needs(tmp_path, capsys):
     lesson = tmp_path / "mine.yaml"
     lesson.write_text(lesson_text("local"), "utf-8")
@@ -134,6 +137,7 @@ def test_copy_of_a_raft_lesson_has_the_fix_after_it_changes_to_zab():
     assert last_reply(drafts().start(text).branch.simulation) == REJECTED
 
 
+@pytest.mark.slow
 def test_earlier_link_keeps_its_rule_when_it_is_shared_again():
     text = f"{lesson_text('local')}\n# raftviz-fixes: unknown\n"
     for _ in range(2):

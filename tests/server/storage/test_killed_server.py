@@ -30,7 +30,7 @@ def wait_for_frames(client: Client, more: int) -> None:
 
 
 @pytest.mark.parametrize("seed", range(3))
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_acknowledged_requests_survive_a_kill(seed: int, join: Join, tmp_path: Path) -> None:
     """The server is killed at a random moment during playback and commands."""
     rng = random.Random(seed)
@@ -95,6 +95,7 @@ def test_client_resumes_from_its_last_event_after_a_kill(join: Join, tmp_path: P
         server.stop()
 
 
+@pytest.mark.slow
 def test_graceful_shutdown_saves_rooms_and_notifies_clients(join: Join, tmp_path: Path) -> None:
     server = Server(port=5620, RAFTVIZ_DATA=str(tmp_path))
     client = join(server)

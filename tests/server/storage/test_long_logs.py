@@ -83,6 +83,7 @@ def test_redis_log_is_written_and_read_in_slices(tmp_path: Path) -> None:
         redis.stop()
 
 
+@pytest.mark.slow
 def test_log_that_a_child_takes_over_is_encoded_in_slices(tmp_path: Path) -> None:
     stored = StoredRooms(tmp_path / "first", LessonLibrary([]))
     room = stored.rooms.create(start_sandbox({"nodes": 3}, Limits()), "a", 0.0)

@@ -173,7 +173,7 @@ def results(room: Room, seed: int) -> Iterator[object]:
     yield observable_state(room)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", campaign(range(2)))
 @pytest.mark.parametrize("kind", [*PROTOCOLS, "lesson"])
 def test_resumed_room_equals_its_replay_after_a_kill(
@@ -202,7 +202,7 @@ def test_resumed_room_equals_its_replay_after_a_kill(
     assert "snapshot" not in caplog.text and "differs" not in caplog.text
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_only_recent_events_are_simulated_when_a_room_reopens(
     server: Server, room: Room, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -238,7 +238,7 @@ DAMAGE: dict[str, Callable[[bytes], object]] = {
 }
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("damage", DAMAGE)
 def test_damaged_snapshot_is_replaced_after_a_replay(
     damage: str, server: Server, room: Room, tmp_path: Path
@@ -262,7 +262,7 @@ LOG_CHANGES = {
 }
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("change", LOG_CHANGES)
 def test_command_log_overrules_the_snapshot(
     change: str, server: Server, room: Room, tmp_path: Path
@@ -274,7 +274,7 @@ def test_command_log_overrules_the_snapshot(
     assert observable_state(again) == observable_state(replayed.load(room.id))
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_snapshot_of_a_fork_depends_on_its_parent(
     server: Server, room: Room, tmp_path: Path
 ) -> None:
@@ -288,7 +288,7 @@ def test_snapshot_of_a_fork_depends_on_its_parent(
         )
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_branch_gets_a_new_snapshot_when_its_parent_is_dropped(
     server: Server, room: Room, tmp_path: Path
 ) -> None:
@@ -302,7 +302,7 @@ def test_branch_gets_a_new_snapshot_when_its_parent_is_dropped(
     assert observable_state(again) == observable_state(room)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_snapshot_is_retaken_if_the_parent_is_dropped_while_it_is_written(
     server: Server, room: Room, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -319,7 +319,7 @@ def test_snapshot_is_retaken_if_the_parent_is_dropped_while_it_is_written(
     assert is_resumed(server.stored.restart_after_kill(tmp_path / "next").load(room.id))
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_room_from_before_a_rule_fix_resumes_with_the_old_rule(
     server: Server, tmp_path: Path
 ) -> None:
@@ -336,7 +336,7 @@ def test_room_from_before_a_rule_fix_resumes_with_the_old_rule(
     assert observable_state(again) == observable_state(replayed)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_lessons_and_programs_need_no_snapshot(server: Server) -> None:
     lesson = server.stored.served.start("partition").branch
     assert lesson.last > INTERVAL and not snapshots.is_due(lesson)
@@ -346,7 +346,7 @@ def test_lessons_and_programs_need_no_snapshot(server: Server) -> None:
     assert not snapshots.is_due(replace(lesson, lesson=False, simulation=program))
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_snapshot_of_another_engine_or_configuration_is_rejected(
     server: Server, room: Room, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -376,7 +376,7 @@ def test_engine_version_changes_with_any_source_file(tmp_path: Path) -> None:
     assert len(set(versions)) == 3 and versions[-1] == versions[-2]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("limit", ["MAX_BYTES", "MAX_LINE_BYTES", "MAX_INFLATED_BYTES"])
 def test_oversized_snapshot_is_neither_read_nor_written(
     limit: str,
@@ -396,7 +396,7 @@ def test_oversized_snapshot_is_neither_read_nor_written(
     assert caplog.text.count("cannot store a snapshot of branch main: it is too large") == 1
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_oversized_snapshot_is_not_fetched_from_the_database(
     server: Server, room: Room, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -405,7 +405,7 @@ def test_oversized_snapshot_is_not_fetched_from_the_database(
     assert store.read(room.id, "main") is None
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_room_that_is_not_stored_gets_no_snapshot(server: Server) -> None:
     room = server.create()
     server.stored.rooms.on_saved = lambda _: None
@@ -418,7 +418,7 @@ def test_room_that_is_not_stored_gets_no_snapshot(server: Server) -> None:
     assert len(server.tasks) == 1
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_snapshots_never_displace_a_room(server: Server, room: Room) -> None:
     disk, covered = server.stored.disk, server.covered(room)
     server.request(server.create(), {"advance": 3_000}, WRITE, {"advance": 3_000})
@@ -429,7 +429,7 @@ def test_snapshots_never_displace_a_room(server: Server, room: Room) -> None:
     assert server.covered(room) == 0
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_queued_room_that_has_closed_or_failed_gets_no_snapshot(server: Server) -> None:
     closed, failed, deleted = rooms = [server.create() for _ in range(3)]
     for each in rooms:
@@ -520,6 +520,7 @@ def test_server_writes_and_reads_snapshots_in_slices(
         server.close()
 
 
+@pytest.mark.slow
 def test_detour_and_waiting_run_each_keep_their_snapshot(
     server: Server, room: Room, tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:

@@ -40,6 +40,7 @@ def prepare_class(stored: StoredRooms) -> Room:
     return room
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lookup", ["load", "session", "code", "contains"])
 def test_room_follows_the_server_to_another_port_and_back(lookup: str, tmp_path: Path) -> None:
     first = start(tmp_path, 5000)

@@ -84,6 +84,7 @@ def assert_no_leftovers(stored: StoredRooms, room: Room) -> None:
         assert stored.disk.database.read(f"SELECT count(*) FROM {table}") == [(rows.count(name),)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("children", [0, 1, 2])
 def test_each_slice_changes_few_rows(stored: StoredRooms, children: int) -> None:
     room = long_room(stored, children)
@@ -103,6 +104,7 @@ def test_each_slice_changes_few_rows(stored: StoredRooms, children: int) -> None
     assert_no_leftovers(stored, room)
 
 
+@pytest.mark.slow
 def test_kill_after_any_transaction_leaves_the_old_or_the_new_room(
     stored: StoredRooms, tmp_path: Path
 ) -> None:
@@ -124,6 +126,7 @@ def test_kill_after_any_transaction_leaves_the_old_or_the_new_room(
     assert dropped == sorted(dropped) and dropped.count(False) > 1 and dropped.count(True) > 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("writes", "saved"), [(2, False), (15, True)])
 def test_response_matches_the_stored_room_if_the_disk_fails_midway(
     stored: StoredRooms, tmp_path: Path, writes: int, saved: bool
@@ -147,6 +150,7 @@ def test_response_matches_the_stored_room_if_the_disk_fails_midway(
     assert observable_state(again) == (observable_state(room) if saved else before)
 
 
+@pytest.mark.slow
 def test_committed_change_is_applied_beyond_the_size_limit(
     stored: StoredRooms, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -166,6 +170,7 @@ def test_committed_change_is_applied_beyond_the_size_limit(
         connection.execute("INSERT INTO beginnings VALUES ('', zeroblob(1000000), NULL)")
 
 
+@pytest.mark.slow
 def test_load_waits_for_a_save_in_progress(stored: StoredRooms) -> None:
     room = long_room(stored)
     main, loaded = greenlet.getcurrent(), []
@@ -182,6 +187,7 @@ def test_load_waits_for_a_save_in_progress(stored: StoredRooms) -> None:
     assert observable_state(loaded[0]) == observable_state(room)
 
 
+@pytest.mark.slow
 def test_long_room_is_deleted_in_slices_and_never_opens_in_part(
     stored: StoredRooms, tmp_path: Path
 ) -> None:

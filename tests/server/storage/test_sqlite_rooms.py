@@ -58,6 +58,7 @@ def test_cluster_options_survive_a_restart(stored: StoredRooms, tmp_path: Path) 
     assert restored.session["options"]["learners"] == ["node3"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", campaign(range(6)))
 @pytest.mark.parametrize("room_kind", ["sandbox", "lesson"])
 def test_restart_after_a_kill_restores_everything_that_was_broadcast(
@@ -85,6 +86,7 @@ def test_restart_after_a_kill_restores_everything_that_was_broadcast(
     assert list(again.active.encoded) == list(room.active.encoded)
 
 
+@pytest.mark.slow
 def test_old_events_of_a_restored_room_are_encoded_lazily(
     stored: StoredRooms, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -185,7 +187,7 @@ def test_unvisited_rooms_expire(stored: StoredRooms) -> None:
     assert stored.disk.database.read("SELECT count(*) FROM beginnings") == [(1,)]
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_oldest_rooms_are_deleted_at_the_disk_limit(tmp_path: Path, served: LessonLibrary) -> None:
     stored = StoredRooms(tmp_path, served, max_bytes=MEGABYTES // 4)
     made = []
@@ -200,6 +202,7 @@ def test_oldest_rooms_are_deleted_at_the_disk_limit(tmp_path: Path, served: Less
     assert stored.disk.database.bytes <= 0.9 * stored.max_bytes
 
 
+@pytest.mark.slow
 def test_database_cannot_be_opened_twice(stored: StoredRooms) -> None:
     with pytest.raises(Error, check=is_error("rooms.file")) as rejected:
         Database(stored.disk.database.path, MEGABYTES)
@@ -239,6 +242,7 @@ def test_database_records_its_schema_version(stored: StoredRooms) -> None:
     assert stored.disk.database.read("PRAGMA user_version") == [(SCHEMA_VERSION,)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("sample", sorted(SAMPLES.glob("format-*.sql")), ids=lambda path: path.stem)
 def test_rooms_in_every_format_can_be_loaded(
     sample: Path, tmp_path: Path, served: LessonLibrary, caplog: pytest.LogCaptureFixture
@@ -274,6 +278,7 @@ def test_class_that_left_a_sandbox_survives_a_restart(stored: StoredRooms) -> No
     check_sandbox_class_moves(stored, lambda old: old.restart_after_kill(old.folder / "restarted"))
 
 
+@pytest.mark.slow
 def test_lecture_survives_restarts(stored: StoredRooms) -> None:
     check_lecture_survives(stored, lambda old: old.restart_after_kill(old.folder / "restarted"))
 
@@ -297,6 +302,7 @@ def _as_if_lessons_had_changed(folder: Path) -> None:
     file.close()
 
 
+@pytest.mark.slow
 def test_store_counts_the_events_needed_to_load_a_room(stored: StoredRooms) -> None:
     room = sandbox(stored)
     for _ in range(3):

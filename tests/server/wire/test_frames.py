@@ -15,6 +15,7 @@ from tests.server.room_helpers import lost_write, wire
 PACKER = FramePacker()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("nodes", "seed"), [(3, 1), (5, 4), (9, 2)])
 def test_compressed_frame_round_trips_and_is_small(nodes: int, seed: int) -> None:
     simulation = Simulation(nodes=nodes, seed=seed, timers="auto")

@@ -40,6 +40,7 @@ def teacher_of(server: MeteredServer) -> MeteredClient:
     return client
 
 
+@pytest.mark.slow
 def test_every_declared_request_has_a_handler(server: MeteredServer) -> None:
     client, unhandled = teacher_of(server), []
     for name in MESSAGE_KINDS:
@@ -51,6 +52,7 @@ def test_every_declared_request_has_a_handler(server: MeteredServer) -> None:
     assert unhandled == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("base", BASES)
 def test_request_without_a_handler_is_an_internal_error(
     base: type[requests.Request], server: MeteredServer, monkeypatch: pytest.MonkeyPatch

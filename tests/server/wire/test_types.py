@@ -61,7 +61,7 @@ CONVERSATION = [
 check = partial(typed_data.check, decoded={Encoded: list[WireEvent]})
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 def test_responses_and_broadcasts_have_their_declared_types(join: Callable[..., Client]) -> None:
     teacher, student = join(), join()
     for name, fields, expected in CONVERSATION:

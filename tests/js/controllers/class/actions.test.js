@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { withClassActions } from '../../../../static/js/controllers/class/actions.js';
 import { createDispatch } from '../../../../static/js/lib/dispatch.js';
 import { hasPresented } from '../../../../static/js/lib/taught_rooms.js';
@@ -8,6 +7,7 @@ import { createUiState } from '../../../../static/js/store/model.js';
 import { createPlayer } from '../../../../static/js/store/player.js';
 import { createStore } from '../../../../static/js/store/store.js';
 import { recorded } from '../../recorded.js';
+import { test } from '../../suite.js';
 
 /**
  * Returns a headless page in a room. It records side effects in `done` and requests in `asked`.

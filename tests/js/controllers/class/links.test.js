@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { choicesFor } from '../../../../static/js/challenge/buttons.js';
 import { keepClassOnLinks } from '../../../../static/js/controllers/class/links.js';
 import { useHappyDom } from '../../happy_dom.js';
+import { test } from '../../suite.js';
 
 /** Returns a presenter's model, and a record of the pages that open and the requests that are sent. */
 function page(taught) {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { replacementUrl } from '../../../../static/js/controllers/class/page.js';
 import { useFakeDom } from '../../fake_dom.js';
+import { test } from '../../suite.js';
 
 useFakeDom();
 

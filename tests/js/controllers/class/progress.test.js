@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 import { remoteMode, waitingText } from '../../../../static/js/classroom/remote_controls.js';
 import { isUnderWay } from '../../../../static/js/lib/class_activity.js';
 import { PROGRESS_KEY, createProgress } from '../../../../static/js/lib/lesson_progress.js';
 import { lessonMenu } from '../../../../static/js/views/parts/header_menus.js';
 import { revealLimit } from '../../../../static/js/views/parts/reveal_limit.js';
 import { openClassRoom } from '../../class_pages.js';
+import { test } from '../../suite.js';
 
 const SIDE_QUESTION = { question: { text: 'Why?', choices: ['a', 'b'] } };
 
@@ -27,7 +27,7 @@ async function startPoll() {
 
 const shownPoll = ({ uiState }) => uiState.classroom.question;
 
-test('a poll appears once its step has played, and its reveal takes every screen to the outcome', async () => {
+test.slow('a poll appears once its step has played, and its reveal takes every screen to the outcome', async () => {
   const { teacher, remote, student, settle } = await startClass(0, 'predict-it');
   const step = 1;
   remote.dispatch('next');
@@ -37,7 +37,7 @@ test('a poll appears once its step has played, and its reveal takes every screen
   for (const page of [teacher, remote, student]) assert.equal(page.model().aside.step, step);
 });
 
-test('quick presses all count, but never reveal a question that was not on screen', async () => {
+test.slow('quick presses all count, but never reveal a question that was not on screen', async () => {
   const { teacher, settle } = await startClass();
   for (let i = 0; i < 4; i += 1) teacher.dispatch('forward');
   assert.equal(await settle({ animating: true }), '2 vote');
@@ -130,7 +130,7 @@ for (const [name, actions] of Object.entries({
   'an experiment': [['command', { command: { crash: 'node2' } }], ['forward']],
   'the join screen': [['showJoin'], ['forward']],
 })) {
-  test(`a poll keeps its votes and its secret after ${name}`, async () => {
+  test.slow(`a poll keeps its votes and its secret after ${name}`, async () => {
     const { teacher, student, settle } = await startPoll();
     for (const action of actions) await teacher.act(...action);
     assert.equal(await settle(), '2 vote');
@@ -162,7 +162,7 @@ test('a question without votes is asked again after a skip, but not after a reve
   assert.equal(await remote.act('back'), '2 results');
 });
 
-test('results leave every screen when the teacher dismisses them, moves on or sets a challenge', async () => {
+test.slow('results leave every screen when the teacher dismisses them, moves on or sets a challenge', async () => {
   for (const [action, screen] of [
     [['dismissQuestion'], '0 watch'],
     [['lessonStep', { index: 1 }], '1 watch'],
@@ -271,7 +271,7 @@ test('a student can look back during a poll, but ahead only after it', async () 
   assert.equal(student.model().step, 4);
 });
 
-test("during a poll, a student cannot visit the teacher's experiment on a later step", async () => {
+test.slow("during a poll, a student cannot visit the teacher's experiment on a later step", async () => {
   const { teacher, student } = await startClass(5);
   await teacher.act('command', { command: { crash: 'node2' } });
   const { branch: id } = teacher.model();
@@ -358,23 +358,26 @@ test("a poll's results stay on top of a challenge, on the remote and for the pro
   assert.equal(remoteMode(remote.model()), 'challenge');
 });
 
-test('a class is under way once it has a vote, a poll of its own or a challenge, or has moved with students', async () => {
-  for (const [page, action, people, expected] of [
-    ['teacher', ['escape'], 1, false],
-    ['teacher', ['back'], 0, false],
-    ['teacher', ['back'], 1, true],
-    ['teacher', ['askClass', SIDE_QUESTION], 0, true],
-    ['teacher', ['setChallenge', { id: 'two-leaders' }], 0, true],
-    ['student', ['replyClass', { choice: 1 }], 0, true],
-  ]) {
-    const pages = await startClass(2);
-    await pages[page].act(...action);
-    const { classroom } = (await pages.join('presenter')).uiState;
-    assert.equal(isUnderWay({ ...classroom, people }), expected, action[0]);
-  }
-});
+test.slow(
+  'a class is under way once it has a vote, a poll of its own or a challenge, or has moved with students',
+  async () => {
+    for (const [page, action, people, expected] of [
+      ['teacher', ['escape'], 1, false],
+      ['teacher', ['back'], 0, false],
+      ['teacher', ['back'], 1, true],
+      ['teacher', ['askClass', SIDE_QUESTION], 0, true],
+      ['teacher', ['setChallenge', { id: 'two-leaders' }], 0, true],
+      ['student', ['replyClass', { choice: 1 }], 0, true],
+    ]) {
+      const pages = await startClass(2);
+      await pages[page].act(...action);
+      const { classroom } = (await pages.join('presenter')).uiState;
+      assert.equal(isUnderWay({ ...classroom, people }), expected, action[0]);
+    }
+  },
+);
 
-test("a tool or a clicker closes a node's menu on the projector, but not on the ordinary page", async () => {
+test.slow("a tool or a clicker closes a node's menu on the projector, but not on the ordinary page", async () => {
   const selection = { kind: 'node', id: 'node1' };
   const { teacher, remote } = await startClass();
   const crash = (node) => ['gesture', { commands: [{ crash: node }] }];

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { createVoteSender } from '../../../../static/js/controllers/class/votes.js';
 import { createUiState } from '../../../../static/js/store/model.js';
+import { test } from '../../suite.js';
 
 function student() {
   const uiState = createUiState();

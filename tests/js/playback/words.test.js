@@ -1,15 +1,15 @@
 // A sample of the sequences that tests/explanations/prove_playback.py plays.
 
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
+import { test } from '../suite.js';
 import { checkSequence } from './checks.js';
 
 /** Enough for every protocol with every size of cluster. */
 const SEQUENCES = 21;
 
 for (let seed = 0; seed < SEQUENCES; seed += 1) {
-  test(`the page's words stay true while sequence ${seed} plays`, async () => {
+  test.slow(`the page's words stay true while sequence ${seed} plays`, async () => {
     const { report } = await checkSequence(seed);
     assert.ok(!report, report);
   });
@@ -17,7 +17,7 @@ for (let seed = 0; seed < SEQUENCES; seed += 1) {
 
 /** These have every protocol, and a class. */
 for (const seed of [0, 1, 5]) {
-  test(`the page's words and pace stay true while sequence ${seed} is narrated`, async () => {
+  test.slow(`the page's words and pace stay true while sequence ${seed} is narrated`, async () => {
     const { report } = await checkSequence(seed, true);
     assert.ok(!report, report);
   });

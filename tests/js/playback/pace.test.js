@@ -1,11 +1,11 @@
 // Plays sandboxes at the speed Narrated, with the real server and a fake clock.
 
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { describeCrossing } from '../../../static/js/lib/idle_stretch.js';
 import { latestMoment } from '../../../static/js/lib/moments.js';
 import { useHappyDom } from '../happy_dom.js';
+import { test } from '../suite.js';
 import { FRAME, createNetwork } from './network.js';
 import { openPage } from './page.js';
 
@@ -74,7 +74,7 @@ async function recordRun(room, page) {
 }
 
 for (const protocol of ['raft', 'multipaxos', 'zab']) {
-  test(`a write in ${protocol} takes 2 to 4 seconds, and its commit is held`, async (context) => {
+  test.slow(`a write in ${protocol} takes 2 to 4 seconds, and its commit is held`, async (context) => {
     const room = await start(context);
     const page = await room.elect({ protocol, nodes: 5 });
     await room.wait(4000);
@@ -89,7 +89,7 @@ for (const protocol of ['raft', 'multipaxos', 'zab']) {
     assert.equal(page.model().hold, null);
   });
 
-  test(`one press crosses an idle stretch of ${protocol} in each direction`, async (context) => {
+  test.slow(`one press crosses an idle stretch of ${protocol} in each direction`, async (context) => {
     const room = await start(context);
     const page = await room.elect({ protocol });
     await recordRun(room, page);
@@ -108,7 +108,7 @@ for (const protocol of ['raft', 'multipaxos', 'zab']) {
   });
 }
 
-test('a viewer sees the hold, and only the presenter can skip it', async (context) => {
+test.slow('a viewer sees the hold, and only the presenter can skip it', async (context) => {
   const room = await start(context);
   const page = await room.elect();
   const viewer = room.open({ room: page.model().room });
@@ -120,7 +120,7 @@ test('a viewer sees the hold, and only the presenter can skip it', async (contex
   assert.ok(page.model().playing && page.model().narrated);
 });
 
-test('a reload during a hold shows the rest of it', async (context) => {
+test.slow('a reload during a hold shows the rest of it', async (context) => {
   const room = await start(context);
   const first = await room.elect();
   const { holdTime } = first.model();
@@ -132,7 +132,7 @@ test('a reload during a hold shows the rest of it', async (context) => {
 });
 
 for (const action of [WRITE, { type: 'pause' }, { type: 'undo' }, { type: 'rate', value: 1 / 20 }]) {
-  test(`the action ${action.type} ends a hold at once`, async (context) => {
+  test.slow(`the action ${action.type} ends a hold at once`, async (context) => {
     const room = await start(context);
     const page = await room.elect();
     page.dispatch(action);
@@ -140,7 +140,7 @@ for (const action of [WRITE, { type: 'pause' }, { type: 'undo' }, { type: 'rate'
   });
 }
 
-test('a write that is undone and sent again is narrated again', async (context) => {
+test.slow('a write that is undone and sent again is narrated again', async (context) => {
   const room = await start(context);
   const page = await room.elect();
   for (const action of [WRITE, { type: 'undo' }, WRITE]) {
@@ -151,7 +151,7 @@ test('a write that is undone and sent again is narrated again', async (context) 
   assert.ok((await room.until(() => page.model().hold?.kind === 'commit')) > 1200);
 });
 
-test('ten quick writes hold only once', async (context) => {
+test.slow('ten quick writes hold only once', async (context) => {
   const room = await start(context);
   const page = await room.elect();
   const holds = new Set();
@@ -163,7 +163,7 @@ test('ten quick writes hold only once', async (context) => {
   assert.equal(holds.size - 1, 1);
 });
 
-test('a picked speed applies to new sandboxes only', async (context) => {
+test.slow('a picked speed applies to new sandboxes only', async (context) => {
   const room = await start(context);
   const sandbox = { nodes: 3, seed: 7 };
   const [old, picker] = [room.open({ sandbox }), room.open({ sandbox })];
@@ -180,14 +180,14 @@ test('a picked speed applies to new sandboxes only', async (context) => {
   ]);
 });
 
-test('a protocol without a story of its own has a constant speed', async (context) => {
+test.slow('a protocol without a story of its own has a constant speed', async (context) => {
   const room = await start(context);
   const page = room.open({ sandbox: { protocol: 'paxos' } });
   await room.wait(400);
   assert.deepEqual([page.model().rate, page.model().narrated], [1 / 20, false]);
 });
 
-test('a class replays the past together, with holds and a fast-forward', async (context) => {
+test.slow('a class replays the past together, with holds and a fast-forward', async (context) => {
   const room = await start(context);
   const page = await room.elect();
   page.dispatch({ type: 'teach', on: true });
@@ -215,7 +215,7 @@ test('a class replays the past together, with holds and a fast-forward', async (
   await room.wait(4000, () => assert.ok(!page.model().isFastForward));
 });
 
-test('with reduced motion, a replay jumps from moment to moment', async (context) => {
+test.slow('with reduced motion, a replay jumps from moment to moment', async (context) => {
   const room = await start(context);
   const page = await room.elect({}, { reducesMotion: true });
   const { elected } = await recordRun(room, page);

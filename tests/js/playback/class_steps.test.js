@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { useHappyDom } from '../happy_dom.js';
+import { test } from '../suite.js';
 import { FRAME, createNetwork } from './network.js';
 import { openPage } from './page.js';
 
 const STEPS = 8;
 
-test("each of the teacher's steps reaches a student with its words", async (context) => {
+test.slow("each of the teacher's steps reaches a student with its words", async (context) => {
   useHappyDom();
   const network = await createNetwork();
   context.after(network.close);

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
 import { createRemote } from '../../../static/js/classroom/remote.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { useHappyDom } from '../happy_dom.js';
 import { button } from '../room_page.js';
+import { test } from '../suite.js';
 import { FRAME, createNetwork } from './network.js';
 import { openPage } from './page.js';
 
@@ -17,7 +17,7 @@ function createRemoteOf(page, now) {
   return { ...page, root: remote.root, draw: () => (page.draw(), remote.update(model())) };
 }
 
-test("each of the remote's buttons moves every screen, which then has the remote's words", async (context) => {
+test.slow("each of the remote's buttons moves every screen, which then has the remote's words", async (context) => {
   useHappyDom();
   const network = await createNetwork();
   context.after(network.close);
