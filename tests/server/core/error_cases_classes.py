@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from typing import Any
-from unittest.mock import MagicMock
 
 from raftviz.errors import Error
 from raftviz.server.core.limits import Limits
-from raftviz.server.core.rate_limit import TokenBucket
+from raftviz.server.core.rate_limit import TokenBucket, Visitor
+from raftviz.server.sockets.client import ConnectedClient
 from raftviz.server.sockets.permissions import authorize_student_command
 from raftviz.server.wire.requests import (
     Allow,
@@ -47,17 +47,29 @@ def request_case(*requests: ControlRequest, limits: Limits | None = None) -> Cal
     return cause
 
 
-def student_case(request: Request, away: bool = False, often: int = 1) -> Callable[[], Error]:
-    """Return a case in which a student who may only cut links has `request` rejected."""
+def student_case(
+    request: Request,
+    away: bool = False,
+    often: int = 1,
+    burst: int = 1,
+    limits: Limits | None = None,
+) -> Callable[[], Error]:
+    """Return a case in which a student who may only cut links has `request` rejected.
+
+    The student may send `burst` commands at once. Only the last of `often` requests is rejected.
+    """
 
     def cause() -> Error:
-        room = room_helpers.sandbox().room
+        room = room_helpers.sandbox(limits).room
         room.classroom.allow(("cut",))
         room.classroom.away = away
-        client = MagicMock(acts=TokenBucket(0.1, 1.0))
+        client = ConnectedClient(
+            "", "", "", Visitor(""), TokenBucket(1, 1), command_limit=TokenBucket(0.1, burst)
+        )
+        for _ in range(often - 1):
+            authorize_student_command(request, "do", room, client, 0.0)
         try:
-            for _ in range(often):
-                authorize_student_command(request, "do", room, client, 0.0)
+            authorize_student_command(request, "do", room, client, 0.0)
         except Error as error:
             return error
         raise AssertionError("expected an error")
@@ -87,5 +99,8 @@ CAUSES: dict[str, Callable[[], Error]] = {
     "an act that the class may not do": student_case(Do({"crash": "node1"}, None)),
     "an act while the teacher is away": student_case(CUT, away=True),
     "an act too soon after another": student_case(CUT, often=2),
+    "too many commands from a class": student_case(
+        CUT, often=2, burst=2, limits=Limits(class_commands_burst=1)
+    ),
     "another request of a student": student_case(Allow(())),
 }
