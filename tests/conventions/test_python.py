@@ -68,6 +68,24 @@ def test_every_proof_says_when_to_run_it() -> None:
     )
 
 
+def test_every_mock_has_a_spec() -> None:
+    """`spec` is not enough, because it lets a test set a misspelled attribute.
+
+    A mock with a `return_value` or a `side_effect` stands for a function, and needs no spec.
+    """
+    accepted = {"spec_set", "wraps", "return_value", "side_effect"}
+    assert_no_violations(
+        [
+            format_violation(path, node.lineno, "use a real object, or give the mock a `spec_set`")
+            for path in python_files(ROOT / "tests")
+            for node in nodes_of(path)
+            if isinstance(node, ast.Call)
+            and getattr(node.func, "attr", getattr(node.func, "id", "")) in ("Mock", "MagicMock")
+            and accepted.isdisjoint(keyword.arg for keyword in node.keywords)
+        ]
+    )
+
+
 def files_in(*packages: str) -> list[Path]:
     return [path for package in packages for path in python_files(PACKAGE / package)]
 

@@ -36,5 +36,6 @@ def test_only_an_optional_field_is_omitted_at_its_default() -> None:
 
 @for_each("cls", get_args(RaftMessage | PaxosMessage | ZabMessage))
 def test_wire_names_are_declared_as_event_data(cls: type[BaseMessage]) -> None:
-    sample = cls(*(MagicMock() for _ in fields(cls)))
+    # Only the keys matter, so each value has to pass for any type.
+    sample = cls(*(MagicMock(spec_set=None) for _ in fields(cls)))
     assert sample.fields().keys() <= ev.MessageFields.__optional_keys__

@@ -202,12 +202,14 @@ def test_only_a_loopback_host_is_offered_the_button(
 ) -> None:
     create_app = Mock(side_effect=SystemExit)
     monkeypatch.setattr(launch.os, "environ", {"RAFTVIZ_HOST": host, "RAFTVIZ_DATA": "none"})
-    monkeypatch.setattr(launch, "listen", lambda *address: Mock(getsockname=lambda: address))
+    monkeypatch.setattr(
+        launch, "listen", lambda *address: Mock(spec_set=socket.socket, getsockname=lambda: address)
+    )
     monkeypatch.setattr(launch, "create_app", create_app)
     for name in ("configure_output", "configure_logging", "raise_file_limit"):
         monkeypatch.setattr(launch, name, Mock(return_value=1024))
     with pytest.raises(SystemExit):
-        launch.run(Mock(), find_addresses=list)
+        launch.run(lambda *_, **__: None, find_addresses=list)
     assert (create_app.call_args.kwargs["network"] is not None) == is_offered
 
 

@@ -10,11 +10,12 @@ from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
-from engineio.packet import NOOP
+from engineio.packet import NOOP, Packet
 
 from raftviz import Simulation, errors, session
 from raftviz.lessons.format import template
 from raftviz.lessons.syntax import yaml_tree
+from raftviz.server.content.outlines import Outline
 from raftviz.server.core.errors import UnknownLessonError, error_response
 from raftviz.server.core.limits import Limits
 from raftviz.server.patches import inbox, websockets
@@ -46,7 +47,7 @@ def test_long_words_are_not_spell_checked(monkeypatch: pytest.MonkeyPatch) -> No
     monkeypatch.setattr(errors, "get_close_matches", matcher)
     for word in LONG, [LONG], {LONG: 1}, [0] * 100_000:
         assert errors.nearest(word, ["raft"]) == ""
-    assert UnknownLessonError(LONG, {"raft": Mock()}).close_matches == 0
+    assert UnknownLessonError(LONG, {"raft": Mock(spec_set=Outline)}).close_matches == 0
     assert errors.nearest("rafd", ["raft"]) == "raft"
     assert max(len(call.args[0]) for call in matcher.call_args_list) <= errors.MAX_WORD_CHARACTERS
 
@@ -92,7 +93,7 @@ def metered(tmp_path: Path) -> Iterator[MeteredServer]:
 
 
 def test_failed_write_lets_the_reader_run_before_the_connection_closes():
-    connection = Mock()
+    connection = Mock(spec_set=["server", "close"])
     send = disconnecting_on_error(Mock(side_effect=BrokenPipeError), connection)
     with pytest.raises(BrokenPipeError):
         send("frame")
@@ -108,7 +109,7 @@ def test_request_stops_when_a_client_with_a_full_inbox_leaves(
     (connection,) = metered.io.eio.sockets.values()
     send = disconnecting_on_error(Mock(side_effect=BrokenPipeError), connection)
 
-    def write(_connection: str, packet: Mock) -> None:
+    def write(_connection: str, packet: Packet) -> None:
         if packet.packet_type == NOOP:
             with pytest.raises(BrokenPipeError):
                 send(packet.encode())

@@ -19,9 +19,12 @@ from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.jobs import SLICE_SECONDS
 from raftviz.server.core.limits import Limits, ServerQuota
+from raftviz.server.manager.loader import RoomLoader
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.room import Room
+from raftviz.server.room.worker import RoomTasks
 from raftviz.server.sockets.handlers import Handlers
+from raftviz.server.wire.broadcasts import Transport
 from raftviz.server.wire.messages import parse
 from raftviz.server.wire.requests import Fork, HistoryPoint, Pause, Play, Save
 from raftviz.server.wire.serialize import encode_event
@@ -278,16 +281,16 @@ def make_handlers(
         now += tick
         return now
 
-    socketio = MagicMock(sleep=turns.append)
+    socketio = MagicMock(spec_set=Transport, sleep=turns.append)
     return Handlers(
         socketio,
         RoomRegistry(limits, clock),
         served,
         limits,
         clock,
-        MagicMock(),
-        MagicMock(),
-        MagicMock(),
+        MagicMock(spec_set=RoomTasks),
+        MagicMock(spec_set=RoomLoader),
+        lambda: None,
     ), turns
 
 

@@ -14,6 +14,7 @@ from unittest.mock import MagicMock, patch
 
 import flask
 import flask_socketio
+from socketio import Server
 
 from raftviz import lessons
 from raftviz.engine.actions.clients import MAX_CLIENTS
@@ -35,10 +36,12 @@ from raftviz.server.manager.registry import RoomRegistry, room_gone_error
 from raftviz.server.patches import guard_packets
 from raftviz.server.room import player
 from raftviz.server.room.variants import VariantCache
+from raftviz.server.room.worker import PolledTasks
 from raftviz.server.routes.practice import find_question
 from raftviz.server.single_user import Host
 from raftviz.server.sockets import endpoint
 from raftviz.server.sockets.dispatch import Dispatcher
+from raftviz.server.wire.broadcasts import Transport
 from raftviz.server.wire.frames import FramePacker
 from raftviz.server.wire.requests import (
     Compare,
@@ -248,7 +251,7 @@ class OfflineDispatcher:
         self.rooms = RoomRegistry(limits, lambda: 0.0)
         scheduler = Scheduler(limits, lambda: next(work_ticks) / 50, lambda _: None)
         self.sockets = Dispatcher(
-            MagicMock(),
+            MagicMock(spec_set=Transport),
             self.rooms,
             LessonLibrary(),
             limits,
@@ -256,9 +259,9 @@ class OfflineDispatcher:
             FramePacker(),
             Metrics(self.rooms),
             scheduler,
-            MagicMock(),
+            PolledTasks(scheduler, lambda: 0.0),
         )
-        socketio = MagicMock()
+        socketio = MagicMock(spec_set=flask_socketio.SocketIO())
         endpoint.install(socketio, self.sockets)
         self._on_connect = dict(call.args for call in socketio.on_event.call_args_list)["connect"]
 
@@ -298,7 +301,7 @@ class OfflineDispatcher:
 
 def malformed_packet() -> Mapping[str, Any]:
     """Return the error that a client receives after sending a malformed packet."""
-    server = MagicMock()
+    server = MagicMock(spec_set=Server(async_mode="threading"))
     server.eio.handlers = {"message": MagicMock(side_effect=ValueError("7"))}
     guard_packets(server)
     server.eio.handlers["message"]("connection", "7")

@@ -162,14 +162,14 @@ def test_lone_visitor_goes_ahead_of_long_jobs(metered: MeteredServer) -> None:
 def test_handshake_joins_the_queue_but_a_long_poll_does_not(
     metered: MeteredServer, url: str, turns: int
 ) -> None:
-    join_queue = metered.app.scheduler.join_queue = Mock()
+    join_queue = metered.app.scheduler.join_queue = Mock(return_value=None)
     metered.io.handle_request = flask.Response()
     metered.app.test_client().get(url)
     assert join_queue.call_count == turns
 
 
 def test_visitor_of_an_idle_server_waits_for_nothing(metered: MeteredServer) -> None:
-    sleep = metered.app.scheduler.sleep = Mock()
+    sleep = metered.app.scheduler.sleep = Mock(return_value=None)
     assert metered.app.test_client().get("/healthz").status_code == 200
     assert {call.args for call in sleep.call_args_list} <= {(0,)}
 

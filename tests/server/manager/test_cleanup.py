@@ -10,7 +10,11 @@ import pytest
 import requests
 
 from raftviz.server.content.library import LessonLibrary
+from raftviz.server.core.limits import Limits
 from raftviz.server.manager.cleanup import DAY, MAX_GARBAGE_SECONDS, PURGE_SECONDS, Cleanup
+from raftviz.server.manager.registry import RoomRegistry
+from raftviz.server.wire.broadcasts import TaskTransport
+from tests.server import room_helpers
 from tests.server.process import DEADLINE, RUN_APP, Server
 from tests.server.storage_helpers import StoredRooms, sandbox
 
@@ -26,7 +30,8 @@ def test_clock_jump_deletes_no_rooms(tmp_path: Path, jump: float, stays: bool) -
     stored.rooms._close(stored.rooms._entries[old])
     stored.date += 31 * DAY
     now = 0.0
-    cleanup = Cleanup(MagicMock(), stored.rooms, LessonLibrary([]), lambda: now, 30)
+    server = MagicMock(spec_set=TaskTransport)
+    cleanup = Cleanup(server, stored.rooms, LessonLibrary([]), lambda: now, 30)
     cleanup.purge_expired()
     assert old in stored.disk, "nothing is deleted until the clock is stable for an hour"
     now += PURGE_SECONDS
@@ -72,9 +77,9 @@ def test_full_collection_waits_for_an_idle_moment(
 ) -> None:
     sweeps = 0
     collected: list[int] = []
-    rooms = MagicMock(disk=None, playing=0, busy=0)
+    rooms = MagicMock(spec_set=RoomRegistry(Limits(), lambda: 0.0), disk=None, playing=0, busy=0)
     rooms.__len__.side_effect = lambda: int(not rooms.sweep.called)
-    rooms.sweep.return_value = [MagicMock()] if closes else []
+    rooms.sweep.return_value = [room_helpers.sandbox().room] if closes else []
 
     def sleep(_seconds: float) -> None:
         nonlocal sweeps
@@ -85,8 +90,8 @@ def test_full_collection_waits_for_an_idle_moment(
 
     monkeypatch.setattr("gc.collect", lambda: collected.append(sweeps))
     monkeypatch.setattr("sys.getallocatedblocks", lambda: 1_000 + growth * sweeps)
-    server = MagicMock(start_background_task=lambda task: task())
-    library = MagicMock(watches_files=False)
+    server = MagicMock(spec_set=TaskTransport, start_background_task=lambda task: task())
+    library = LessonLibrary([])
     cleanup = Cleanup(server, rooms, library, lambda: sweeps * MAX_GARBAGE_SECONDS / 4, 30)
     cleanup.start()
     server.sleep = sleep

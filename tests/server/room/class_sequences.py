@@ -20,11 +20,13 @@ from unittest.mock import Mock
 from raftviz import lessons
 from raftviz.errors import Error
 from raftviz.practice.catalog import KINDS
+from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.practice_polls import practice_poll
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.server.core.jobs import Job
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.rate_limit import TokenBucket, Visitor
 from raftviz.server.manager.registry import RoomRegistry
@@ -347,8 +349,9 @@ class ClassSequence:
         if isinstance(request, Detour):
             return StartDetour(request, start_sandbox(request.sandbox, LIMITS))
         if isinstance(request, GoToLesson):
-            requests = ClassRequests(self.rooms, LIBRARY, Mock(), LIMITS, lambda: 0.0)
-            return requests.lesson_change(self.room, request, Mock())  # Only a draft needs these.
+            drafts, job = Mock(spec_set=DraftRunner), Mock(spec_set=Job)  # Only a draft needs them.
+            requests = ClassRequests(self.rooms, LIBRARY, drafts, LIMITS, lambda: 0.0)
+            return requests.lesson_change(self.room, request, job)
         if isinstance(request, Ask) and request.practice:
             return replace(request, question=PRACTICE)
         return replace(request, voter=page.name) if isinstance(request, Reply) else request

@@ -88,7 +88,7 @@ def test_only_teachers_get_the_package_if_there_is_a_key() -> None:
 
 def test_download_takes_turns_with_other_tasks(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(wheel, "build_wheel", lambda: bytes(1_000_000))
-    client, pause = visit(), Mock()
+    client, pause = visit(), Mock(return_value=None)
     client.application.scheduler.sleep = pause
     assert len(client.get(URL).data) == 1_000_000
     assert pause.call_count > 10

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from functools import partial
+from threading import Event
 from typing import Any
 from unittest.mock import MagicMock
 
@@ -11,6 +12,7 @@ import pytest
 
 from raftviz.server.core.errors import NoResponseError
 from raftviz.server.sockets import rpc
+from raftviz.server.storage.redis import RedisClient
 
 
 @pytest.mark.parametrize("periods", [0, 1, 5])
@@ -18,11 +20,12 @@ from raftviz.server.sockets import rpc
 def test_caller_waits_as_long_as_the_owner_is_working(
     periods: int, responds: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    store = MagicMock(process="here")
+    # A spec from the class would lack the attributes that `__init__` assigns.
+    store = MagicMock(spec_set=[*dir(RedisClient), "process", "connector"], process="here")
     tasks: list[tuple[Any, ...]] = []
-    caller = rpc.RpcEndpoint(store, MagicMock(), MagicMock(), MagicMock())
+    caller = rpc.RpcEndpoint(store, lambda *_: None, lambda _: {}, lambda: None)
+    event = MagicMock(spec_set=Event)
     monkeypatch.setattr(rpc.threading, "Event", lambda: event)
-    event = MagicMock()
     event.wait.side_effect = [*[False] * periods, True]
 
     def handle(_request: object) -> Any:
@@ -30,7 +33,7 @@ def test_caller_waits_as_long_as_the_owner_is_working(
             task(*arguments)
         return {"ok": True}
 
-    owner = rpc.RpcEndpoint(store, lambda *task: tasks.append(task), handle, MagicMock())
+    owner = rpc.RpcEndpoint(store, lambda *task: tasks.append(task), handle, lambda: None)
     owner._reply({"number": 1, "from": "here", "question": {"left": []}})
     sent = [call.args[2] for call in store.execute.call_args_list]
     # Earlier versions ignore a result with the number 0.
@@ -42,7 +45,7 @@ def test_caller_waits_as_long_as_the_owner_is_working(
         caller.listen()
         return not caller.pending_processes()
 
-    timer = MagicMock(wait=wait_one_timeout)
+    timer = MagicMock(spec_set=Event, wait=wait_one_timeout)
     monkeypatch.setattr(rpc, "_PendingCall", partial(rpc._PendingCall, done=timer))
     if responds:
         assert caller.call("there", {"left": []}) == {"ok": True}

@@ -13,6 +13,7 @@ from raftviz.server.manager.cleanup import Cleanup
 from raftviz.server.room.room import Room
 from raftviz.server.shutdown import close_rooms
 from raftviz.server.storage.sqlite import ROWS
+from raftviz.server.wire.broadcasts import TaskTransport
 from raftviz.server.wire.requests import Ask, Do, Reply, Teach
 from tests.server.storage_helpers import StoredRooms, observable_state, sandbox
 
@@ -22,7 +23,7 @@ class FailingDisk(StoredRooms):
 
     def __init__(self, folder: Path, **limits: int) -> None:
         super().__init__(folder, LessonLibrary([]), **limits)
-        self.io = MagicMock(start_background_task=lambda task: task())
+        self.io = MagicMock(spec_set=TaskTransport, start_background_task=lambda task: task())
         self.cleanup = Cleanup(self.io, self.rooms, self.served, lambda: self.now, 30)
 
     def block(self, blocked: bool) -> None:
