@@ -217,6 +217,15 @@ def test_shrinking_keeps_sessions_when_command_is_retried() -> None:
     assert play(without_bugs(best)).broken == ()
 
 
+def test_shrunk_schedule_still_needs_its_bug() -> None:
+    """One node has no messages to settle, which keeps the schedule short."""
+    commands = tuple(each for each in REPEATED.commands if each != SETTLE)
+    trial = play(Schedule({**REPEATED.cluster, "nodes": 1}, commands), ("Linearizability",))
+    best = shrink(trial, "Linearizability", ("bugs",))
+    assert best.found is not None and size(best.schedule) < size(trial.schedule)
+    assert play(without_bugs(best.schedule)).broken == ()
+
+
 @pytest.mark.parametrize("options", [{}, {"client_sessions": False}, {"read_mode": "local"}])
 @pytest.mark.sweep
 def test_every_generated_schedule_is_fair(options: dict[str, object]) -> None:

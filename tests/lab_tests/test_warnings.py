@@ -357,6 +357,12 @@ def saved_failure(subject: lab.Program, scene: str, strict: bool) -> dict[str, A
     return dict(json.loads(failure_file.dumps(found, "title", 1, 0)))
 
 
+def test_failure_found_with_strict_checks_is_retried_with_them() -> None:
+    subject = program(departing.NeverCallsItselfCandidate)
+    saved = failure_file.loads(json.dumps(saved_failure(subject, "first-leader", strict=True)))
+    assert retry(subject, saved, Settings(strict=False)).verdict == "still_fails"
+
+
 @pytest.mark.slow
 def test_file_that_does_not_name_its_checks_is_retried_with_strict_ones() -> None:
     subject = program(departing.LiteralStep5)

@@ -109,6 +109,10 @@ def test_sandbox_starts_from_logs_without_a_search() -> None:
     search.assert_not_called()
 
 
+def test_follower_that_later_leads_passes_on_the_commit_index_that_it_learned() -> None:
+    assert "story.learns" in check_witness("A: 1 2 commit=1; B: 1 1; C: 1 2 commit=1")
+
+
 def test_stated_commit_index_of_zero_is_reached() -> None:
     run = analyze("1 1 commit=0; 1 1 commit=0; 1 commit=0").run
     assert [run.state(node)["commitIndex"] for node in run.node_ids] == [0, 0, 0]
