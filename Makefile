@@ -40,8 +40,9 @@ run: ## Start the server and open it in a browser (HOST=, PORT=, OPEN=auto|yes|n
 
 # On a fresh clone, pytest's rewriting of assertions would take a fifth of the time. It only serves to show a failed
 # assertion's values, so a second run does it for just the failed tests. That run cannot change the exit code.
-default_tests = $(PYTEST) --suite=default --assert=plain --tb=short $(ARGS) || { \
-	[ $$? -eq 1 ] && $(BIN)/python -m pytest -q --suite=default $(ARGS) -n 0 --lf --lfnf=none; false; }
+default_tests = $(PYTEST) --assert=plain --tb=short --showlocals $(ARGS) || { [ $$? -eq 1 ] && \
+	echo "Running the failed tests again, to show the values in their assertions:" && \
+	$(BIN)/python -m pytest -q $(ARGS) -n 0 --lf --lfnf=none; echo "The Python tests failed."; false; }
 
 test: ## Run the short default suite (ARGS="-k name" for pytest, JOBS=4 workers)
 	@scripts/environment.sh test

@@ -13,7 +13,7 @@ scripts/node_modules.sh
 if ! output=$(node --min-semi-space-size=64 --max-semi-space-size=64 --no-warnings \
     --test-reporter=dot --test-reporter-destination=stdout \
     --test-reporter=spec --test-reporter-destination="$record" tests/js/run.js 2>&1); then
-    printf '%s\nThe JavaScript tests failed.\n' "$output"
+    printf '%s\nThe JavaScript tests failed. The details are in %s.\n' "$output" "$record"
     exit 1
 fi
 echo "The JavaScript tests passed."

@@ -13,12 +13,14 @@ from typing import Any
 
 import pytest
 
+from tests.selection import selects_default
+
 BUDGET_SECONDS = 0.25
 """The CPU time for all cases of a test function, including the processes that they wait for."""
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    if os.environ.get("CI") and config.getoption("suite") == "default":
+    if os.environ.get("CI") and selects_default(config):
         config.pluginmanager.register(Budget(), "budget")
 
 

@@ -43,7 +43,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
         "--suite",
         choices=("default", "rest", "all", "proof"),
-        help="the tests to run; without this, the default suite or the files and markers you name",
+        help="the tests to run, of which `rest` is `all` without `default`; "
+        "without this option, the default suite or the files and markers that you name",
     )
 
 
@@ -52,7 +53,7 @@ def _named_paths(config: pytest.Config) -> set[Path]:
     return {(folder / each.partition("::")[0]).resolve() for each in config.args}
 
 
-def _selects_default(config: pytest.Config) -> bool:
+def selects_default(config: pytest.Config) -> bool:
     """Return whether to run the default suite. A marker or a named file asks for specific tests."""
     if suite := config.getoption("suite"):
         return suite == "default"
@@ -78,7 +79,7 @@ def _is_default(item: pytest.Item) -> bool:
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    return (_is_not_collected(collection_path) and _selects_default(config)) or None
+    return (_is_not_collected(collection_path) and selects_default(config)) or None
 
 
 @pytest.hookimpl(wrapper=True)
@@ -116,7 +117,7 @@ def _sample(items: list[pytest.Item]) -> list[pytest.Item]:
 
 
 def _select(config: pytest.Config, items: list[pytest.Item]) -> list[pytest.Item]:
-    if _selects_default(config):
+    if selects_default(config):
         return [item for item in items if _is_default(item)]
     suite = config.getoption("suite")
     if suite == "proof":
@@ -150,7 +151,7 @@ def pytest_testnodedown(node: Any) -> None:
 
 def pytest_unconfigure(config: pytest.Config) -> None:
     """Say what the default suite left out, after pytest's own summary."""
-    if LEFT_OUT in config.stash and _selects_default(config) and not hasattr(config, "workerinput"):
+    if LEFT_OUT in config.stash and selects_default(config) and not hasattr(config, "workerinput"):
         print(left_out_line(config.stash[LEFT_OUT]))
 
 
@@ -162,7 +163,7 @@ def left_out_line(count: int) -> str:
         find_recent_go()
     except NoBrowserError:
         missing.append(f"Go 1.25 or later (`{INSTALL_GO[platform]}`)")
-    marked = f"{count:,} tests that are slow or need other tools, and " if count else ""
+    marked = f"the tests that are slow or need other tools ({count:,}), and " if count else ""
     return (
         f"Left out: {marked}the tests of browsers, conventions, the manual and fuzzing. "
         "`make test-all` runs them"

@@ -23,7 +23,8 @@ function reset() {
 }
 
 for (const file of files) {
-  await import(`./${file}`);
+  // The reporters show only the errors of tests, so a file that does not load becomes a failing test.
+  await import(`./${file}`).catch((error) => test(`load ${file}`, () => Promise.reject(error)));
   // Top-level tests run in order, so this one starts after the file's last test has finished.
   await test(`reset after ${file}`, reset);
 }
