@@ -59,7 +59,7 @@ def test_sample_ignores_a_keyword_and_keeps_a_swept_short_case(tmp_path):
     (tmp_path / "test_a.py").write_text(TESTS)
     (tmp_path / "prove_b.py").write_text(f"SHORT_CASE = 'test_sweep[b]'{TESTS}")
     done = run_pytest(
-        tmp_path, "--collect-only", "-q", "--suite=rest", "-k", "sweep and not sweep[a]"
+        tmp_path, "--collect-only", "-q", "--suite=rest", "-k", "test_sweep and not sweep[a]"
     )
     assert [line for line in done.stdout.splitlines() if "::" in line] == [
         "prove_b.py::test_sweep[b]"
