@@ -47,7 +47,7 @@ def print_lesson_story(run: Run, lang: str) -> None:
     _print_changed_rules(run.simulation, lang)
     teller = run.simulation.teller()
     for step in run.steps:
-        if moments := teller.read(step.end_seq):
+        if moments := _printable(teller.read(step.end_seq)):
             _print_step_title(step)
             _print_moments(moments, lang)
 
@@ -55,7 +55,11 @@ def print_lesson_story(run: Run, lang: str) -> None:
 def print_story(simulation: Simulation, lang: str) -> None:
     """Print a run's moments, with virtual times in milliseconds."""
     _print_changed_rules(simulation, lang)
-    _print_moments(simulation.story(), lang)
+    _print_moments(_printable(simulation.story()), lang)
+
+
+def _printable(moments: Sequence[StoryMoment]) -> list[StoryMoment]:
+    return [moment for moment in moments if not moment.is_direction]
 
 
 def _print_moments(moments: Sequence[StoryMoment], lang: str) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from raftviz.engine.core.events import Event, Handler, on
@@ -10,9 +10,10 @@ from raftviz.i18n.narration import Sentence, catalog, chained
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.description import leading_roles
 from raftviz.story import clients, elections, faults, writes
+from raftviz.story.kinds import KINDS
 from raftviz.story.losses import losses
 from raftviz.story.moment import Beat, StoryMoment
-from raftviz.story.notable import MINOR, headline, narrate
+from raftviz.story.notable import MINOR, headline, is_direction, narrate
 from raftviz.story.pace import pace_of
 from raftviz.story.scene import PREFIX, Scene
 
@@ -78,9 +79,6 @@ _WITH_STORY: Handlers = dict(
 )
 _REPLIES: Handlers = dict([on(ev.CLIENT_REPLY, clients.replied)])
 
-_ALWAYS_TOLD = ("violation", "lost", "step_down", "elected", "crash", "commit")
-"""The kinds that no other beat of their step hides. The first one present names the moment."""
-_MAX_OTHER_BEATS = 2
 _POSITIONS: Mapping[str, int] = {ev.INVARIANT_VIOLATED: -1, ev.RULE_USED: 1}
 """The kinds of event that are told first or last, instead of in their order."""
 
@@ -110,43 +108,55 @@ def find_beats(scene: Scene) -> list[Beat]:
 def to_moment(scene: Scene, beats: Sequence[Beat]) -> StoryMoment | None:
     """Join the beats of a step into its moment, or return None if they say nothing."""
     told = [beat for beat in beats if beat.said]
-    if any(beat.kind in ("lost", "step_down") for beat in told):  # These fill a phone's strip.
-        told = [beat for beat in told if beat.kind not in ("caught_up", "rejoin")]
-    if any(beat.kind == "caught_up" for beat in told):
-        told = [beat for beat in told if beat.kind != "rejoin"]
-    others = [beat for beat in told if beat.kind not in _ALWAYS_TOLD]
-    if scene.protocol.has_story:
-        told = [b for b in told if b.kind in _ALWAYS_TOLD or b in others[-_MAX_OTHER_BEATS:]]
     if not told:
         return None
     main = min(told, key=_rank)
-    # A small screen cuts off the end of a long moment.
+    # A violation is the news, and a changed rule only explains it.
     told.sort(key=lambda beat: _POSITIONS.get(scene.lookup(beat.about).kind, 0))
-    every = [each for beat in told for each in beat.said]
-    said = [each for position, each in enumerate(every) if each not in every[:position]]
-    joined = chained(f"{PREFIX}and", said)
-    assert isinstance(joined, Sentence)
+    joined = _join(each for beat in told for each in beat.said)
+    ranked = None
+    if main is not told[0]:
+        ranked = _join(each for beat in sorted(told, key=_rank) for each in beat.said)
     lost = [beat.loss for beat in told if beat.loss]
-    loss = chained(f"{PREFIX}and", lost) if lost else None
-    assert loss is None or isinstance(loss, Sentence)
+    named = (main, *(beat for beat in told if not KINDS[beat.kind].is_aside))
     last = scene.step[-1]
     return StoryMoment(
         last.seq,
         last.time,
         main.kind,
-        tuple(dict.fromkeys(node for beat in (main, *told) for node in beat.nodes)),
+        tuple(dict.fromkeys(node for beat in named for node in beat.nodes)),
         Sentence(joined.key, joined.params, main.said[0].tone),
         main.about,
         any(_is_verdict(scene.lookup(beat.about), beat) for beat in told),
-        loss,
+        _join(lost) if lost else None,
         pace_of(scene, told, joined),
+        ranked,
+        tuple(sorted(_told_events(scene, told) - {main.about})),
+        all(is_direction(scene.lookup(beat.about)) for beat in told),
     )
 
 
 def _rank(beat: Beat) -> int:
-    if beat.kind in _ALWAYS_TOLD:
-        return _ALWAYS_TOLD.index(beat.kind)
-    return len(_ALWAYS_TOLD) + (beat.kind == "event")
+    return KINDS[beat.kind].rank
+
+
+def _join(sentences: Iterable[Sentence]) -> Sentence:
+    """Join sentences into one text, leaving out any that repeats an earlier one."""
+    every = list(sentences)
+    joined = chained(
+        f"{PREFIX}and", [each for n, each in enumerate(every) if each not in every[:n]]
+    )
+    assert isinstance(joined, Sentence)
+    return joined
+
+
+def _told_events(scene: Scene, told: Sequence[Beat]) -> set[int]:
+    """Return the events of a step that its moment tells."""
+    covered = {
+        (kind, scene.lookup(beat.about).node) for beat in told for kind in KINDS[beat.kind].covers
+    }
+    found = (event.seq for event in scene.step if (event.kind, event.node) in covered)
+    return {*found, *scene.told, *(beat.about for beat in told)}
 
 
 def _is_verdict(event: Event, beat: Beat) -> bool:

@@ -35,6 +35,7 @@ def unknown_outcomes(scene: Scene, node: str) -> tuple[Sentence, ...]:
         request = request_of(scene, event) if reply["outcome"] == "unknown" else None
         if request and request["op"] == "set" and event.seq not in scene.covered:
             scene.covered.add(event.seq)
+            scene.told.add(event.seq)
             writes.append(format_write({"set": {request["key"]: request["value"]}}))
     if len(writes) > MAX_NAMED_ENTRIES or len({*writes}) < len(writes):
         return (scene.say("unknown.count", count=len(writes)),)
@@ -62,6 +63,7 @@ def replied(scene: Scene, event: Event, data: ev.ClientReply) -> Beat:
     request = request_of(scene, event) if data["outcome"] == "ok" else None
     if request and request["op"] == "read":
         beat = narrate(event, scene.lookup, "read")
+        beat.holds = True
         is_confirmed = data["why"] in ("read_index", "log") and scene.needs_majority(node)
         if is_confirmed and len(scene.voters(node)) > 1:
             value = format_stored_value(data["value"])

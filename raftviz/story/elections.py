@@ -8,9 +8,10 @@ from raftviz.narrate.context import triggering_input
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.description import LEADER
 from raftviz.story.clients import unknown_outcomes
+from raftviz.story.kinds import FAULTS
 from raftviz.story.moment import Beat
 from raftviz.story.notable import narrate
-from raftviz.story.scene import FAULTS, Scene
+from raftviz.story.scene import Scene
 
 _FRESH_STARTS = ("action", "elected")
 

@@ -7,6 +7,7 @@ from typing import Any
 
 from raftviz.i18n.narration import Sentence, text
 from raftviz.narrate.spoken import require_language
+from raftviz.story.kinds import KINDS
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,6 +40,17 @@ class StoryMoment:
     """If entries were lost, a very short form to keep beside later moments."""
     pace: Pace | None = None
     """The slow motion or the hold that follows it at the speed *Narrated*."""
+    ranked: Sentence | None = None
+    """The same sentences with the most important one first, unless `sentence` starts with it."""
+    covers: tuple[int, ...] = ()
+    """The events of its step that it tells, besides `about`."""
+    is_direction: bool = False
+    """Whether it only confirms a stage direction, such as a forced heartbeat."""
+
+    @property
+    def is_outcome(self) -> bool:
+        """Whether it tells what came of an action."""
+        return KINDS[self.kind].is_outcome
 
     def localize(self, lang: str = "en") -> str:
         """Return the moment's text in `lang`. Raise `raftviz.Error` for an unknown language."""
@@ -67,3 +79,5 @@ class Beat:
     loss: Sentence | None = None
     is_repeat: bool = False
     """Whether it is one of a series, which playback does not slow down or hold for."""
+    holds: bool = False
+    """Whether playback holds for it, whatever the pace of its kind."""

@@ -23,11 +23,19 @@ _NOTABLE = frozenset[str](
 MINOR = (ev.COMMAND, ev.PROGRAM_OUTPUT, ev.LEASE_CHANGED, ev.TERM_CHANGED)
 """Notable kinds that give way to any other one in their step, the least important first."""
 
+_DIRECTIONS = frozenset(("heartbeat", "deliver", "timeout", "timer"))
+
 
 def is_action(event: Event) -> bool:
     """Return whether an event is a command that does more than start the run or advance time."""
     command = event.data_if(ev.COMMAND)
     return command is not None and not {"start", *TIME_COMMANDS} & command["command"].keys()
+
+
+def is_direction(event: Event) -> bool:
+    """Return whether an event is a command that only triggers what would soon happen anyway."""
+    command = event.data_if(ev.COMMAND)
+    return command is not None and not _DIRECTIONS.isdisjoint(command["command"])
 
 
 def is_notable(event: Event, lookup: Lookup) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from raftviz.i18n.narration import Sentence, text
-from raftviz.protocols import event_data as ev
+from raftviz.story.kinds import KINDS
 from raftviz.story.moment import Beat, Pace
 from raftviz.story.scene import Scene
 
@@ -15,26 +15,20 @@ SLOW_MOTION = Pace(rate=1 / 100, seconds=4.0)
 MIN_HOLD, MAX_HOLD = 1.5, 3.0
 _CHARACTERS_PER_SECOND = 25
 
-_OPENINGS = {"campaign", "refused", "agreed", "append", "read", "members", "heal", "restart"}
-_OUTCOMES = {"elected", "commit", "step_down", "lost", "redirect", "caught_up"}
-
-_MAX_REPEATS = {"elected": 3, "step_down": 3, "lost": 3, "refused": 2}
-"""How many beats of a kind set the pace after one action."""
-
 
 def pace_of(scene: Scene, told: Sequence[Beat], sentence: Sentence) -> Pace | None:
     """Return the pace of the moment that tells some beats, or None if playback just continues."""
-    kinds = {beat.kind for beat in told if not _is_repeat(scene, beat)}
-    if kinds & _OUTCOMES or ("read" in kinds and scene.has(ev.CLIENT_REPLY)):
+    fresh = (beat for beat in told if not _is_repeat(scene, beat))
+    paces = {"hold" if beat.holds else KINDS[beat.kind].pace for beat in fresh}
+    if "hold" in paces:
         # A class has one pace in all its languages.
         seconds = len(text(sentence, "en")) / _CHARACTERS_PER_SECOND
         return Pace(0, round(min(MAX_HOLD, max(MIN_HOLD, seconds)), 1))
-    return SLOW_MOTION if kinds & _OPENINGS else None
+    return SLOW_MOTION if "slow" in paces else None
 
 
 def _is_repeat(scene: Scene, beat: Beat) -> bool:
     """Return whether a beat only continues what the user has already been shown."""
-    if beat.is_repeat or beat.kind not in _MAX_REPEATS:
-        return beat.is_repeat
+    most = KINDS[beat.kind].max_paced
     # The step's own beats are remembered too.
-    return len([*scene.earlier(beat.kind)]) > _MAX_REPEATS[beat.kind]
+    return beat.is_repeat or (most is not None and len([*scene.earlier(beat.kind)]) > most)

@@ -22,8 +22,6 @@ from raftviz.utils.yielding import yield_point
 
 PREFIX = "story.moment."
 MAX_NAMED_ENTRIES = 2
-FAULTS = ("cut", "heal", "crash", "restart")
-"""The kinds of beat after which even a long repetition is told again."""
 _RECENT_EVENTS = 5000
 
 
@@ -46,6 +44,8 @@ class Scene:
         self.nodes: Mapping[str, Mapping[str, Any]] = view["nodes"]
         self.covered: set[int] = set()
         """The events that need no narration of their own, because a beat accounts for them."""
+        self.told: set[int] = set()
+        """Those of them that a sentence tells, besides its beat's own event and `covers`."""
         self._beats = beats
 
     # Sentences.

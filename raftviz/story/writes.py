@@ -8,8 +8,9 @@ from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence
 from raftviz.protocols import event_data as ev
 from raftviz.story.clients import request_of
+from raftviz.story.kinds import FAULTS
 from raftviz.story.moment import Beat
-from raftviz.story.scene import FAULTS, Scene
+from raftviz.story.scene import Scene
 
 
 def appended(scene: Scene, event: Event, data: ev.LogAppended | ev.Accepted) -> Beat | None:
@@ -99,6 +100,8 @@ def _covers_replies(scene: Scene, node: str, entries: list[ev.Entry]) -> bool:
         if request["op"] != "set" or {request["key"]: request["value"]} in writes
     ]
     scene.covered.update(replies)
+    if len(scene.find(ev.CLIENT_REPLY, node)) == 1:  # A step tells several, to name their clients.
+        scene.told.update(replies)
     return bool(replies)
 
 

@@ -29,6 +29,7 @@ from raftviz.protocols.fields import ValueType
 from raftviz.simulation import Simulation
 from raftviz.simulation.inputs import LessonConfig, initial_config
 from raftviz.story import StoryMoment, notable
+from raftviz.story.kinds import KINDS, ORDINARY
 from raftviz.utils.generators import batches, finish, yielding
 
 #: Commands that run scheduled items in order, exactly as the passing of time does.
@@ -41,7 +42,6 @@ _KEPT_EVENTS = 20_000
 """Number of recent events that the replay keeps in memory."""
 _MAX_MOMENTS = 6
 """Maximum number of moments in a step's text."""
-_OUTCOMES = ("elected", "commit", "step_down")
 _MAX_TITLE_LENGTH = 120
 _START = -1
 _MAX_STEPS = 100
@@ -191,7 +191,8 @@ def _choosing_titles(simulation: Simulation) -> Generator[None, None, dict[int, 
 
 def _importance(moment: StoryMoment) -> tuple[bool, ...]:
     """Return a sort key for choosing among a step's moments."""
-    return moment.kind == "violation", moment.loss is not None, moment.kind in _OUTCOMES
+    is_major = moment.is_outcome and KINDS[moment.kind].rank < ORDINARY
+    return moment.kind == "violation", moment.loss is not None, is_major
 
 
 def _check_length(events: Sequence[Event], max_events: int | None) -> None:

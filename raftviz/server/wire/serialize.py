@@ -50,6 +50,10 @@ class WireMoment(TypedDict):
     verdict: NotRequired[Literal[True]]
     loss: NotRequired[Say]
     pace: NotRequired[WirePace]
+    ranked: NotRequired[Say]
+    covers: NotRequired[list[int]]
+    outcome: NotRequired[Literal[True]]
+    direction: NotRequired[Literal[True]]
 
 
 class RecapMoment(WireMoment):
@@ -140,6 +144,14 @@ def wire_moment(moment: StoryMoment) -> WireMoment:
         payload["loss"] = wire(moment.loss)
     if moment.pace is not None:
         payload["pace"] = {"rate": moment.pace.rate, "seconds": moment.pace.seconds}
+    if moment.ranked is not None:
+        payload["ranked"] = wire(moment.ranked)
+    if moment.covers:
+        payload["covers"] = list(moment.covers)
+    if moment.is_outcome:
+        payload["outcome"] = True
+    if moment.is_direction:
+        payload["direction"] = True
     return payload
 
 

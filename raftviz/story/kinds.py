@@ -1,0 +1,62 @@
+"""The kinds of moment. Each is declared here, with everything that depends on its kind."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Literal
+
+from raftviz.protocols import event_data as ev
+
+ORDINARY = 6
+"""The rank of most kinds. Among equal ranks, the earliest beat names the moment."""
+
+
+@dataclass(frozen=True, slots=True)
+class MomentKind:
+    """The properties of one kind of moment, and of the beats that have this kind."""
+
+    rank: int = ORDINARY
+    """The beat with the lowest rank gives a moment its kind, and comes first in a small strip."""
+    pace: Literal["slow", "hold"] | None = None
+    """Whether narrated playback continues in slow motion, or holds."""
+    max_paced: int | None = None
+    """How many beats of this kind set the pace after one action."""
+    is_outcome: bool = False
+    """Whether it tells what came of an action. A handout starts with these moments checked."""
+    is_fault: bool = False
+    """Whether it begins or ends a fault, after which even a long repetition is told again."""
+    is_aside: bool = False
+    """Whether its nodes count as a moment's `nodes` only if it names that moment."""
+    covers: tuple[str, ...] = ()
+    """The kinds of event, at the beat's node, that its sentences tell. Steps do not repeat them."""
+
+
+_ROLE = (ev.ROLE_CHANGED, ev.PHASE_CHANGED)
+
+KINDS: Mapping[str, MomentKind] = {
+    "violation": MomentKind(0, is_outcome=True),
+    "lost": MomentKind(1, "hold", 3, is_outcome=True),
+    "step_down": MomentKind(2, "hold", 3, is_outcome=True, covers=(ev.ROLE_CHANGED,)),
+    "elected": MomentKind(3, "hold", 3, is_outcome=True, covers=_ROLE),
+    "crash": MomentKind(4, is_fault=True),
+    "commit": MomentKind(5, "hold", is_outcome=True, covers=(ev.INDEX_CHANGED, ev.CHOSEN)),
+    "campaign": MomentKind(pace="slow", covers=(*_ROLE, ev.VOTE_CHANGED)),
+    "refused": MomentKind(pace="slow", max_paced=2),
+    "agreed": MomentKind(pace="slow"),
+    "append": MomentKind(pace="slow"),
+    "learn": MomentKind(),
+    "read": MomentKind(pace="slow", is_outcome=True),
+    "redirect": MomentKind(pace="hold", is_outcome=True),
+    "replaced": MomentKind(is_outcome=True),
+    "snapshot": MomentKind(covers=(ev.SNAPSHOT_TAKEN, ev.SNAPSHOT_INSTALLED)),
+    "members": MomentKind(pace="slow", covers=(ev.LOG_APPENDED, ev.CONFIGURATION_CHANGED)),
+    "cut": MomentKind(is_fault=True),
+    "heal": MomentKind(pace="slow", is_fault=True),
+    "restart": MomentKind(pace="slow", is_fault=True),
+    "rejoin": MomentKind(is_aside=True),
+    "caught_up": MomentKind(ORDINARY + 1, "hold", is_outcome=True, is_aside=True),
+    "event": MomentKind(ORDINARY + 2),
+}
+
+FAULTS = tuple(name for name, kind in KINDS.items() if kind.is_fault)
