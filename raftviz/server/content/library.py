@@ -262,6 +262,7 @@ class LessonLibrary:
             cached.branch.simulation,
             lesson=True,
             encoded=cached.branch.encoded,
+            moments=cached.branch.moments,
         )
         return RoomStart(cached.session, branch)
 

@@ -183,5 +183,6 @@ def _create_branch(line: SavedBranch, branches_by_id: dict[str, Branch], limits:
         parent=line.parent,
         at=line.at,
         encoded=branches_by_id[line.parent].encoded.until(line.at),
+        moments=branches_by_id[line.parent].moments.until(line.at),
         inherited=line.inherited,
     )

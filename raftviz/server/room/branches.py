@@ -1,4 +1,4 @@
-"""A room's branches: simulations that share a common history, each with its serialized events.
+"""A room's branches: simulations that share a common history, each with its events and moments.
 
 A lesson is run to the end when its room opens, so Back and Next need no server request. A command
 at an earlier point or on the lesson's branch creates a new branch, so the lesson's branch never
@@ -9,18 +9,20 @@ from __future__ import annotations
 
 import math
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from raftviz.engine.core.events import Event
 from raftviz.engine.journal import CommandLogItem
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
+from raftviz.server.core.telling import RangeTeller
 from raftviz.server.room.event_store import IN_MEMORY, EventStore
+from raftviz.server.room.moments import Moments
 from raftviz.server.room.programs import coverage
 from raftviz.server.room.recap import recap
 from raftviz.server.wire.broadcasts import BranchInfo, LogUpdate
-from raftviz.server.wire.events import EventEncoder
+from raftviz.server.wire.events import encode_events
 from raftviz.server.wire.responses import CatchUp, EventPage, SessionInfo, Snapshot
 from raftviz.server.wire.serialize import ITEMS_PER_BATCH, Encoded, Say, wire_event
 from raftviz.session import Moment, SavedBranch, Session, file_text, save
@@ -56,6 +58,16 @@ def _own_start(simulation: Simulation, inherited: Sequence[CommandLogItem]) -> i
     return start - 1 if start and simulation.log_after(start - 1, 1)[0] != inherited[-1] else start
 
 
+def _deferred_writer(
+    simulation: Simulation, moments: Moments
+) -> Callable[[int, int], Iterator[str]]:
+    """Return a callback that serializes skipped events, with a teller of its own."""
+    teller = RangeTeller(simulation)
+    return lambda first, end: encode_events(
+        simulation, first, end, moments.tell(teller, first, end)
+    )
+
+
 class _SlicedBranch(SavedBranch):
     """A branch that yields while its command log is saved."""
 
@@ -84,6 +96,7 @@ class Branch:
     """The cached draft whose run this branch shares. The run lives as long as its owner does, so it
     counts against the room's quota, unlike that of a library lesson."""
     encoded: EventStore = field(default_factory=EventStore)
+    moments: Moments = field(default_factory=Moments)
     sent: int = 0
     inherited: Sequence[CommandLogItem] = ()
     log: list[CommandLogItem] = field(default_factory=list)
@@ -96,14 +109,16 @@ class Branch:
     """Virtual time of the fork point, in µs."""
     snapshot_due: int = 0
     """Number of events from which the stored snapshot, if any, should be replaced."""
-    _encoder: EventEncoder = field(init=False, repr=False)
+    paced: StoryMoment | None = field(default=None, init=False)
+    """The latest moment with a pace among the events that this branch has collected itself."""
+    _teller: RangeTeller = field(init=False, repr=False)
 
     def __post_init__(self) -> None:
-        self._encoder = EventEncoder(self.simulation)
+        self._teller = RangeTeller(self.simulation)
         if self.at and self.forked is None:
             self.forked = self.simulation.event_log[self.at - 1].time
         if not self.encoded.complete:
-            self.encoded.write = EventEncoder(self.simulation).encode
+            self.encoded.write = _deferred_writer(self.simulation, self.moments)
 
     @property
     def named(self) -> bool:
@@ -119,11 +134,6 @@ class Branch:
     def last(self) -> int:
         """The sequence number of the last event."""
         return len(self.encoded)
-
-    @property
-    def paced(self) -> StoryMoment | None:
-        """The latest moment with a pace among the events that this branch has collected itself."""
-        return self._encoder.paced
 
     @property
     def own_events(self) -> int:
@@ -151,7 +161,7 @@ class Branch:
         self.owner = None
 
     def collect(self, lazy_count: int = 0, max_bytes: float = math.inf) -> None:
-        """Serialize the events since the last call.
+        """Tell the moments and serialize the events since the last call.
 
         The first `lazy_count` events are serialized only on demand. Raises RequestError as soon as
         the others exceed `max_bytes`.
@@ -159,13 +169,15 @@ class Branch:
         events = self.simulation.event_log
         have = len(self.encoded)
         if have < lazy_count:
-            self.encoded.write = EventEncoder(self.simulation).encode
+            self.encoded.write = _deferred_writer(self.simulation, self.moments)
             self.encoded.skip_to(min(lazy_count, len(events)))
             if self.first_command is None:
                 self._record_first_command(events[have : len(self.encoded)])
         if len(events) >= lazy_count:
-            first, size = len(self.encoded), 0
-            for text in self._encoder.encode(first, len(events)):
+            first, end, size = len(self.encoded), len(events), 0
+            moments = self.moments.tell(self._teller, first, end)
+            self.paced = next((each for each in reversed(moments) if each.pace), self.paced)
+            for text in encode_events(self.simulation, first, end, moments):
                 size += len(text)
                 if size > max_bytes:
                     raise RequestError(ErrorCode.LIMIT, kind="solution.replay", most=max_bytes)
@@ -213,7 +225,7 @@ class Branch:
         return {"from": seq + 1, "snapshot": self._snapshot(seq), "events": Encoded(events)}
 
     def _snapshot(self, seq: int) -> Snapshot:
-        moments = recap(self.simulation, self.encoded, seq)
+        moments = recap(self.simulation, self.moments, self.encoded.skipped, seq)
         return {"view": self.simulation.view_at(seq), "seq": seq, "moments": moments}
 
     def range_before(self, seq: int, limits: Limits) -> tuple[int, int]:
@@ -315,6 +327,7 @@ class Branches:
             parent=parent.id,
             at=at,
             encoded=parent.encoded.until(at),
+            moments=parent.moments.until(at),
             sent=at,
             inherited=_read_log(simulation, 0),
         )

@@ -8,12 +8,10 @@ from __future__ import annotations
 
 import tempfile
 import zlib
-from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from typing import overload
 
-from raftviz.server.wire.serialize import has_moment
 from raftviz.utils.yielding import yield_point
 
 BLOCK = 1_000
@@ -69,23 +67,14 @@ class EventStore(Sequence[str]):
         "_plain",
         "_spill_file",
         "_spilled",
-        "losses",
-        "moments",
-        "searched",
         "skipped",
         "write",
     )
 
     def __init__(self, texts: Sequence[str] = ()) -> None:
         self.write: Callable[[int, int], Iterable[str]] | None = None
-        self.moments: list[int] = []
-        """The numbers of the serialized events that have a moment, in order."""
-        self.losses: list[int] = []
-        """Those of `moments` that tell of a lost entry."""
         self.skipped = 0
         """Number of leading events among which some were skipped."""
-        self.searched: tuple[int, int] | None = None
-        """The first and last of the blocks that were last searched for moments."""
         self._blocks: list[bytes | tuple[int, int] | None] = []
         """Compressed blocks or their file positions. None marks a skipped block."""
         self._spill_file: _SpillFile | None = None
@@ -99,19 +88,11 @@ class EventStore(Sequence[str]):
     def append(self, text: str) -> None:
         """Store the next event's JSON text, and compress older events in blocks."""
         self._plain.append(text)
-        if has_moment(text):
-            self._index_moment(len(self), text)
         if len(self._plain) >= PLAIN + BLOCK:
             self._blocks.append(_compress(self._plain[:BLOCK]))
             del self._plain[:BLOCK]
             if len(self._blocks) - self._spilled > BLOCKS_IN_MEMORY:
                 self._spill_oldest()
-
-    def _index_moment(self, seq: int, text: str) -> None:
-        for index in (self.moments, self.losses) if '"loss":[' in text else (self.moments,):
-            position = bisect_right(index, seq)
-            if not position or index[position - 1] != seq:  # A block may be serialized again.
-                index.insert(position, seq)
 
     def _spill_oldest(self) -> None:
         """Spill the oldest in-memory block to the file. It stays in memory if the disk is full."""
@@ -146,9 +127,6 @@ class EventStore(Sequence[str]):
     def _write(self, number: int) -> None:
         assert self.write is not None
         texts = list(self.write(number * BLOCK, (number + 1) * BLOCK))
-        for seq, text in enumerate(texts, number * BLOCK + 1):
-            if has_moment(text):
-                self._index_moment(seq, text)
         self._blocks[number] = block = _compress(texts)
         self._cached_block = number, texts
         with suppress(OSError):
@@ -190,8 +168,6 @@ class EventStore(Sequence[str]):
         other._spill_file = self._spill_file
         other._spilled = min(self._spilled, full_blocks)
         other._plain = self[full_blocks * BLOCK : count]
-        other.moments = self.moments[: bisect_right(self.moments, count)]
-        other.losses = self.losses[: bisect_right(self.losses, count)]
         other.skipped = min(self.skipped, count)
         return other
 

@@ -1,25 +1,26 @@
 """The recap that a snapshot carries: those moments before it that a page still shows.
 
-A branch indexes its moments as it serializes its events. After a long run is reopened, the old
-events are not serialized, and most of them are idle. Only the blocks around the last action and
-around later changes to the cluster are then read.
+After a long run is reopened, its old moments have not been told, and most of its events are idle.
+Only the blocks around the last action and around later changes to the cluster are then read.
 """
 
 from __future__ import annotations
 
-import json
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from functools import cache
 from itertools import islice
 
 from raftviz.protocols.description import leading_roles
-from raftviz.server.room.event_store import BLOCK, EventStore
-from raftviz.server.wire.serialize import RecapMoment, WireEvent
+from raftviz.server.core.telling import RangeTeller
+from raftviz.server.room.event_store import BLOCK
+from raftviz.server.room.moments import Moments
+from raftviz.server.wire.serialize import RecapMoment, wire_moment
 from raftviz.simulation import Simulation
 
 _MAX_CHANGED_BLOCKS = 4
-"""Number of blocks with changes that are read from each end of a range that is not serialized."""
+"""Number of blocks with changes that are read from each end of a range that has not been told."""
 
 _MAX_SEARCHED_EVENTS = 50_000
 """How far back the search goes. A reopened room must replay the events that it looks at."""
@@ -28,47 +29,50 @@ _MAX_MOMENTS = 20
 """Maximum number of recent moments, and of losses, that a recap considers."""
 
 
-def recap(simulation: Simulation, store: EventStore, seq: int) -> list[RecapMoment]:
+def recap(simulation: Simulation, moments: Moments, skipped: int, seq: int) -> list[RecapMoment]:
     """Return the latest moment up to event `seq`, and the losses since the last action until then.
 
     If the latest moment is a verdict, the latest other one is included for pages that withhold it.
+    The moments of the first `skipped` events may not have been told yet.
     """
     action = simulation.last_action(seq)
-    last = min(seq, store.skipped)
-    _serialize_changes(simulation, store, max(action, last - _MAX_SEARCHED_EVENTS), last)
-    losses = store.losses[bisect_left(store.losses, action) : bisect_right(store.losses, seq)]
-    found = {each: _read(store, each) for each in losses[-_MAX_MOMENTS:]}
-    end = bisect_right(store.moments, seq)
-    for each in reversed(store.moments[max(0, end - _MAX_MOMENTS) : end]):
-        moment = _read(store, each)
-        if each < action:
-            moment.pop("loss", None)
-        if each == store.moments[end - 1] or "verdict" not in moment:
+    _search(simulation, moments, action, min(seq, skipped), skipped)
+    teller, seqs, losses = RangeTeller(simulation), moments.seqs, moments.losses
+    wanted = losses[bisect_left(losses, action) : bisect_right(losses, seq)][-_MAX_MOMENTS:]
+    found = {each: moments.get(teller, each) for each in wanted}
+    end = bisect_right(seqs, seq)
+    recent = seqs[max(0, end - _MAX_MOMENTS) : end]
+    for each in reversed(recent):
+        moment = moments.get(teller, each)
+        if moment and each < action:
+            moment = replace(moment, loss=None)
+        is_verdict = moment and moment.verdict
+        if each == recent[-1] or not is_verdict:
             found[each] = moment
-        if "verdict" not in moment:
+        if not is_verdict:
             break
-    return [found[each] for each in sorted(found)]
+    told = filter(None, map(found.get, sorted(found)))
+    return [{"seq": each.seq, "time": each.time, **wire_moment(each)} for each in told]
 
 
-def _read(store: EventStore, seq: int) -> RecapMoment:
-    event: WireEvent = json.loads(store[seq - 1])
-    return {"seq": seq, "time": event["time"], **event["moment"]}
-
-
-def _serialize_changes(simulation: Simulation, store: EventStore, first: int, last: int) -> None:
-    """Serialize those deferred blocks with events `first` to `last` that are likely to have moments."""
+def _search(simulation: Simulation, moments: Moments, action: int, last: int, skipped: int) -> None:
+    """Tell those skipped blocks with events `action` to `last` that are likely to have moments."""
+    first = max(action, last - _MAX_SEARCHED_EVENTS)
     low, high = (first - 1) // BLOCK, (last - 1) // BLOCK
-    if first > last or store.searched == (low, high):
+    if first > last or moments.searched == (low, high):
         return
+    teller = RangeTeller(simulation)
     state = cache(lambda block: _lasting_state(simulation, block * BLOCK))
     changed = {low}
     for backward in (False, True):
         changed.update(islice(_changed(state, low + 1, high, backward), _MAX_CHANGED_BLOCKS))
     # A change can have consequences that leave this state as it is, such as a failed election.
     for block in sorted({high, *changed, *(min(each + 1, high) for each in changed)}):
-        for _ in store.fill(block * BLOCK, (block + 1) * BLOCK):
-            pass
-    store.searched = low, high
+        end = min((block + 1) * BLOCK, skipped)
+        if end not in moments.block_ends:
+            moments.tell(teller, block * BLOCK, end)
+            moments.block_ends.add(end)
+    moments.searched = low, high
 
 
 def _changed(state: Callable[[int], object], low: int, end: int, backward: bool) -> Iterator[int]:

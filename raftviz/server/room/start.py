@@ -104,7 +104,8 @@ def copy_of(session: SessionInfo, branch: Branch, seq: int, limits: Limits) -> R
     require_writable(branch.simulation)
     simulation = branch.simulation.fork(at=seq)
     simulation.max_events = limits.events_per_command
-    own = Branch("main", "Main", simulation, encoded=branch.encoded.until(seq))
+    encoded, moments = branch.encoded.until(seq), branch.moments.until(seq)
+    own = Branch("main", "Main", simulation, encoded=encoded, moments=moments)
     return RoomStart(describe_session("sandbox", session["title"], simulation), own)
 
 

@@ -22,10 +22,11 @@ from raftviz.protocols.description import Description
 from raftviz.server.core.errors import ErrorCode, RequestError, serialize_error
 from raftviz.server.core.jobs import set_progress, wait_for
 from raftviz.server.core.limits import Limits
+from raftviz.server.core.telling import RangeTeller
 from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.room.branches import RETAINED_EVENTS, Branch
 from raftviz.server.room.event_store import EventStore
-from raftviz.server.wire.events import EventEncoder
+from raftviz.server.wire.events import encode_events
 from raftviz.server.wire.requests import Compare
 from raftviz.server.wire.responses import SkippedCommand, StatsChanges, VariantResponse
 from raftviz.server.wire.serialize import Encoded
@@ -88,7 +89,7 @@ class _CachedVariant:
         self._rerun = Rerun(original, **rerun_options, hold=True)
         self.reached = (0, 0)
         self.events = EventStore()
-        self._encoder = EventEncoder(self._rerun.simulation)
+        self._teller = RangeTeller(self._rerun.simulation)
         self.now_us = 0
         self.quiet = False
         """Whether the variant has nothing pending."""
@@ -109,7 +110,8 @@ class _CachedVariant:
         simulation = self._rerun.simulation
         new_events = simulation.event_log[len(self.events) :]
         for batch in batches(new_events, EVENTS_PER_YIELD):
-            for text in self._encoder.encode(batch[0].seq - 1, batch[-1].seq):
+            first, end = batch[0].seq - 1, batch[-1].seq
+            for text in encode_events(simulation, first, end, self._teller.read(first, end)):
                 self.events.append(text)
             yield
         yield from self.variant_stats.observe(new_events)

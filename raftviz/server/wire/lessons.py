@@ -7,7 +7,8 @@ from copy import deepcopy
 from pathlib import Path
 from typing import TYPE_CHECKING, NotRequired, TypedDict, TypeVar
 
-from raftviz.server.wire.events import EventEncoder
+from raftviz.server.core.telling import RangeTeller
+from raftviz.server.wire.events import encode_events
 from raftviz.server.wire.serialize import Encoded
 from raftviz.simulation import Simulation
 
@@ -350,5 +351,6 @@ def outcome_of(
     fork = simulation.fork(at=start)
     for command in commands:
         fork.do(command)
-    encoded = list(EventEncoder(fork).encode(start, len(fork.event_log)))
+    end = len(fork.event_log)
+    encoded = list(encode_events(fork, start, end, RangeTeller(fork).read(start, end)))
     return {"events": Encoded(encoded), "now": fork.now_us}

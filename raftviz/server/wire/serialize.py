@@ -166,11 +166,6 @@ def encode_event(
     return _encode(payload)
 
 
-def has_moment(text: str) -> bool:
-    """Return whether an encoded event has a moment. Any other event ends with a list."""
-    return text.endswith("}}")
-
-
 class Json:
     """JSON codec for Socket.IO packets.
 

@@ -6,7 +6,7 @@ import json
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
-from unittest.mock import MagicMock
+from unittest.mock import MagicMock, patch
 
 import pytest
 import requests
@@ -407,10 +407,12 @@ def test_opening_serializes_only_the_events_that_the_client_gets(
     encode.reset_mock()
     active.sent = active.last
     assert len(active.since(0, limits)["events"]) == 500
-    assert encode.call_count <= 4_000, "the recap reads the blocks around the election and the last"
+    assert encode.call_count <= 1_000, "the recap serializes nothing"
+    assert len(active.moments.block_ends) <= 4, "it tells those around the election and the last"
     encode.reset_mock()
-    active.since(0, limits)
-    assert not encode.called
+    with patch.object(Simulation, "teller", autospec=True) as teller:
+        active.since(0, limits)
+    assert not encode.called and not teller.called
     for branch, run in ((start.branch, main), (active, fork)):
         assert json.loads(branch.encoded[2_500]) == wire(run)[2_500]
 

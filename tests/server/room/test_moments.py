@@ -18,6 +18,7 @@ from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.event_store import BLOCK
+from raftviz.server.room.start import copy_of
 from raftviz.server.wire.requests import Do, Fork, HistoryPoint, Play
 from raftviz.server.wire.serialize import Json
 from raftviz.simulation import Simulation
@@ -116,6 +117,35 @@ def test_next_action_ends_a_loss_in_a_snapshot(is_reopened: bool) -> None:
     simulation.do({"advance": 5_000})
     latest, losses = shown(join(simulation, is_reopened=is_reopened))
     assert (latest["seq"], losses) == (simulation.story()[-1].seq, [])
+
+
+@pytest.mark.slow
+def test_snapshot_retells_moments_that_are_no_longer_in_memory(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    simulation = lost_write()
+    simulation.do({"advance": 1_000})
+    expected = join(simulation, is_reopened=False)["snapshot"]
+    assert any("loss" in moment for moment in expected["moments"])
+    monkeypatch.setattr("raftviz.server.room.moments.MAX_CACHED", 0)
+    assert join(simulation, is_reopened=False)["snapshot"] == expected
+
+    branch = Branch("main", "Main", simulation)
+    branch.collect()
+    branch.sent = branch.last
+    monkeypatch.setattr(Teller, "read", MagicMock(side_effect=KeyError))
+    assert branch.since(0, Limits(**SHORT))["snapshot"] == {**expected, "moments": []}
+
+
+@pytest.mark.slow
+def test_lesson_room_and_its_copy_have_the_lessons_moments() -> None:
+    start = LessonLibrary().start("partition")
+    copy = copy_of(start.session, start.branch, start.branch.last, Limits())
+    for branch in (start.branch, copy.branch):
+        branch.sent = branch.last
+        page = branch.before(branch.last + 1, Limits(events_per_page=1))
+        assert page["snapshot"]["moments"]
+        assert shown(page) == shown({"events": wire(branch.simulation)})
 
 
 @pytest.mark.slow
