@@ -23,7 +23,7 @@ _DURABLE = frozenset(
 
 
 @dataclass(frozen=True, slots=True)
-class Moment:
+class Observation:
     """The run after one step. `linearizability(local_reads)` returns the check's outcome so far.
 
     `state` lacks the events, the messages and the chosen values, which are costly to serialize.
@@ -45,31 +45,31 @@ class Goal:
         self._seen: set[tuple[str, int]] = set()
         self._scans: dict[Hashable, tuple[int, list[Any]]] = {}
 
-    def is_met(self, moment: Moment) -> bool:
+    def is_met(self, observed: Observation) -> bool:
         """Return whether the condition holds. Call this once for every step, in order."""
-        return self._holds(self._condition, moment)
+        return self._holds(self._condition, observed)
 
-    def _holds(self, condition: Condition, moment: Moment) -> bool:
+    def _holds(self, condition: Condition, observed: Observation) -> bool:
         # No short circuit: each part must see every step's events.
-        results = [self._test(key, wanted, moment) for key, wanted in condition.items()]
+        results = [self._test(key, wanted, observed) for key, wanted in condition.items()]
         return all(results)
 
-    def _test(self, key: str, wanted: Any, moment: Moment) -> bool:
+    def _test(self, key: str, wanted: Any, observed: Observation) -> bool:
         yield_point()
-        state, entries = moment.state, moment.entries
+        state, entries = observed.state, observed.entries
         match key:
             case "not":
-                return not self._holds(wanted, moment)
+                return not self._holds(wanted, observed)
             case "any_of":
-                results = [self._holds(each, moment) for each in wanted]
+                results = [self._holds(each, observed) for each in wanted]
                 return any(results)
             case "event" | "reply":
-                results = [self._has_seen(key, each, moment) for each in as_list(wanted)]
+                results = [self._has_seen(key, each, observed) for each in as_list(wanted)]
                 return all(results)
             case "any":
-                return all(self._count(each, moment) for each in as_list(wanted))
+                return all(self._count(each, observed) for each in as_list(wanted))
             case "count":
-                return all(self._is_within_bounds(each, moment) for each in as_list(wanted))
+                return all(self._is_within_bounds(each, observed) for each in as_list(wanted))
             case "committed":
                 return self._includes(key, entries.commits, wanted, is_write)
             case "overwritten":
@@ -81,27 +81,27 @@ class Goal:
                 names = set(map(expect.normalize_property, wanted))
                 return names <= violated if names else not violated
             case "linearizable":
-                outcome = moment.linearizability(expect.counts_local_reads({key: wanted}))
+                outcome = observed.linearizability(expect.counts_local_reads({key: wanted}))
                 return outcome == ("ok" if expect.expects_linearizable(wanted) else "violated")
             case "leader":
                 return _meets(key, wanted, state)
             case "messages":
-                return len(wanted) == len(moment.messages) and _meets(
-                    key, wanted, replace(state, messages=[view() for view in moment.messages])
+                return len(wanted) == len(observed.messages) and _meets(
+                    key, wanted, replace(state, messages=[view() for view in observed.messages])
                 )
             case "chosen" if key not in state.nodes:
-                return _meets(key, wanted, replace(state, chosen=moment.chosen()))
+                return _meets(key, wanted, replace(state, chosen=observed.chosen()))
             case _:
-                return key in state.nodes and self._node_matches(key, wanted, moment)
+                return key in state.nodes and self._node_matches(key, wanted, observed)
 
-    def _has_seen(self, key: str, pattern: Fields, moment: Moment) -> bool:
+    def _has_seen(self, key: str, pattern: Fields, observed: Observation) -> bool:
         """Return whether this step or an earlier one had a matching event or reply."""
         marker = (key, id(pattern))
         if marker not in self._seen:
             kind = ev.CLIENT_REPLY if key == "reply" else pattern.get("kind")
-            step = yield_between(moment.events)
+            step = yield_between(observed.events)
             events = [event.to_json() for event in step if kind in (None, event.kind)]
-            if events and _meets(key, pattern, replace(moment.state, events=events)):
+            if events and _meets(key, pattern, replace(observed.state, events=events)):
                 self._seen.add(marker)
         return marker in self._seen
 
@@ -122,9 +122,9 @@ class Goal:
             self._scan((key, id(wanted)), entries, lambda each: _matches(each, wanted, default))
         )
 
-    def _has(self, name: str, wanted: object, moment: Moment) -> bool:
+    def _has(self, name: str, wanted: object, observed: Observation) -> bool:
         """Return whether a node's log has an entry that matches `wanted`."""
-        log, written = moment.state.nodes[name]["log"], moment.entries.written[name]
+        log, written = observed.state.nodes[name]["log"], observed.entries.written[name]
         found = self._scan(("has", name, id(wanted)), written, lambda at: _matches(at[1], wanted))
         while found:
             position, entry = found[-1]
@@ -133,25 +133,25 @@ class Goal:
             found.pop()  # It is gone. If it is written again, the scan finds it again.
         return False
 
-    def _count(self, fields: Fields, moment: Moment) -> int:
-        return sum(self._node_matches(name, fields, moment) for name in moment.state.nodes)
+    def _count(self, fields: Fields, observed: Observation) -> int:
+        return sum(self._node_matches(name, fields, observed) for name in observed.state.nodes)
 
-    def _is_within_bounds(self, wanted: Mapping[str, Any], moment: Moment) -> bool:
+    def _is_within_bounds(self, wanted: Mapping[str, Any], observed: Observation) -> bool:
         fields = {key: value for key, value in wanted.items() if key not in BOUNDS}
-        count = self._count(fields, moment)
+        count = self._count(fields, observed)
         is_exact: bool = count == wanted.get("exactly", count)
         return is_exact and wanted.get("at_least", 0) <= count <= wanted.get("at_most", count)
 
-    def _node_matches(self, name: str, fields: Fields, moment: Moment) -> bool:
-        node = moment.state.nodes[name]
+    def _node_matches(self, name: str, fields: Fields, observed: Observation) -> bool:
+        node = observed.state.nodes[name]
         if node["crashed"] and "crashed" not in fields and not fields.keys() <= _DURABLE:
             return False
         for field, wanted in fields.items():
             if field in ("has", "lacks"):
-                found = (self._has(name, each, moment) for each in as_list(wanted))
+                found = (self._has(name, each, observed) for each in as_list(wanted))
                 if not (all(found) if field == "has" else not any(found)):
                     return False
-            elif not expect.node_field_matches(node, field, wanted, moment.state):
+            elif not expect.node_field_matches(node, field, wanted, observed.state):
                 return False
         return True
 

@@ -12,7 +12,7 @@ from functools import partial
 from typing import Any
 
 from raftviz.challenges.entries import EntryHistory
-from raftviz.challenges.goals import Goal, Moment
+from raftviz.challenges.goals import Goal, Observation
 from raftviz.challenges.linearizability import LinearizabilityTracker
 from raftviz.challenges.rules import MAX_EVENTS, Rules, count_moves
 from raftviz.checks import CHECK_SUITES, Monitor
@@ -119,7 +119,7 @@ class Judge:
             new_violations=(),
             value_types=self._value_types,
         )
-        moment = Moment(
+        observed = Observation(
             state,
             [event for event in step if event.seq > self._start],
             self._messages.values(),
@@ -127,10 +127,10 @@ class Judge:
             lambda: self._monitor.chosen(self._seq) if self._monitor else {},
             lambda local_reads: self._trackers[local_reads].outcome(),
         )
-        while not self.solved and self._goals[len(self._met)].is_met(moment):
+        while not self.solved and self._goals[len(self._met)].is_met(observed):
             self._met.append(self._seq)
         for index, (_, condition) in enumerate(self._dead_ends):
-            if index not in self._reached and condition.is_met(moment):
+            if index not in self._reached and condition.is_met(observed):
                 self._reached[index] = self._seq
 
     def _apply(self, event: Event) -> Sequence[Change]:

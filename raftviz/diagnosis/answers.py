@@ -1,6 +1,6 @@
 """Diagnosis of what a cluster is waiting for, and of which commands would unblock it.
 
-The protocol inspects a `Situation`, a global snapshot of the cluster, and proposes reasons and
+The protocol inspects a `GlobalState`, a global snapshot of the cluster, and proposes reasons and
 fixes. Each fix is tried on a copy of the cluster, so only fixes that work are suggested. A wait
 is said to end by itself only if it does so when the copy runs on without commands.
 """
@@ -24,8 +24,8 @@ from raftviz.protocols.bugs import OPTION as BUGS
 from raftviz.protocols.command_types import Command
 from raftviz.protocols.waits import (
     CommandSequence,
+    GlobalState,
     Reason,
-    Situation,
     Topic,
     Verdict,
     Wait,
@@ -91,7 +91,7 @@ def diagnose(
 
 def _diagnose(
     cluster: Cluster,
-    now: Situation,
+    now: GlobalState,
     trials: Trials,
     forecast: Forecast,
     trouble: Instability | None,
@@ -153,7 +153,7 @@ def _prefer_heal(wait: Wait) -> Wait:
     return replace(wait, reason=replace(wait.reason, fixes=tuple(fixes)))
 
 
-def _require_repair(wait: Wait, now: Situation) -> Wait:
+def _require_repair(wait: Wait, now: GlobalState) -> Wait:
     """Return a wait that ends only with a repair, if a fault keeps the cluster from having a leader.
 
     Well-timed timeouts or a message in flight may seem to do without one, but nothing would last.
@@ -166,13 +166,13 @@ def _require_repair(wait: Wait, now: Situation) -> Wait:
         return wait
     fixes = (*wait.reason.fixes, *((*repairs, *fix) for fix in wait.reason.fixes))
 
-    def over(later: Situation) -> bool:
+    def over(later: GlobalState) -> bool:
         return (later.cuts, later.stalled) != (now.cuts, now.stalled) and wait.over(later)
 
     return replace(wait, reason=replace(wait.reason, fixes=fixes), over=over)
 
 
-def _has_reliable_timers(now: Situation) -> bool:
+def _has_reliable_timers(now: GlobalState) -> bool:
     """Return whether timers alone will lead a connected quorum to a leader."""
     return not (now.manual_timers or now.lossy or now.slow or now.clock_rates or now.is_mistimed)
 
@@ -223,7 +223,7 @@ def _caveat(about: Topic, voided: tuple[str, ...], has_bugs: bool) -> str | None
     return f"waits.voided.{voided[0]}" if voided and about[0] in ("entry", "client") else None
 
 
-def _verdict(wait: Wait, now: Situation) -> Verdict | None:
+def _verdict(wait: Wait, now: GlobalState) -> Verdict | None:
     if wait.about[0] != "entry":
         return None
     return "open" if now.voided or wait.verdict is None else wait.verdict
@@ -243,7 +243,7 @@ def _is_automatic(command: Command) -> bool:
     return all(name in AUTOMATIC_COMMANDS for name in command)
 
 
-def _diagnose_faults(now: Situation, stem: str) -> Iterator[WaitAnswer]:
+def _diagnose_faults(now: GlobalState, stem: str) -> Iterator[WaitAnswer]:
     """Yield diagnoses for impaired nodes and cut links. `stem` is the protocol's catalog prefix."""
     for node, reasons in now.stalled.items():
         phrases = tuple(phrase(f"{stem}.{why}", node=node) for why in reasons)
@@ -267,7 +267,7 @@ class IncrementalDiagnosis:
         self._trials: Trials | None = None
         self._forecast: Forecast | None = None
         self._position: tuple[Cluster, int] | None = None
-        self._now: Situation | None = None
+        self._now: GlobalState | None = None
         self._found: tuple[WaitAnswer, ...] = ()
 
     def at(
@@ -300,8 +300,8 @@ class IncrementalDiagnosis:
             self._trouble = find_instability(cluster, known, self._events, self._trouble)
 
 
-def _is_same(now: Situation, before: Situation) -> bool:
-    """Return whether two `Situation` snapshots of a cluster are equal, ignoring `committed`.
+def _is_same(now: GlobalState, before: GlobalState) -> bool:
+    """Return whether two `GlobalState` snapshots of a cluster are equal, ignoring `committed`.
 
     Any change to that lookup of committed entries also shows in the node states.
     """

@@ -18,9 +18,9 @@ from raftviz.protocols.command_types import Command, ReadArgs, RequestArgs, Writ
 from raftviz.protocols.node import ELECTION, HEARTBEAT
 from raftviz.protocols.waits import (
     CommandSequence,
+    GlobalState,
     LastRequest,
     Reason,
-    Situation,
     Tally,
     Wait,
     WaitPhrase,
@@ -38,12 +38,12 @@ MAX_EXCHANGE_STEPS = 2_000
 
 
 class Connections:
-    """Node availability and link connectivity in a `Situation`."""
+    """Node availability and link connectivity in a `GlobalState`."""
 
     resume: Callable[[NodeId, Any], Any]
     """Creates a node from its state. A subclass must set it to use `toward`."""
 
-    def __init__(self, situation: Situation) -> None:
+    def __init__(self, situation: GlobalState) -> None:
         self.situation = situation
         self._exchange_cache: dict[tuple[NodeId, NodeId], tuple[Node, Node]] = {}
         self._cuts = set(situation.cuts)
@@ -429,12 +429,12 @@ def missing_members(tallies: Sequence[Tally], wanted: str) -> list[NodeId]:
     )
 
 
-def all_delivered(later: Situation) -> bool:
+def all_delivered(later: GlobalState) -> bool:
     """Return whether every in-flight message is lost or bound for a node that cannot process it."""
     return not any(each.lost is None and _can_act(later, each.target) for each in later.in_flight)
 
 
-def _can_act(situation: Situation, node_id: NodeId) -> bool:
+def _can_act(situation: GlobalState, node_id: NodeId) -> bool:
     reasons = situation.stalled.get(node_id, ())
     return node_id not in situation.blocked and "down" not in reasons and "paused" not in reasons
 
@@ -444,6 +444,6 @@ def commit_goal(index: int) -> Goal:
     return lambda _, peer: peer.state.volatile.commit_index >= index
 
 
-def answered_predicate(client: str) -> Callable[[Situation], bool]:
+def answered_predicate(client: str) -> Callable[[GlobalState], bool]:
     """Return a predicate on cluster states that tests whether `client` has received its reply."""
     return lambda later: later.clients[client].outcome not in ("waiting", "gave_up")

@@ -10,10 +10,10 @@ from typing import Any
 
 from raftviz.diagnosis.connections import peers_phrase
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.waits import Link, Situation, WaitPhrase, phrase
+from raftviz.protocols.waits import GlobalState, Link, WaitPhrase, phrase
 
 
-def describe_faults(situation: Situation, center: NodeId | None = None) -> Iterator[WaitPhrase]:
+def describe_faults(situation: GlobalState, center: NodeId | None = None) -> Iterator[WaitPhrase]:
     """Yield a phrase for each kind of lasting fault, most important first.
 
     A partition is described as seen from `center`, if that is given.
@@ -35,7 +35,7 @@ def mentions(said: Sequence[WaitPhrase], fault: WaitPhrase) -> bool:
     return fault.cause is not None and any(each.cause == fault.cause for each in said)
 
 
-def describe_single_cuts(situation: Situation) -> Iterator[WaitPhrase]:
+def describe_single_cuts(situation: GlobalState) -> Iterator[WaitPhrase]:
     """Yield a phrase for each cut link within a side. A phrase for several may name only some."""
     for side in _components(situation) if situation.cuts else ():
         for a, b in combinations(side, 2):
@@ -43,7 +43,7 @@ def describe_single_cuts(situation: Situation) -> Iterator[WaitPhrase]:
                 yield _describe_links(cuts, (a, b), is_whole=False)
 
 
-def without(situation: Situation, fault: WaitPhrase) -> Situation:
+def without(situation: GlobalState, fault: WaitPhrase) -> GlobalState:
     """Return a situation without the fault that a phrase names, and with the same node states."""
     params: Any = fault.params
     match fault.cause:
@@ -68,7 +68,7 @@ def without(situation: Situation, fault: WaitPhrase) -> Situation:
     return replace(situation, stalled=stalled, blocked=blocked)
 
 
-def _named_links(situation: Situation, fault: WaitPhrase) -> list[set[NodeId]]:
+def _named_links(situation: GlobalState, fault: WaitPhrase) -> list[set[NodeId]]:
     """Return the pairs of nodes whose links a phrase about cuts refers to."""
     params: Any = fault.params
     nodes, peers = list(situation.states), params.get("peers", ())
@@ -89,7 +89,7 @@ def _named_links(situation: Situation, fault: WaitPhrase) -> list[set[NodeId]]:
     return [{*pair} for some, others in ends for pair in product(some, others)]
 
 
-def _describe_cuts(situation: Situation, center: NodeId | None) -> Iterator[WaitPhrase]:
+def _describe_cuts(situation: GlobalState, center: NodeId | None) -> Iterator[WaitPhrase]:
     """Yield a phrase for the sides of a partition, and one for the cut links within a side."""
     sides = _components(situation)
     main = max(sides, key=lambda side: (center in side, len(side)))
@@ -128,7 +128,7 @@ def _describe_links(cuts: Sequence[Link], nodes: Sequence[NodeId], is_whole: boo
     return phrase("waits.cluster.cut.links", a=a, b=b)
 
 
-def _components(situation: Situation) -> list[list[NodeId]]:
+def _components(situation: GlobalState) -> list[list[NodeId]]:
     """Return the groups of nodes that chains of links, in either direction, connect."""
     cuts, rest, sides = set(situation.cuts), list(situation.states), []
     while rest:

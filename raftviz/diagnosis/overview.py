@@ -17,9 +17,9 @@ from raftviz.diagnosis.summary import ClusterWait, Prospect, Summary
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.waits import (
     CommandSequence,
+    GlobalState,
     LastRequest,
     Reason,
-    Situation,
     Wait,
     WaitPhrase,
     phrase,
@@ -96,7 +96,7 @@ class Overview(Electorate):
         return self._wait(reason, over, summary)
 
     def _wait(
-        self, reason: Reason, over: Callable[[Situation], bool], summary: Summary
+        self, reason: Reason, over: Callable[[GlobalState], bool], summary: Summary
     ) -> ClusterWait:
         faults = tuple(self._describe_faults(summary.leader, summary.side))
         wait = ClusterWait(("cluster",), reason, over, main=True, summary=summary, faults=faults)
@@ -279,7 +279,7 @@ class Overview(Electorate):
         return None
 
 
-def _is_whole(situation: Situation, members: set[NodeId]) -> bool:
+def _is_whole(situation: GlobalState, members: set[NodeId]) -> bool:
     return members.isdisjoint(situation.stalled) and not any(
         map(members.issuperset, situation.cuts)
     )
@@ -294,5 +294,5 @@ def _label(write: LastRequest) -> str:
     return f"{write.operation['key']}={str(value).lower() if isinstance(value, bool) else value}"
 
 
-def _commits_past_predicate(index: int) -> Callable[[Situation], bool]:
+def _commits_past_predicate(index: int) -> Callable[[GlobalState], bool]:
     return lambda later: any(state.volatile.commit_index > index for state in later.states.values())

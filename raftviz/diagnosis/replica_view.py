@@ -10,9 +10,9 @@ from raftviz.protocols.base import NodeId
 from raftviz.protocols.replica import Pending, Replica
 from raftviz.protocols.waits import (
     CommandSequence,
+    GlobalState,
     LastRequest,
     Reason,
-    Situation,
     Tally,
     Wait,
     WaitPhrase,
@@ -23,14 +23,14 @@ N = TypeVar("N", bound=Replica[Any, Any])
 
 
 class ReplicaView(Connections, Generic[N]):
-    """A `Situation` with a node of type `N` for each state."""
+    """A `GlobalState` with a node of type `N` for each state."""
 
     PHRASES: ClassVar[str]
     """The prefix of the protocol's catalog keys."""
 
     resume: Callable[[NodeId, Any], N]
 
-    def __init__(self, resume: Callable[[NodeId, Any], N], situation: Situation) -> None:
+    def __init__(self, resume: Callable[[NodeId, Any], N], situation: GlobalState) -> None:
         super().__init__(situation)
         self.resume = resume
         self.nodes = {

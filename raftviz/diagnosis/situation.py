@@ -1,4 +1,4 @@
-"""Construction of a `Situation`, the global snapshot of a cluster that a diagnosis inspects.
+"""Construction of a `GlobalState`, the global snapshot of a cluster that a diagnosis inspects.
 
 Steps are atomic, and a node reaches its final state before the step's first event is emitted. For
 an event inside a step, the snapshot therefore combines the visible state after that event with the
@@ -16,8 +16,8 @@ from raftviz.protocols.base import NodeId
 from raftviz.protocols.node import ELECTION, HEARTBEAT
 from raftviz.protocols.waits import (
     CommittedEntry,
+    GlobalState,
     LastRequest,
-    Situation,
 )
 
 NARROW_RANGE = 1.1
@@ -47,7 +47,7 @@ class CommitLookup(Protocol):
         ...
 
 
-def situation(cluster: Cluster, known: CommitLookup, then: Cluster | None = None) -> Situation:
+def situation(cluster: Cluster, known: CommitLookup, then: Cluster | None = None) -> GlobalState:
     """Build a global snapshot of a cluster that is between steps.
 
     If `then` is given, it is a copy taken during the last step, and the snapshot describes that
@@ -64,7 +64,7 @@ def situation(cluster: Cluster, known: CommitLookup, then: Cluster | None = None
         for flight in cluster.flights.values()
         if flight.target in seen.nodes and flight.source in seen.nodes
     ]
-    return Situation(
+    return GlobalState(
         states={
             node_id: shown
             if node_id in seen.blocked or cluster.shown[node_id] is not shown

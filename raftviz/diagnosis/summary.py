@@ -10,7 +10,7 @@ from raftviz.diagnosis.faults import describe_single_cuts, without
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.rules import Rules
-from raftviz.protocols.waits import Situation, Wait, WaitPhrase
+from raftviz.protocols.waits import GlobalState, Wait, WaitPhrase
 
 Prospect = Literal["commits", "electing", "blocked", "unsure"]
 """The fate of new writes while the faults last.
@@ -62,7 +62,7 @@ class ClusterWait(Wait):
     outsiders: tuple[NodeId, ...] = field(default=(), kw_only=True)
 
 
-def summarize(rules: Rules, situation: Situation) -> Summary | None:
+def summarize(rules: Rules, situation: GlobalState) -> Summary | None:
     """Return the summary of a situation, or None if the protocol says nothing about the cluster."""
     wait = _cluster_wait(rules, situation)
     if blamed := _find_blame(rules, situation, wait):
@@ -75,24 +75,24 @@ def summarize(rules: Rules, situation: Situation) -> Summary | None:
     return Summary((headline,))
 
 
-def with_blame(rules: Rules, situation: Situation) -> Situation:
+def with_blame(rules: Rules, situation: GlobalState) -> GlobalState:
     """Return a situation whose answer about the cluster names the same fault as its summary."""
     return replace(situation, blamed=_find_blame(rules, situation, _cluster_wait(rules, situation)))
 
 
-def find_outsiders(rules: Rules, situation: Situation) -> Sequence[NodeId]:
+def find_outsiders(rules: Rules, situation: GlobalState) -> Sequence[NodeId]:
     """Return the working nodes that were removed from the cluster, but may start elections."""
     wait = _cluster_wait(rules, situation)
     return wait.outsiders if isinstance(wait, ClusterWait) else ()
 
 
-def _cluster_wait(rules: Rules, situation: Situation) -> Wait | None:
+def _cluster_wait(rules: Rules, situation: GlobalState) -> Wait | None:
     waits = rules.waits(replace(situation, headline_only=True))
     wait = next((each for each in waits if each.about == ("cluster",)), None)
     return wait if wait and wait.reason.said else None
 
 
-def _find_blame(rules: Rules, situation: Situation, wait: Wait | None) -> WaitPhrase | None:
+def _find_blame(rules: Rules, situation: GlobalState, wait: Wait | None) -> WaitPhrase | None:
     """Return the fault that matters most to the headline, unless the summary names it already.
 
     A fault that changes the headline's kind beats one that only changes the nodes in it. This only

@@ -14,7 +14,7 @@ from raftviz.protocols.command_types import Command
 from raftviz.protocols.quorums import Quorums
 from raftviz.protocols.waits import (
     CommandSequence,
-    Situation,
+    GlobalState,
     Wait,
 )
 
@@ -40,7 +40,7 @@ class Trials:
 
     def __init__(self, cluster: Cluster, known: CommitLookup, before: Trials | None = None) -> None:
         self._known = known
-        self._tried: dict[str, tuple[Cluster, Situation] | None] = {}
+        self._tried: dict[str, tuple[Cluster, GlobalState] | None] = {}
         first = _trial_copy(cluster)
         # Ignore random loss, because a fix must not depend on luck.
         first.network.links = {
@@ -110,8 +110,8 @@ class Trials:
             if self._after(fix[: position + 1]) is not self._after(fix[:position])
         )
 
-    def _after(self, fix: CommandSequence) -> tuple[Cluster, Situation] | None:
-        """Run the commands in `fix` on a copy of the cluster, and return (copy, its `Situation`).
+    def _after(self, fix: CommandSequence) -> tuple[Cluster, GlobalState] | None:
+        """Run the commands in `fix` on a copy of the cluster, and return (copy, its `GlobalState`).
 
         Messages are delivered after each one. Rejected commands are skipped, because they may no
         longer be needed. Return None if the event limit is exceeded.
@@ -123,8 +123,8 @@ class Trials:
         return self._tried[key]
 
     def _try(
-        self, before: tuple[Cluster, Situation], command: Command
-    ) -> tuple[Cluster, Situation] | None:
+        self, before: tuple[Cluster, GlobalState], command: Command
+    ) -> tuple[Cluster, GlobalState] | None:
         cluster = _trial_copy(before[0])
         checked = validate(command)
         try:
@@ -135,7 +135,7 @@ class Trials:
             return before
         return self._settled(cluster)
 
-    def _settled(self, cluster: Cluster) -> tuple[Cluster, Situation] | None:
+    def _settled(self, cluster: Cluster) -> tuple[Cluster, GlobalState] | None:
         try:
             settle(cluster, True, 1)
         except LimitError:

@@ -31,7 +31,7 @@ from raftviz.protocols.base import (
 from raftviz.protocols.description import LEADER, Description
 from raftviz.protocols.initial_state import InitialState
 from raftviz.protocols.node import ELECTION, HEARTBEAT
-from raftviz.protocols.waits import Situation, Wait
+from raftviz.protocols.waits import GlobalState, Wait
 from raftviz.simulation import PROTOCOLS
 from raftviz.utils.immutable import replace
 
@@ -251,7 +251,7 @@ class ProgramRules:
     def held_back(self, state: NodeState, request: ClientRequest) -> None:
         """Return None, because a program does not say why a request waits."""
 
-    def waits(self, situation: Situation) -> Iterable[Wait]:
+    def waits(self, situation: GlobalState) -> Iterable[Wait]:
         """Return no diagnoses."""
         return ()
 

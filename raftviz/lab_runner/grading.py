@@ -235,7 +235,7 @@ def probe_program(
     """Run a cluster without faults, to learn which parts of the wire protocol a program uses."""
     timing = {"latency": stages.measure(program, settings.seed).latency}
     cluster = {"nodes": 3, "seed": settings.seed, "ordered": settings.ordered, "timers": "auto"}
-    run = stages.Run(
+    run = stages.CheckedRun(
         program, stage, SEARCH, {**cluster, "timing": timing}, partial, strict=settings.strict
     )
     stages.recover(run)
@@ -268,7 +268,7 @@ def weigh_doubt(result: StageResult, settings: Settings) -> None:
     result.skip(Skip("unchecked", doubt.reason(found.failure)))
 
 
-def _scenes(stage: int) -> list[stages.Scene]:
+def _scenes(stage: int) -> list[stages.StageScene]:
     return [scene for scene in stages.SCENES if scene.stage == stage]
 
 

@@ -146,8 +146,8 @@ class ProgramTarget:
         seed = stream.between(1, 999_999)
         return {"nodes": nodes, "seed": seed, "ordered": self.ordered, "timers": timers}
 
-    def _start(self, cluster: Mapping[str, Any]) -> stages.Run:
-        return stages.Run(
+    def _start(self, cluster: Mapping[str, Any]) -> stages.CheckedRun:
+        return stages.CheckedRun(
             self.program, self.stage, SEARCH, cluster, self.exploring, strict=self.strict
         )
 

@@ -9,9 +9,9 @@ from raftviz.paxos.protocol import MultiPaxosRules, PaxosRules
 from raftviz.paxos.state import Role as PaxosRole
 from raftviz.protocols.command_types import PROPOSE
 from raftviz.protocols.description import (
-    COMMON_MOMENTS,
+    COMMON_JUMP_KINDS,
     Description,
-    Moment,
+    JumpKind,
     Purpose,
     Question,
     Role,
@@ -48,7 +48,7 @@ PAXOS = Description(
     implied_verdicts=True,
     has_quorums=True,
     shared_sources=True,
-    moments=(Moment.BALLOT, *COMMON_MOMENTS),
+    moments=(JumpKind.BALLOT, *COMMON_JUMP_KINDS),
     phrase_prefix="paxos.",
     vocabulary=vocabulary.SINGLE_DECREE,
     questions={
@@ -86,7 +86,7 @@ MULTIPAXOS = replace(
     admin_commands=(*ADMIN_COMMANDS, PROPOSE),
     heartbeat="Accept",
     single_decree=False,
-    moments=(Moment.ROLE, Moment.BALLOT, *COMMON_MOMENTS),
+    moments=(JumpKind.ROLE, JumpKind.BALLOT, *COMMON_JUMP_KINDS),
     option_specs=MultiPaxosRules.option_specs(),
     given_fields=MultiPaxosRules.GIVEN["properties"],
     bugs=MultiPaxosRules.BUGS,

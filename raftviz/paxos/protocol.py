@@ -29,7 +29,7 @@ from raftviz.protocols.options import Options
 from raftviz.protocols.quorums import SIZE_OPTIONS
 from raftviz.protocols.roles import ROLE_OPTIONS, Roles
 from raftviz.protocols.table import Row
-from raftviz.protocols.waits import Situation, Wait
+from raftviz.protocols.waits import GlobalState, Wait
 from raftviz.protocols.wire import MessageParser
 from raftviz.validation import Schema
 
@@ -157,7 +157,7 @@ class MultiPaxosRules(DefaultRules[NodeState, PersistentState]):
         """Return the highest ballot that the node has promised."""
         return state.persistent.promised
 
-    def waits(self, situation: Situation) -> Iterable[Wait]:
+    def waits(self, situation: GlobalState) -> Iterable[Wait]:
         """Return everything that is blocked in `situation`, with the reason for each."""
         from raftviz.paxos import waiting
 
@@ -192,7 +192,7 @@ class PaxosRules(MultiPaxosRules):
         """Return whether the node is a proposer, because any proposer can serve a client."""
         return state.is_proposer
 
-    def waits(self, situation: Situation) -> Iterable[Wait]:
+    def waits(self, situation: GlobalState) -> Iterable[Wait]:
         """Return a diagnosis of everything that is blocked in the cluster state `situation`."""
         from raftviz.paxos import waiting
 

@@ -9,7 +9,7 @@ from math import inf
 from raftviz.engine.core.rng import stream
 from raftviz.possible.commits import PlannedCommits
 from raftviz.possible.plan import Goal, PlannedTerm
-from raftviz.practice.runs import Run
+from raftviz.practice.runs import PracticeRun
 from raftviz.protocols.base import NodeId
 from raftviz.raft.types import Role
 from raftviz.simulation import Simulation
@@ -26,7 +26,7 @@ def perform(
     has_commits = any(goal.commit is not None for goal in goals.values())
     if has_commits:  # A follower can then learn of a commit without getting more entries.
         options["empty_heartbeats"] = True
-    performer = _Performer(Run(stream(0, "witness"), list(goals), options=options), goals)
+    performer = _Performer(PracticeRun(stream(0, "witness"), list(goals), options=options), goals)
     for planned, committed in zip(plan, commits, strict=True):
         performer.play_term(planned, committed if has_commits else None)
         performer.end_term(planned.term, committed.restarts)
@@ -38,7 +38,7 @@ def perform(
 class _Performer:
     """The moves of one run."""
 
-    def __init__(self, run: Run, goals: Mapping[NodeId, Goal]) -> None:
+    def __init__(self, run: PracticeRun, goals: Mapping[NodeId, Goal]) -> None:
         self.run, self.goals = run, goals
         self.values = count(1)  # Conflicting entries must not look like the same write.
         self.crashed: dict[NodeId, bool] = {}

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from raftviz.engine.core.rng import Stream
-from raftviz.practice.runs import Run, T, pick, shuffled
+from raftviz.practice.runs import PracticeRun, T, pick, shuffled
 
 
 def pick_case(rng: Stream, shares: Mapping[T, int]) -> T:
@@ -13,9 +13,9 @@ def pick_case(rng: Stream, shares: Mapping[T, int]) -> T:
     return pick(rng, [case for case, share in shares.items() for _ in range(share)])
 
 
-def start_with_open_entries(rng: Stream) -> tuple[Run, str]:
+def start_with_open_entries(rng: Stream) -> tuple[PracticeRun, str]:
     """Return a run of five nodes, and its leader, whose last entries are on a minority."""
-    run = Run(rng)
+    run = PracticeRun(rng)
     leader = pick(rng, run.nodes)
     run.elect(leader)
     if committed := pick(rng, (0, 1, 2, 2, 3)):
@@ -27,7 +27,7 @@ def start_with_open_entries(rng: Stream) -> tuple[Run, str]:
     return run, leader
 
 
-def _commit_entries(run: Run, leader: str, count: int) -> list[str]:
+def _commit_entries(run: PracticeRun, leader: str, count: int) -> list[str]:
     """Commit `count` entries, and return the followers that have them all. One may lag behind."""
     laggard, *followers = shuffled(run.rng, run.others(leader))
     moment = run.rng.between(1, count)
@@ -43,7 +43,7 @@ def _commit_entries(run: Run, leader: str, count: int) -> list[str]:
     return followers
 
 
-def _write_to_minority(run: Run, leader: str, writes: int) -> None:
+def _write_to_minority(run: PracticeRun, leader: str, writes: int) -> None:
     """Append entries to the newest leader's log, of which one follower may receive some."""
     follower, moment = pick(run.rng, run.others(leader)), run.rng.between(0, writes + 1)
     for written in range(1, writes + 1):
@@ -52,7 +52,7 @@ def _write_to_minority(run: Run, leader: str, writes: int) -> None:
             run.replicate(leader, follower)
 
 
-def elect_rival(run: Run, leader: str, writes: int) -> str:
+def elect_rival(run: PracticeRun, leader: str, writes: int) -> str:
     """Elect and return a node that lacks the last entry of `leader`, which must be on a minority."""
     behind = [node for node in run.electable() if run.log_end(node) < run.log_end(leader)]
     rival = pick(run.rng, behind)

@@ -51,7 +51,7 @@ def owned_simulation(owner: object, setup: Mapping[str, Any]) -> Simulation:
     return simulation
 
 
-class Run:
+class PracticeRun:
     """A Raft simulation with the moves that build a question's state.
 
     `Simulation(**run.setup)` and `run.commands` replay it. `run.sim` works only while `run` exists.
@@ -226,15 +226,17 @@ class Run:
         return self.rng.between(0, self.majority - 1)
 
 
-def divergent_run(rng: Stream, size: int = 5, terms: int = 3, max_log: int = MAX_LOG) -> Run:
+def divergent_run(
+    rng: Stream, size: int = 5, terms: int = 3, max_log: int = MAX_LOG
+) -> PracticeRun:
     """Return a run in which `terms` leaders followed each other. The last one still leads."""
-    run = Run(rng, size, max_log)
+    run = PracticeRun(rng, size, max_log)
     for _ in range(terms):
         run.play_term(pick(rng, _rivals(run)))
     return run
 
 
-def divergent_runs(rng: Stream, size: int) -> Iterator[Run]:
+def divergent_runs(rng: Stream, size: int) -> Iterator[PracticeRun]:
     """Yield runs for a caller that waits for a certain state. Raise RuntimeError if it never comes.
 
     Each run is yielded again after further steps, which is cheaper than starting another.
@@ -249,7 +251,7 @@ def divergent_runs(rng: Stream, size: int) -> Iterator[Run]:
     raise RuntimeError("No run reached the state that the question needs.")
 
 
-def _write_to_deposed_leaders(run: Run) -> bool:
+def _write_to_deposed_leaders(run: PracticeRun) -> bool:
     """Lengthen the logs of the nodes that wrongly think they lead, and return whether any grew."""
     before = len(run.commands)
     for node in run.nodes:
@@ -259,7 +261,7 @@ def _write_to_deposed_leaders(run: Run) -> bool:
     return len(run.commands) > before
 
 
-def _rivals(run: Run) -> list[str]:
+def _rivals(run: PracticeRun) -> list[str]:
     """Return the electable nodes that lack the newest entry if there are any, or else all."""
     electable = run.electable()
     newest = max(map(run.log_end, electable))

@@ -7,7 +7,7 @@ from raftviz.primary_backup.messages import REPLIES, Copy, Forward, Ping
 from raftviz.primary_backup.protocol import PrimaryBackupRules
 from raftviz.protocols.description import (
     Description,
-    Moment,
+    JumpKind,
     Purpose,
     Question,
     Role,
@@ -40,7 +40,7 @@ PRIMARY_BACKUP = Description(
     phrase_prefix="primary_backup.",
     event_kinds=events.KINDS,
     heartbeat=Ping.TYPE,
-    moments=(Moment.ROLE, Moment.CLIENT, Moment.COMMAND, Moment.VIOLATION),
+    moments=(JumpKind.ROLE, JumpKind.CLIENT, JumpKind.COMMAND, JumpKind.VIOLATION),
     expected_violations=("No Lost Writes", "Linearizability"),
     added_checks=(events.STALE_PRIMARY,),
     explains_waits=True,

@@ -16,7 +16,7 @@ from raftviz.protocols.default_rules import DefaultRules
 from raftviz.protocols.option_spec import OptionSpec
 from raftviz.protocols.options import Options
 from raftviz.protocols.table import Row
-from raftviz.protocols.waits import Situation, Wait
+from raftviz.protocols.waits import GlobalState, Wait
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,6 +65,6 @@ class PrimaryBackupRules(DefaultRules[State, Persistent]):
         """Return whether the node thinks it is the primary."""
         return state.role is Role.PRIMARY
 
-    def waits(self, situation: Situation) -> Iterable[Wait]:
+    def waits(self, situation: GlobalState) -> Iterable[Wait]:
         """Return a diagnosis of everything that is blocked in the cluster state `situation`."""
         return ClusterView(situation).waits()

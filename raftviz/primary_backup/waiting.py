@@ -7,10 +7,10 @@ from collections.abc import Iterator
 from raftviz.diagnosis.connections import Connections, heartbeat_command, timeout_command
 from raftviz.primary_backup.state import Role, State
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.waits import LastRequest, Reason, Situation, Wait, WaitPhrase, phrase
+from raftviz.protocols.waits import GlobalState, LastRequest, Reason, Wait, WaitPhrase, phrase
 
 
-def _primaries(situation: Situation) -> list[NodeId]:
+def _primaries(situation: GlobalState) -> list[NodeId]:
     return [node for node, state in situation.states.items() if state.role is Role.PRIMARY]
 
 
@@ -53,7 +53,7 @@ class ClusterView(Connections):
             return Wait(("cluster",), reason, lambda later: len(_primaries(later)) == 1, main=True)
         saved = self.situation.states[node].persistent
 
-        def has_advanced(later: Situation) -> bool:
+        def has_advanced(later: GlobalState) -> bool:
             now = later.states[node].persistent
             return (now.epoch, now.primary, now.version) != (saved.epoch, node, saved.version)
 

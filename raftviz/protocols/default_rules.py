@@ -19,7 +19,7 @@ from raftviz.protocols.option_spec import OptionSpecs, listed_values, read_specs
 from raftviz.protocols.options import Options
 from raftviz.protocols.quorums import Quorums
 from raftviz.protocols.table import Row
-from raftviz.protocols.waits import Situation, Wait
+from raftviz.protocols.waits import GlobalState, Wait
 
 
 class State(Protocol):
@@ -114,7 +114,7 @@ class DefaultRules(ABC, Generic[S, P]):
         """Return the protocol's equivalent of a Raft term, such as a ballot or an epoch."""
         return 0
 
-    def waits(self, situation: Situation) -> Iterable[Wait]:
+    def waits(self, situation: GlobalState) -> Iterable[Wait]:
         """Return a diagnosis of everything that is blocked in the cluster state `situation`."""
         return ()
 

@@ -93,7 +93,7 @@ class Timing:
         return min([self.election_timeout_us_min, *(round(low * 1000) for _, low, _ in timeouts)])
 
 
-class Moment(Enum):
+class JumpKind(Enum):
     """Kinds of event that a user can jump to in a run, in the order they are offered."""
 
     ROLE = "role"
@@ -107,7 +107,7 @@ class Moment(Enum):
     VIOLATION = "violation"
 
 
-COMMON_MOMENTS = (Moment.COMMIT, Moment.CLIENT, Moment.COMMAND, Moment.VIOLATION)
+COMMON_JUMP_KINDS = (JumpKind.COMMIT, JumpKind.CLIENT, JumpKind.COMMAND, JumpKind.VIOLATION)
 """The kinds of event that every protocol with a log has."""
 
 
@@ -215,7 +215,7 @@ class Description:
     """Names of the properties that the design does not guarantee, even without an injected bug."""
     explains_waits: bool = False
     """Whether the rules can explain why something is blocked (see `Rules.waits`)."""
-    moments: Sequence[Moment] = (Moment.CLIENT, Moment.COMMAND, Moment.VIOLATION)
+    moments: Sequence[JumpKind] = (JumpKind.CLIENT, JumpKind.COMMAND, JumpKind.VIOLATION)
     """Kinds of event that a user can jump to in this protocol's runs."""
     rules: RulesFactory
     checks: str = ""

@@ -8,7 +8,7 @@ from typing import Any, Protocol
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Change, ClientRequest, Effect, Message, Node, NodeId
 from raftviz.protocols.initial_state import InitialState
-from raftviz.protocols.waits import Situation, Wait
+from raftviz.protocols.waits import GlobalState, Wait
 
 
 class Rules(Protocol):
@@ -83,7 +83,7 @@ class Rules(Protocol):
         """
         ...
 
-    def waits(self, situation: Situation) -> Iterable[Wait]:
+    def waits(self, situation: GlobalState) -> Iterable[Wait]:
         """Return a diagnosis of everything that is blocked in the cluster state `situation`.
 
         Called only on demand.

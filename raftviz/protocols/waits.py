@@ -113,7 +113,7 @@ class Wait:
 
     about: Topic
     reason: Reason
-    over: Callable[[Situation], bool]
+    over: Callable[[GlobalState], bool]
     main: bool = False
     verdict: Verdict | None = None
     is_election: bool = field(default=False, kw_only=True)
@@ -170,7 +170,7 @@ class CommittedEntry(Immutable):
     commit_term: int
 
 
-class Situation(Immutable):
+class GlobalState(Immutable):
     """The state of a whole cluster: every node's state, plus global information that no node has.
 
     - `node_rules`: the rules of nodes that have per-node options.

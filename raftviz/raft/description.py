@@ -7,10 +7,10 @@ from collections.abc import Mapping
 from raftviz.protocols import cluster_options
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.description import (
-    COMMON_MOMENTS,
+    COMMON_JUMP_KINDS,
     Description,
     EditableRule,
-    Moment,
+    JumpKind,
     Purpose,
     Question,
     Role,
@@ -84,7 +84,7 @@ RAFT = Description(
     implied_verdicts=True,
     has_quorums=True,
     shared_sources=True,
-    moments=(Moment.ROLE, Moment.VOTE, Moment.TERM, *COMMON_MOMENTS),
+    moments=(JumpKind.ROLE, JumpKind.VOTE, JumpKind.TERM, *COMMON_JUMP_KINDS),
     shared_terms=True,
     has_outlook=True,
     non_voters="learners",

@@ -13,7 +13,7 @@ from raftviz.protocols.fields import Field
 from raftviz.protocols.initial_state import InitialState, complete
 from raftviz.protocols.node import ELECTION, HEARTBEAT
 from raftviz.protocols.quorums import Quorums, has_custom_sizes
-from raftviz.protocols.waits import Situation, Wait
+from raftviz.protocols.waits import GlobalState, Wait
 from raftviz.raft import (
     consistent_states,
     membership,
@@ -181,7 +181,7 @@ class RaftRules:
         """
         return "term" if reading.waits_for_term(state, request) else None
 
-    def waits(self, situation: Situation) -> Iterator[Wait]:
+    def waits(self, situation: GlobalState) -> Iterator[Wait]:
         """Return a diagnosis of everything that is blocked in the cluster state `situation`."""
 
         def resume(node_id: NodeId, state: NodeState) -> RaftNode:

@@ -10,7 +10,7 @@ from raftviz.protocols import table
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.default_rules import DefaultRules
 from raftviz.protocols.table import Row
-from raftviz.protocols.waits import Situation, Wait
+from raftviz.protocols.waits import GlobalState, Wait
 from raftviz.two_phase_commit import waiting
 from raftviz.two_phase_commit.coordinator import Coordinator
 from raftviz.two_phase_commit.options import BUGS, CommitOptions
@@ -46,7 +46,7 @@ class CommitRules(DefaultRules[State, Disk]):
         """Return a node's current record and its store, in wire format."""
         return cast("ev.Disk", table.view(DISK, self.node(self._members[0], durable).state))
 
-    def waits(self, situation: Situation) -> Iterable[Wait]:
+    def waits(self, situation: GlobalState) -> Iterable[Wait]:
         """Return a diagnosis of everything that is blocked in the cluster state `situation`."""
         return waiting.waits(situation)
 

@@ -10,9 +10,9 @@ from raftviz.protocols.base import NodeId
 from raftviz.protocols.bugs import OPTION
 from raftviz.protocols.waits import (
     CommandSequence,
+    GlobalState,
     LastRequest,
     Reason,
-    Situation,
     Tally,
     Wait,
     WaitPhrase,
@@ -22,7 +22,7 @@ from raftviz.two_phase_commit.messages import Abort, Commit
 from raftviz.two_phase_commit.state import ABORT, COMMIT, START, YES, Record, State
 
 
-def waits(situation: Situation) -> Iterator[Wait]:
+def waits(situation: GlobalState) -> Iterator[Wait]:
     """Yield a diagnosis of the cluster, of each waiting client and of each undecided node."""
     cluster = _Cluster(situation)
     undecided = {
@@ -39,7 +39,7 @@ def waits(situation: Situation) -> Iterator[Wait]:
     yield from (wait for node, wait in undecided.items() if node not in situation.stalled)
 
 
-def _has_decided(node: NodeId, record: Record) -> Callable[[Situation], bool]:
+def _has_decided(node: NodeId, record: Record) -> Callable[[GlobalState], bool]:
     return lambda later: _kind(later.states[node], record.transaction) != record.kind
 
 
@@ -55,7 +55,7 @@ def _number(peers: list[NodeId]) -> str:
 class _Cluster(Connections):
     """The nodes' records together with their connections."""
 
-    def __init__(self, situation: Situation) -> None:
+    def __init__(self, situation: GlobalState) -> None:
         super().__init__(situation)
         self.states: dict[NodeId, State] = dict(situation.states)
         self.coordinator, *self.participants = self.states

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from raftviz.protocols.description import (
-    COMMON_MOMENTS,
+    COMMON_JUMP_KINDS,
     Description,
-    Moment,
+    JumpKind,
     Purpose,
     Role,
     RoleKind,
@@ -54,7 +54,7 @@ ZAB = Description(
     implied_verdicts=True,
     has_quorums=True,
     shared_sources=True,
-    moments=(Moment.ROLE, *COMMON_MOMENTS),
+    moments=(JumpKind.ROLE, *COMMON_JUMP_KINDS),
     shared_rounds=True,
     supports_sync=True,
     heartbeat="Ping",

@@ -12,7 +12,7 @@ from raftviz.protocols.bugs import OPTION, BugTable
 from raftviz.protocols.cluster_options import TIE_BREAK, TIMEOUTS
 from raftviz.protocols.default_rules import DefaultRules
 from raftviz.protocols.table import Row
-from raftviz.protocols.waits import Situation, Wait
+from raftviz.protocols.waits import GlobalState, Wait
 from raftviz.zab import bugs, view, wire
 from raftviz.zab.given import completions, effects_to_reach, parse_states
 from raftviz.zab.messages import ZabMessage
@@ -76,7 +76,7 @@ class ZabRules(DefaultRules[NodeState, PersistentState]):
         """Return the node's currentEpoch: the last epoch whose leader it synchronized with."""
         return state.persistent.current_epoch
 
-    def waits(self, situation: Situation) -> Iterable[Wait]:
+    def waits(self, situation: GlobalState) -> Iterable[Wait]:
         """Return a diagnosis of everything that is blocked in the cluster state `situation`."""
         from raftviz.zab import waiting
 

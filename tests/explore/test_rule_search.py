@@ -13,7 +13,7 @@ from raftviz.explore import Schedule
 from raftviz.explore.rule_search import search_rules, stalls
 from raftviz.explore.rule_search.director import Director
 from raftviz.explore.rule_search.random_runs import RandomRuns
-from raftviz.explore.rule_search.run import Run, cluster_of
+from raftviz.explore.rule_search.run import SearchRun, cluster_of
 from raftviz.explore.rule_search.scenes import SCENES, Cast, late_votes_for_both
 from raftviz.utils.generators import finish
 from tests.explore.rule_findings import assert_evidence
@@ -140,7 +140,7 @@ def test_stall_needs_a_connected_majority_that_suffices_for_raft(faults, is_stal
 
 
 def test_departure_from_figure_2_is_not_harm():
-    run = Run(cluster_of({"may_vote": "True"}, 3))
+    run = SearchRun(cluster_of({"may_vote": "True"}, 3))
     votes = [{"deliver": {"to": "node2"}}]
     finish(run.play([{"timeout": "node1"}, {"timeout": "node3"}, *votes]))
     assert "broken.vote" in run.symptoms
@@ -150,7 +150,7 @@ def test_departure_from_figure_2_is_not_harm():
 @pytest.mark.parametrize("nodes", [3, 5])
 def test_scenes_do_not_harm_raft(nodes):
     for scene in (*SCENES, late_votes_for_both):
-        do = Director(Run(cluster_of(EQUIVALENT, nodes)))
+        do = Director(SearchRun(cluster_of(EQUIVALENT, nodes)))
         finish(do.run.play(scene(do, Cast.of(do.nodes))))
         assert do.run.commands and not do.run.symptoms and not do.run.is_over, scene.__name__
 

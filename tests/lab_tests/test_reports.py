@@ -413,7 +413,7 @@ def test_endless_exchange_shows_its_request_and_reply() -> None:
                 self.replicate(sender)
 
     cluster = {"nodes": 3, "seed": 1, "timers": "manual", "timing": {"latency": [3, 6]}}
-    run = stages.Run(in_process(Pesters), 1, "search", cluster)
+    run = stages.CheckedRun(in_process(Pesters), 1, "search", cluster)
     run.play([{"timeout": "node1"}, {"advance": 60_000}])
     text = reports.failure_text(Reproduction.of(run.outcome()), "en")
     assert re.findall(r"(node\d) -> (node\d): (\w+) .*?(prevLogIndex|success)", text) == [

@@ -34,9 +34,9 @@ def program(name: str, has_clock: bool) -> lab.Program:
     return lab.InProcessProgram(lambda: nodes.make(name).handle)
 
 
-def start(name: str, scene: str, has_clock: bool) -> stages.Run:
+def start(name: str, scene: str, has_clock: bool) -> stages.CheckedRun:
     cluster = {**CLUSTER, "nodes": SCENES[scene].nodes}
-    return stages.Run(program(name, has_clock), SCENES[scene].stage, scene, cluster)
+    return stages.CheckedRun(program(name, has_clock), SCENES[scene].stage, scene, cluster)
 
 
 @pytest.mark.slow

@@ -50,7 +50,7 @@ def attempted(monkeypatch: pytest.MonkeyPatch, **options: Any) -> set[str]:
     """Return the names of the commands that 30 schedules issue, without running them."""
     names: set[str] = set()
     monkeypatch.setattr(stages, "recover", lambda run: None)
-    monkeypatch.setattr(stages.Run, "do", lambda run, command: names.update(command) or [])
+    monkeypatch.setattr(stages.CheckedRun, "do", lambda run, command: names.update(command) or [])
     target = ProgramTarget(named("correct"), **options)
     for number in range(1, 31):
         target.play(number)

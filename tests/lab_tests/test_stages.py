@@ -233,7 +233,7 @@ def test_progress_is_not_required_during_a_fault(fault: Any) -> None:
 
 
 def test_leader_may_step_down_on_a_message_from_a_crashed_node() -> None:
-    run = stages.Run(program("correct"), 3, "search", CLUSTER)
+    run = stages.CheckedRun(program("correct"), 3, "search", CLUSTER)
     run.play([{"timeout": "node1"}, {"deliver": {"to": "node2"}}, {"deliver": {"from": "node2"}}])
     run.play([{"timeout": "node3"}, {"timeout": "node3"}, {"crash": "node3"}])
     run.play([{"drop": {"from": "node3", "to": "node2"}}, {"advance": 6}])
@@ -250,7 +250,7 @@ def test_progress_is_not_required_with_manual_timers() -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "check"), [("correct", None), ("no-backoff", "lab.write")])
 def test_recover_removes_faults_and_tests_a_new_write(name: str, check: str | None) -> None:
-    run = stages.Run(program(name), 4, "search", CLUSTER)
+    run = stages.CheckedRun(program(name), 4, "search", CLUSTER)
     run.play([{"crash": "node3"}, {"timeout": "node1"}, {"settle": True}])
     run.play([{"write": {"key": "x", "value": 1}}, {"settle": True}, {"timeout": "node2"}])
     run.play([{"settle": True}, {"isolate": "node1"}, {"pause": {"disk": "node2"}}])

@@ -201,7 +201,7 @@ def test_departure_is_the_first_wrong_step_of_the_harm_that_follows(
     assert stages.rejudge(program(node), found.failure).failure == found.failure
 
 
-def assert_burst_is_blamed_on_ignored_term(run: stages.Run) -> None:
+def assert_burst_is_blamed_on_ignored_term(run: stages.CheckedRun) -> None:
     found = Reproduction.of(run.outcome())
     assert found is not None and found.mistake is not None
     assert (found.failure.check, found.mistake.name) == ("lab.burst", "step_down")
@@ -209,7 +209,7 @@ def assert_burst_is_blamed_on_ignored_term(run: stages.Run) -> None:
 
 @pytest.mark.slow
 def test_departure_of_a_node_with_a_clock_is_named_although_no_time_passes() -> None:
-    run = stages.Run(clocked.program(RetriesInOldTerm), 1, "search", MANUAL)
+    run = stages.CheckedRun(clocked.program(RetriesInOldTerm), 1, "search", MANUAL)
     run.play([{"timeout": "node1"}, {"settle": True}, {"isolate": "node1"}])
     run.play([{"timeout": "node2"}, {"settle": True}, {"partition": [["node1", "node3"]]}])
     run.play([{"heartbeat": "node1"}, {"settle": True}])
@@ -218,7 +218,7 @@ def test_departure_of_a_node_with_a_clock_is_named_although_no_time_passes() -> 
 
 @pytest.mark.slow
 def test_departure_is_named_although_it_comes_late_in_a_long_wait() -> None:
-    run = stages.Run(program(RetriesInOldTerm), 1, "search", CLUSTER)
+    run = stages.CheckedRun(program(RetriesInOldTerm), 1, "search", CLUSTER)
     run.play([{"timeout": "node1"}, {"settle": True}, {"timeout": "node2"}])
     run.play([{"drop": {"to": "node1"}}, {"delay": {"messages": {"to": "node3"}, "by": 3000}}])
     run.play([{"crash": "node2"}, {"network": {"latency": [0.01, 0.01]}}, {"advance": 4000}])
@@ -260,14 +260,14 @@ def test_harmful_relative_of_a_departure_fails(
 
 
 def test_vote_left_over_from_an_earlier_term_is_not_a_first_vote() -> None:
-    run = stages.Run(program(departing.DatesItsVote), 2, "search", MANUAL)
+    run = stages.CheckedRun(program(departing.DatesItsVote), 2, "search", MANUAL)
     run.play([{"timeout": "node1"}, {"settle": True}, {"timeout": "node3"}])
     run.play([{"delay": {"messages": {"to": "node2"}, "by": 50}}, {"settle": True}])
     assert (run.failure, run.observer.state("node2").vote) == (None, "node3")
 
 
 def test_leftover_vote_is_not_used_by_denying_its_candidate() -> None:
-    run = stages.Run(program(departing.DatesItsVote), 2, "search", MANUAL)
+    run = stages.CheckedRun(program(departing.DatesItsVote), 2, "search", MANUAL)
     run.play([{"timeout": "node1"}, {"settle": True}, {"timeout": "node3"}])
     run.play([{"drop": {"to": "node2"}}, {"settle": True}, {"cut": ["node1", "node3"]}])
     run.play([{"write": {"key": "x", "value": 1, "to": "node3"}}, {"settle": True}])
@@ -281,7 +281,7 @@ def test_leftover_vote_is_not_used_by_denying_its_candidate() -> None:
 @pytest.mark.parametrize("own_names", [False, True])
 def test_node_may_lose_a_term_and_a_vote_that_nobody_relies_on(own_names: bool) -> None:
     subject = lab.InProcessProgram(lambda: departing.SavesTermLazily(own_names=own_names).handle)
-    run = stages.Run(subject, 3, "search", MANUAL)
+    run = stages.CheckedRun(subject, 3, "search", MANUAL)
     run.play([{"timeout": "node3"}, {"settle": True}])
     run.play([{"timeout": "node1"}, {"drop": {"from": "node1"}}, {"crash": "node1"}])
     run.play([{"restart": "node1"}, {"timeout": "node2"}, {"settle": True}])
@@ -291,7 +291,7 @@ def test_node_may_lose_a_term_and_a_vote_that_nobody_relies_on(own_names: bool) 
 
 
 def test_winner_may_wait_for_the_save_of_its_own_vote() -> None:
-    run = stages.Run(program(departing.SavesTermLazily), 3, "search", MANUAL)
+    run = stages.CheckedRun(program(departing.SavesTermLazily), 3, "search", MANUAL)
     run.play([{"pause": {"disk": "node1"}}, {"isolate": "node3"}, {"timeout": "node1"}])
     run.do({"settle": True})
     assert (run.failure, run.observer.state("node1").role) == (None, "leader")
@@ -310,7 +310,7 @@ def test_leader_gets_no_warning_for_entries_that_its_follower_deleted() -> None:
 
 
 def test_two_votes_fail_although_an_unused_one_came_between() -> None:
-    run = stages.Run(program(PreCandidateVotesAgain), 1, "search", MANUAL)
+    run = stages.CheckedRun(program(PreCandidateVotesAgain), 1, "search", MANUAL)
     run.play([{"timeout": "node1"}, {"timeout": "node3"}, {"cut": ["node1", "node3"]}])
     run.play([{"deliver": {"to": "node2"}}, {"deliver": {"from": "node2"}}])
     run.play([{"deliver": {"from": "node1"}}, {"timeout": "node2"}])
@@ -321,7 +321,7 @@ def test_two_votes_fail_although_an_unused_one_came_between() -> None:
 
 
 def test_vote_for_itself_fails_once_a_node_wins_with_it() -> None:
-    run = stages.Run(program(CampaignsInOldTerm), 1, "search", MANUAL)
+    run = stages.CheckedRun(program(CampaignsInOldTerm), 1, "search", MANUAL)
     run.play([{"timeout": "node1"}, {"drop": {"to": "node3"}}, {"deliver": {"to": "node2"}}])
     run.play([{"isolate": "node1"}, {"timeout": "node2"}])
     assert run.failure is None
@@ -397,14 +397,14 @@ class CampaignsAtOnceAndVotesLate(CampaignsAtOnce, departing.VotesInOldTerms):
 
 @pytest.mark.parametrize("first", [[], [{"crash": "node1"}]])
 def test_vote_for_a_node_that_campaigns_at_its_first_start_is_legal(first):
-    run = stages.Run(program(CampaignsAtOnce), 1, "search", MANUAL)
+    run = stages.CheckedRun(program(CampaignsAtOnce), 1, "search", MANUAL)
     run.play([*first, {"settle": True}])
     assert run.observer.state("node2").vote == "node1"
     assert run.failure is None, run.failure.text()
 
 
 def test_late_grant_of_a_request_from_the_first_start_is_a_warning():
-    run = stages.Run(program(CampaignsAtOnceAndVotesLate), 1, "search", MANUAL)
+    run = stages.CheckedRun(program(CampaignsAtOnceAndVotesLate), 1, "search", MANUAL)
     run.play([{"timeout": "node2"}, {"timeout": "node3"}, {"timeout": "node3"}])
     run.play([{"deliver": {"from": "node2", "to": "node3"}}])
     run.play([{"deliver": {"from": "node3", "to": "node2", "reply": True}}])

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import pytest
 
 from raftviz.protocols.machine import Noop
-from raftviz.protocols.waits import Situation
+from raftviz.protocols.waits import GlobalState
 from raftviz.zab.history import History, Transaction, Zxid
 from raftviz.zab.messages import EpochAccepted, NewLeader
 from raftviz.zab.state import ElectionState, Leadership, NodeState, PersistentState, Phase
@@ -26,7 +26,7 @@ def verdict(states, *messages, lost=None):
     """Return the verdict on `WRITE`. Each message is a (source, target, message) tuple."""
     flights = [SimpleNamespace(source=a, target=b, message=m, lost=lost) for a, b, m in messages]
     disks = {name: state.persistent for name, state in states.items()}
-    situation = Situation(states, {}, {}, (), flights, 0, {}, True, {}, lambda _: None, 0)
+    situation = GlobalState(states, {}, {}, (), flights, 0, {}, True, {}, lambda _: None, 0)
     return Verdicts(replace(situation, disks=disks, final_states=states)).of(WRITE)
 
 

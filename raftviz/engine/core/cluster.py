@@ -79,7 +79,7 @@ class Cluster:
     has_bugs: bool = False
     """Whether a rule is changed, the quorum sizes are unsafe, or a harmful bug was ever enabled."""
     voided: tuple[str, ...] = ()
-    """The causes that have voided the protocol's guarantees, in order (see `Situation.voided`)."""
+    """The causes that have voided the protocol's guarantees, in order (see `GlobalState.voided`)."""
     node_rules: dict[NodeId, Rules] = field(default_factory=dict)
     now_us: int = 0
     steps: int = 0

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 
 from raftviz.engine.core.cluster import Cluster
 from raftviz.explore.rule_search.harm import STALE_READ
-from raftviz.explore.rule_search.run import Run
+from raftviz.explore.rule_search.run import SearchRun
 from raftviz.explore.simplify import SETTLE
 from raftviz.protocols.command_types import Command, MessageFilter
 
@@ -29,7 +29,7 @@ HOLD_MS = 5_000
 class Director:
     """The moves for one run."""
 
-    def __init__(self, run: Run) -> None:
+    def __init__(self, run: SearchRun) -> None:
         self.run = run
         self.nodes = run.simulation.node_ids
         self.majority = len(self.nodes) // 2 + 1

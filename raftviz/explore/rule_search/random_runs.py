@@ -6,7 +6,7 @@ from collections.abc import Hashable, Iterable, Mapping, Sequence
 
 from raftviz.engine.core.rng import Stream
 from raftviz.explore.rule_search.director import MAX_GAP, Director, Group, Move
-from raftviz.explore.rule_search.run import Run, Work, cluster_of
+from raftviz.explore.rule_search.run import SearchRun, Work, cluster_of
 from raftviz.explore.rule_search.scenes import SCENES, Cast, warm_up
 from raftviz.explore.sampling import one_of, sample, weighted
 from raftviz.protocols.command_types import Command, MessageFilter
@@ -33,10 +33,10 @@ class RandomRuns:
     def __init__(self, rules: Mapping[str, str], rng: Stream) -> None:
         self._rules = rules
         self._rng = rng
-        self._kept: dict[_Bucket, list[Run]] = {}
+        self._kept: dict[_Bucket, list[SearchRun]] = {}
         self._seen: set[Hashable] = set()
 
-    def play(self, run: Run, commands: Iterable[Command]) -> Work[Run]:
+    def play(self, run: SearchRun, commands: Iterable[Command]) -> Work[SearchRun]:
         """Execute commands, and keep a fork at each new state that follows a symptom."""
         for command in commands:
             if run.is_over:
@@ -47,7 +47,7 @@ class RandomRuns:
                 self._keep(run)
         return run
 
-    def play_next(self) -> Work[Run]:
+    def play_next(self) -> Work[SearchRun]:
         """Play one random run: an extension or mutation of a kept one, or a new one."""
         rng = self._rng
         if self._kept and rng.chance(0.6):
@@ -55,11 +55,11 @@ class RandomRuns:
             if rng.chance(0.8):
                 run = kept.fork()
                 return (yield from self.play(run, _moves(Director(run), rng, rng.between(2, 5))))
-            run = Run(kept.cluster)
+            run = SearchRun(kept.cluster)
             commands = _disturbed(Director(run), rng, kept.commands)
         else:
             options = weighted(rng, _OPTIONS)
-            run = Run(cluster_of(self._rules, one_of(rng, (3, 3, 4, 5, 5)), **options))
+            run = SearchRun(cluster_of(self._rules, one_of(rng, (3, 3, 4, 5, 5)), **options))
             commands = _opening(Director(run), rng)
         yield from self.play(run, commands)
         return (yield from self.play(run, _moves(Director(run), rng, rng.between(1, 3))))
@@ -73,7 +73,7 @@ class RandomRuns:
         for run in self._kept.pop(bucket):
             run.simulation.release()
 
-    def _keep(self, run: Run) -> None:
+    def _keep(self, run: SearchRun) -> None:
         if run.is_over or len(run.commands) > MAX_KEPT_COMMANDS:
             return
         state = (run.symptoms, _outline(Director(run)))
@@ -88,7 +88,7 @@ class RandomRuns:
             kept.pop(self._rng.between(0, MAX_KEPT - 1)).simulation.release()
         kept.append(run.fork())
 
-    def _draw_kept(self) -> Run:
+    def _draw_kept(self) -> SearchRun:
         """Return a kept run, preferring those with more symptoms and fewer commands."""
         kept = weighted(self._rng, [(runs, len(key[1])) for key, runs in self._kept.items()])
         pair = one_of(self._rng, kept), one_of(self._rng, kept)

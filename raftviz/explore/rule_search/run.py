@@ -62,7 +62,7 @@ def differs(event: Event) -> bool:
     return event.kind == ev.RULE_USED and data["value"] != data["raft"]
 
 
-class Run:
+class SearchRun:
     """A simulation that skips rejected commands, and ends at the first harm."""
 
     def __init__(self, cluster: ScheduleCluster) -> None:
@@ -97,7 +97,7 @@ class Run:
         is_reply = self.harm.data["property"] == LINEARIZABILITY.name
         return Evidence.WRONG_REPLY if is_reply else Evidence.BROKEN_SAFETY
 
-    def fork(self) -> Run:
+    def fork(self) -> SearchRun:
         """Return an independent copy of the run."""
         other = copy.copy(self)
         other.simulation = self.simulation.fork()

@@ -43,7 +43,7 @@ class Cast:
         return [node for node in self.side_a if node not in self.voters]
 
 
-Scene = Callable[[Director, Cast], Move]
+SceneScript = Callable[[Director, Cast], Move]
 
 
 def warm_up(do: Director, leaders: Group, writes: int) -> Move:
@@ -294,7 +294,7 @@ def restart_all(do: Director, cast: Cast) -> Move:
     yield from do.lead(cast.a, do.nodes)
 
 
-SCENES: Sequence[Scene] = (
+SCENES: Sequence[SceneScript] = (
     rival_candidates,
     split_brain,
     crash_after_voting,
@@ -345,5 +345,5 @@ def restarted(do: Director, cast: Cast) -> Move:
     yield from do.reboot(do.nodes)
 
 
-UNFINISHED_SCENES: Sequence[Scene] = (one_behind, diverged, restarted, one_behind_announced)
+UNFINISHED_SCENES: Sequence[SceneScript] = (one_behind, diverged, restarted, one_behind_announced)
 """Scenes that end in a state from which any majority must recover."""

@@ -13,12 +13,12 @@ from raftviz.explore.rule_search.director import Director
 from raftviz.explore.rule_search.harm import describe_harm, is_harm
 from raftviz.explore.rule_search.hints import find_hints
 from raftviz.explore.rule_search.random_runs import RandomRuns
-from raftviz.explore.rule_search.run import Evidence, Run, Work, cluster_of, differs
+from raftviz.explore.rule_search.run import Evidence, SearchRun, Work, cluster_of, differs
 from raftviz.explore.rule_search.scenes import (
     SCENES,
     UNFINISHED_SCENES,
     Cast,
-    Scene,
+    SceneScript,
     late_votes_for_both,
     warm_up,
 )
@@ -172,7 +172,10 @@ class _Search:
         return is_spent or self._best is Evidence.BROKEN_SAFETY or self._is_late()
 
     def _play_scenes(
-        self, *stagings: _Staging, sizes: Sequence[int] = SIZES, scenes: Sequence[Scene] = SCENES
+        self,
+        *stagings: _Staging,
+        sizes: Sequence[int] = SIZES,
+        scenes: Sequence[SceneScript] = SCENES,
     ) -> Work[None]:
         """Play every scene in each staging, on small clusters first."""
         for nodes, staging, scene in product(sizes, stagings, scenes):
@@ -193,8 +196,8 @@ class _Search:
             for setup in stalls.setups_after(start):
                 yield from self._probe(setup)
 
-    def _play(self, scene: Scene, nodes: int, staging: _Staging) -> Work[Run]:
-        do = Director(Run(cluster_of(self._rules, nodes, **staging.options)))
+    def _play(self, scene: SceneScript, nodes: int, staging: _Staging) -> Work[SearchRun]:
+        do = Director(SearchRun(cluster_of(self._rules, nodes, **staging.options)))
         order = do.nodes[::-1] if staging.is_mirrored else do.nodes
         cast = Cast.of(order, staging.gap, staging.is_wide)
         # A voter leads last, so that both rivals start the scene as followers.
@@ -221,7 +224,7 @@ class _Search:
             self._max_runs = min(self._allowed_runs, self.runs + RUNS_AFTER_STALL)
         self._found.setdefault(evidence, schedule)
 
-    def _record(self, run: Run) -> None:
+    def _record(self, run: SearchRun) -> None:
         self.runs += 1
         if run.harm is not None:
             self._keep(run.evidence, run.schedule)

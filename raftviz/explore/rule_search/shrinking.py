@@ -7,7 +7,7 @@ from functools import partial
 
 from raftviz.explore import simplify
 from raftviz.explore.rule_search import stalls
-from raftviz.explore.rule_search.run import Evidence, Run, Work
+from raftviz.explore.rule_search.run import Evidence, SearchRun, Work
 from raftviz.explore.schedule import Schedule, ScheduleViolation, Trial
 from raftviz.explore.shrink import minimizing
 from raftviz.protocols.cluster_options import RULES
@@ -43,7 +43,7 @@ def shrink_stall(setup: Schedule) -> Work[Schedule]:
 
 
 def _try_for_harm(least: Evidence, schedule: Schedule) -> Work[Trial]:
-    run = Run(schedule.cluster)
+    run = SearchRun(schedule.cluster)
     yield from run.play(schedule.commands)
     run.simulation.release()
     return _trial(run.schedule, run.evidence >= least)

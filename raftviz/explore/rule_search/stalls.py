@@ -12,7 +12,7 @@ from itertools import combinations
 from raftviz.engine.core.events import Event
 from raftviz.engine.core.rng import Stream
 from raftviz.explore.rule_search.director import KEY, Director, Group
-from raftviz.explore.rule_search.run import Run, Work
+from raftviz.explore.rule_search.run import SearchRun, Work
 from raftviz.explore.sampling import one_of, sample
 from raftviz.explore.schedule import Schedule
 from raftviz.explore.swarm import ScheduleCluster
@@ -64,12 +64,12 @@ def _setup(start: Schedule, down: Group, fast: Group) -> Schedule:
     return Schedule({**start.cluster, "timers": "auto"}, (*start.commands, {"heal": True}, *faults))
 
 
-def probe(setup: Schedule, wait_ms: int = WAIT_MS) -> Work[tuple[Run, bool | None]]:
+def probe(setup: Schedule, wait_ms: int = WAIT_MS) -> Work[tuple[SearchRun, bool | None]]:
     """Play a setup and a write, and return the run and whether the write was committed in time.
 
     The answer is None if the run proves nothing: it has no connected majority, or ended early.
     """
-    run = Run(setup.cluster)
+    run = SearchRun(setup.cluster)
     yield from run.play(setup.commands)
     if not _connected_majority(run):
         return run, None
@@ -102,7 +102,7 @@ def confirm(setup: Schedule, wait_ms: int = WAIT_MS) -> Work[bool]:
 
 def demonstrate(setup: Schedule) -> Work[tuple[Schedule, Sentence]]:
     """Return the schedule that shows the stall after a setup, and its description."""
-    run = Run(setup.cluster)
+    run = SearchRun(setup.cluster)
     yield from run.play(setup.commands)
     do, nodes, commands = Director(run), _connected_majority(run), run.commands
     value, had_leader = do.next_value(), any(map(do.is_leader, nodes))
@@ -125,7 +125,7 @@ def _write(value: int) -> tuple[Command, ...]:
     )
 
 
-def _connected_majority(run: Run) -> list[str]:
+def _connected_majority(run: SearchRun) -> list[str]:
     """Return the running nodes if they are a majority and all connected, and otherwise none."""
     cluster = run.simulation.live_cluster
     up = [node for node in cluster.node_ids if not cluster.crashed[node]]

@@ -25,9 +25,9 @@ from raftviz.lab_runner.stages import (
 from raftviz.lab_runner.stages.failure import Failure, distinct, finding
 from raftviz.lab_runner.stages.grave import HARM
 from raftviz.lab_runner.stages.recovery import recover
-from raftviz.lab_runner.stages.run import FAULT, PROPERTIES, Inapplicable, Result, Run
+from raftviz.lab_runner.stages.run import FAULT, PROPERTIES, CheckedRun, Inapplicable, Result
 from raftviz.lab_runner.stages.scale import Scale, measure
-from raftviz.lab_runner.stages.scene import Director, Scene, SceneOver
+from raftviz.lab_runner.stages.scene import Director, SceneOver, StageScene
 from raftviz.lab_runner.stages.snapshots import SNAPSHOTS, has_snapshots
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.command_types import Command
@@ -37,12 +37,12 @@ __all__ = [
     "PROPERTIES",
     "SCENES",
     "SNAPSHOTS",
+    "CheckedRun",
     "Failure",
     "Inapplicable",
     "Result",
-    "Run",
     "Scale",
-    "Scene",
+    "StageScene",
     "distinct",
     "has_snapshots",
     "judge",
@@ -54,7 +54,7 @@ __all__ = [
     "scene_title",
 ]
 
-SCENES: tuple[Scene, ...] = tuple(
+SCENES: tuple[StageScene, ...] = tuple(
     scene
     for module in (wire, elections, replication, persistence, clients, snapshots, slow_service)
     for scene in module.SCENES
@@ -71,7 +71,7 @@ def scene_title(name: str, lang: str) -> str:
 
 def play_scene(
     program: lab.Program,
-    scene: Scene,
+    scene: StageScene,
     seed: int = 1,
     ordered: bool = False,
     *,
@@ -105,13 +105,15 @@ def _shows_harm(failure: Failure) -> bool:
     return failure.check in HARM.get(str(failure.mistake_key), ())
 
 
-def _play(program: lab.Program, scene: Scene, seed: int, ordered: bool, strict: bool) -> Result:
+def _play(
+    program: lab.Program, scene: StageScene, seed: int, ordered: bool, strict: bool
+) -> Result:
     low, high = measure(program, seed).latency
     timing = {"latency": [low if scene.jitter else high, high]}
     cluster = {"nodes": scene.nodes, "seed": seed, "ordered": ordered, "timers": "auto"}
     if scene.repeat:
         program.reset()
-    run = Run(program, scene.stage, scene.name, {**cluster, "timing": timing}, strict=strict)
+    run = CheckedRun(program, scene.stage, scene.name, {**cluster, "timing": timing}, strict=strict)
     director = Director(run)
     try:
         scene.play(director)
@@ -132,7 +134,7 @@ def _play(program: lab.Program, scene: Scene, seed: int, ordered: bool, strict: 
 
 def run_scene(
     program: lab.Program,
-    scene: Scene,
+    scene: StageScene,
     seed: int = 1,
     ordered: bool = False,
     *,
@@ -158,7 +160,7 @@ def judge(
     if repeat and program:
         program.reset()
         source = program
-    run = Run(source, stage, scene, cluster, partial, strict=strict)
+    run = CheckedRun(source, stage, scene, cluster, partial, strict=strict)
     run.play(commands)
     if repeat:
         _compare_with_repeat(run, repeat)
@@ -185,7 +187,7 @@ def rejudge(
     )
 
 
-def _compare_with_repeat(run: Run, processes: str) -> bool:
+def _compare_with_repeat(run: CheckedRun, processes: str) -> bool:
     """Repeat a run in "fresh" or "reused" processes, and return False if an answer differs.
 
     A difference is also a finding, unless the program has a clock.
@@ -195,7 +197,7 @@ def _compare_with_repeat(run: Run, processes: str) -> bool:
         return True
     if processes == "fresh":
         tree.program.reset()
-    repeat = Run(tree.program, run.stage, run.scene, run.cluster, strict=run.strict)
+    repeat = CheckedRun(tree.program, run.stage, run.scene, run.cluster, strict=run.strict)
     repeat.play(run.commands)
     difference = tree.difference(repeat.simulation.tree)
     if difference and not run.has_clock:

@@ -6,7 +6,7 @@ from typing import Any
 
 from raftviz.lab_runner.stages.persistence import reboot
 from raftviz.lab_runner.stages.replication import send_entry
-from raftviz.lab_runner.stages.scene import Director, Scene
+from raftviz.lab_runner.stages.scene import Director, StageScene
 
 
 def _request(d: Director, name: str, client: str = "ann", **fields: Any) -> None:
@@ -151,15 +151,15 @@ def requests_without_leader(d: Director) -> None:
 
 
 SCENES = (
-    Scene(4, "operations", 3, operations),
-    Scene(4, "compare-and-set", 3, compare_and_set),
-    Scene(4, "concurrent-writes", 3, concurrent_writes),
-    Scene(4, "deposed-leader-reads", 3, deposed_leader_reads),
-    Scene(4, "follower-reads", 3, follower_reads),
-    Scene(4, "late-confirmations", 3, late_confirmations),
-    Scene(4, "new-leader-reads", 3, new_leader_reads),
-    Scene(4, "overwritten-write", 3, overwritten_write),
-    Scene(4, "inherited-write", 3, inherited_write),
-    Scene(4, "reads-after-restart", 3, reads_after_restart),
-    Scene(4, "requests-without-leader", 3, requests_without_leader),
+    StageScene(4, "operations", 3, operations),
+    StageScene(4, "compare-and-set", 3, compare_and_set),
+    StageScene(4, "concurrent-writes", 3, concurrent_writes),
+    StageScene(4, "deposed-leader-reads", 3, deposed_leader_reads),
+    StageScene(4, "follower-reads", 3, follower_reads),
+    StageScene(4, "late-confirmations", 3, late_confirmations),
+    StageScene(4, "new-leader-reads", 3, new_leader_reads),
+    StageScene(4, "overwritten-write", 3, overwritten_write),
+    StageScene(4, "inherited-write", 3, inherited_write),
+    StageScene(4, "reads-after-restart", 3, reads_after_restart),
+    StageScene(4, "requests-without-leader", 3, requests_without_leader),
 )

@@ -6,7 +6,7 @@ import math
 from functools import partial
 
 from raftviz.lab_runner.stages.clock_rules import POSTPONED_WAITS
-from raftviz.lab_runner.stages.scene import Director, Scene
+from raftviz.lab_runner.stages.scene import Director, StageScene
 
 
 def first_leader(d: Director) -> None:
@@ -358,33 +358,33 @@ def refused_candidate(d: Director) -> None:
 
 
 SCENES = (
-    Scene(1, "first-leader", 3, first_leader, sequels=(lone_candidate, split_vote)),
-    Scene(1, "lost-leader", 3, lost_leader),
-    Scene(1, "deposed-leader", 3, deposed_leader, sequels=(deposed_leader_alone,)),
-    Scene(1, "minority", 5, minority),
-    Scene(1, "split-vote", 3, split_vote, jitter=False),
-    Scene(1, "rival-candidates", 3, rival_candidates),
-    Scene(1, "denied-votes", 3, denied_votes, sequels=(endless_denied_votes,)),
-    Scene(
+    StageScene(1, "first-leader", 3, first_leader, sequels=(lone_candidate, split_vote)),
+    StageScene(1, "lost-leader", 3, lost_leader),
+    StageScene(1, "deposed-leader", 3, deposed_leader, sequels=(deposed_leader_alone,)),
+    StageScene(1, "minority", 5, minority),
+    StageScene(1, "split-vote", 3, split_vote, jitter=False),
+    StageScene(1, "rival-candidates", 3, rival_candidates),
+    StageScene(1, "denied-votes", 3, denied_votes, sequels=(endless_denied_votes,)),
+    StageScene(
         1,
         "late-requests",
         5,
         late_requests,
         sequels=(late_request_of_loser, late_and_fresh_request),
     ),
-    Scene(1, "late-votes", 3, late_votes, sequels=(late_votes_and_rival,)),
-    Scene(1, "late-and-fresh-vote", 5, late_and_fresh_vote),
-    Scene(1, "votes-after-defeat", 3, votes_after_defeat),
-    Scene(
+    StageScene(1, "late-votes", 3, late_votes, sequels=(late_votes_and_rival,)),
+    StageScene(1, "late-and-fresh-vote", 5, late_and_fresh_vote),
+    StageScene(1, "votes-after-defeat", 3, votes_after_defeat),
+    StageScene(
         1,
         "duplicated-votes",
         5,
         duplicated_votes,
         sequels=(partial(duplicated_votes, has_rival=True),),
     ),
-    Scene(1, "timer-resets", 3, timer_resets, sequels=(partial(timer_resets, alone=True),)),
-    Scene(1, "challenged-leader", 3, challenged_leader),
-    Scene(1, "late-denial", 3, late_denial),
-    Scene(1, "defeated-candidate", 5, defeated_candidate),
-    Scene(1, "refused-candidate", 5, refused_candidate),
+    StageScene(1, "timer-resets", 3, timer_resets, sequels=(partial(timer_resets, alone=True),)),
+    StageScene(1, "challenged-leader", 3, challenged_leader),
+    StageScene(1, "late-denial", 3, late_denial),
+    StageScene(1, "defeated-candidate", 5, defeated_candidate),
+    StageScene(1, "refused-candidate", 5, refused_candidate),
 )

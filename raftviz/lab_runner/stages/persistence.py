@@ -14,7 +14,7 @@ from raftviz.lab_runner.stages.replication import (
     diverge,
     outdate_candidate,
 )
-from raftviz.lab_runner.stages.scene import Director, Scene
+from raftviz.lab_runner.stages.scene import Director, StageScene
 
 
 def reboot(d: Director, *nodes: str) -> None:
@@ -162,14 +162,14 @@ def rewritten_log(d: Director) -> None:
 
 
 SCENES = (
-    Scene(3, "crash-after-voting", 3, crash_after_voting),
-    Scene(3, "stalled-vote", 3, stalled_vote),
-    Scene(3, "stalled-entry", 3, stalled_entry),
-    Scene(3, "everybody-restarts", 3, everybody_restarts),
-    Scene(3, "repaired-log", 3, repaired_log),
-    Scene(3, "figure-8", 3, figure_8),
-    Scene(3, "vote-in-known-term", 5, vote_in_known_term),
-    Scene(3, "vote-after-refusal", 3, vote_after_refusal),
-    Scene(3, "missed-election", 3, missed_election),
-    Scene(3, "rewritten-log", 3, rewritten_log),
+    StageScene(3, "crash-after-voting", 3, crash_after_voting),
+    StageScene(3, "stalled-vote", 3, stalled_vote),
+    StageScene(3, "stalled-entry", 3, stalled_entry),
+    StageScene(3, "everybody-restarts", 3, everybody_restarts),
+    StageScene(3, "repaired-log", 3, repaired_log),
+    StageScene(3, "figure-8", 3, figure_8),
+    StageScene(3, "vote-in-known-term", 5, vote_in_known_term),
+    StageScene(3, "vote-after-refusal", 3, vote_after_refusal),
+    StageScene(3, "missed-election", 3, missed_election),
+    StageScene(3, "rewritten-log", 3, rewritten_log),
 )

@@ -6,11 +6,11 @@ from contextlib import suppress
 
 from raftviz.lab_runner.stages.clients import read_back
 from raftviz.lab_runner.stages.progress import CLIENTS, REPLICATION
-from raftviz.lab_runner.stages.run import Run
+from raftviz.lab_runner.stages.run import CheckedRun
 from raftviz.lab_runner.stages.scene import Director, SceneOver
 
 
-def recover(run: Run) -> None:
+def recover(run: CheckedRun) -> None:
     """Remove all faults from a run, then wait for a leader, a write and a read, as its stage needs."""
     d = Director(run)
     with suppress(SceneOver):
@@ -23,7 +23,7 @@ def recover(run: Run) -> None:
             d.leader()
 
 
-def _remove_faults(d: Director, run: Run) -> None:
+def _remove_faults(d: Director, run: CheckedRun) -> None:
     view = run.observer.view
     if any(link["cut"] for link in view["links"].values()):
         d.do(heal=True)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 
-from raftviz.lab_runner.stages.scene import Director, Scene
+from raftviz.lab_runner.stages.scene import Director, StageScene
 
 REJECTIONS = 4
 """Enough rejections to take nextIndex below 1 if each of them decrements it."""
@@ -341,16 +341,18 @@ def paused_follower(d: Director) -> None:
 
 
 SCENES = (
-    Scene(2, "agreement", 3, agreement, sequels=(conflicting_logs,)),
-    Scene(2, "no-majority", 5, no_majority),
-    Scene(2, "rejoining", 3, rejoining),
-    Scene(2, "outdated-candidate", 3, outdated_candidate),
-    Scene(2, "conflicting-logs", 3, conflicting_logs),
-    Scene(2, "longer-log", 3, longer_log),
-    Scene(2, "checked-heartbeats", 3, checked_heartbeats),
-    Scene(2, "late-append-entries", 3, late_append_entries),
-    Scene(2, "late-replies", 3, late_replies, sequels=(partial(late_replies, loses_leader=True),)),
-    Scene(
+    StageScene(2, "agreement", 3, agreement, sequels=(conflicting_logs,)),
+    StageScene(2, "no-majority", 5, no_majority),
+    StageScene(2, "rejoining", 3, rejoining),
+    StageScene(2, "outdated-candidate", 3, outdated_candidate),
+    StageScene(2, "conflicting-logs", 3, conflicting_logs),
+    StageScene(2, "longer-log", 3, longer_log),
+    StageScene(2, "checked-heartbeats", 3, checked_heartbeats),
+    StageScene(2, "late-append-entries", 3, late_append_entries),
+    StageScene(
+        2, "late-replies", 3, late_replies, sequels=(partial(late_replies, loses_leader=True),)
+    ),
+    StageScene(
         2,
         "earlier-term-replies",
         5,
@@ -360,11 +362,11 @@ SCENES = (
             partial(earlier_term_replies, loses_leader=True, past_no_op=True),
         ),
     ),
-    Scene(2, "partly-matching-log", 3, partly_matching_log),
-    Scene(2, "reelected-leader", 5, reelected_leader),
-    Scene(2, "late-rejections", 3, late_rejections, sequels=(rejections_after_agreement,)),
-    Scene(2, "shorter-log", 3, shorter_log),
-    Scene(2, "repeated-request", 3, repeated_request),
-    Scene(2, "two-leaders", 3, two_leaders),
-    Scene(2, "paused-follower", 3, paused_follower),
+    StageScene(2, "partly-matching-log", 3, partly_matching_log),
+    StageScene(2, "reelected-leader", 5, reelected_leader),
+    StageScene(2, "late-rejections", 3, late_rejections, sequels=(rejections_after_agreement,)),
+    StageScene(2, "shorter-log", 3, shorter_log),
+    StageScene(2, "repeated-request", 3, repeated_request),
+    StageScene(2, "two-leaders", 3, two_leaders),
+    StageScene(2, "paused-follower", 3, paused_follower),
 )

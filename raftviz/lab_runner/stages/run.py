@@ -98,7 +98,7 @@ class Inapplicable(Result):
     """The result of a scene that failed no check, but could not test what it is there for."""
 
 
-class Run:
+class CheckedRun:
     """A simulation of a program that records its commands and stops at the first failed check.
 
     With `partial`, the program may omit what the stage needs, such as `log` or `save`. With
@@ -217,7 +217,9 @@ class Run:
         run, found = self, self._grave_without_harm or self.finding
         if found and len(commands) < len(self.commands):
             tree = self.simulation.tree
-            run = Run(tree, self.stage, self.scene, self.cluster, self.partial, strict=self.strict)
+            run = CheckedRun(
+                tree, self.stage, self.scene, self.cluster, self.partial, strict=self.strict
+            )
             run.play(commands)
             if run.failure is None:  # A difference between two runs cannot show in a replay.
                 run.finding = replace(found, seq=len(run.simulation.event_log))

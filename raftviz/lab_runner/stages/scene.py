@@ -1,6 +1,6 @@
 """Scenes, and the director through which they drive a cluster.
 
-A scene only sets up a situation. `Run` decides whether the program handled it correctly, so a scene
+A scene only sets up a situation. `CheckedRun` decides whether the program handled it correctly, so a scene
 that unfolds differently with some legal Raft cannot cause a false alarm. A scene that misses its
 situation is not a pass either.
 """
@@ -16,7 +16,7 @@ from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.commands import HOUR_MS
 from raftviz.errors import Error
 from raftviz.lab_runner.stages.progress import SETTLING_WAITS
-from raftviz.lab_runner.stages.run import Run
+from raftviz.lab_runner.stages.run import CheckedRun
 from raftviz.lab_runner.stages.scale import Scale
 from raftviz.lab_runner.stages.steps import LEADER, NodeState
 from raftviz.protocols.command_types import Command
@@ -29,7 +29,7 @@ ELECTION_ATTEMPTS = 3
 
 
 @dataclass(frozen=True, slots=True)
-class Scene:
+class StageScene:
     """A scripted situation in one stage.
 
     With `repeat`, the run is repeated in "fresh" or "reused" processes, which must answer alike.
@@ -53,7 +53,7 @@ class SceneOver(Exception):
 class Director:
     """The commands and waits from which scenes are written. They work with any legal Raft."""
 
-    def __init__(self, run: Run) -> None:
+    def __init__(self, run: CheckedRun) -> None:
         self._run = run
         self._writes = len(run.commands)  # Values that earlier writes are unlikely to have used.
         self.nodes = run.observer.nodes

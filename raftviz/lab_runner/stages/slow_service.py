@@ -7,7 +7,7 @@ applyCh meanwhile (see mit/go/driver/busy.go). To any other program, these are o
 from __future__ import annotations
 
 from raftviz.lab_runner.stages.progress import REPLICATION
-from raftviz.lab_runner.stages.scene import Director, Scene
+from raftviz.lab_runner.stages.scene import Director, StageScene
 from raftviz.lab_runner.stages.snapshots import SNAPSHOTS
 
 STALL, SLOW = "stall", "slow"
@@ -68,6 +68,6 @@ def snapshot_during_batch(d: Director) -> None:
 
 
 SCENES = (
-    Scene(REPLICATION, "overlapping-batches", 3, overlapping_batches),
-    Scene(SNAPSHOTS, "snapshot-during-batch", 3, snapshot_during_batch),
+    StageScene(REPLICATION, "overlapping-batches", 3, overlapping_batches),
+    StageScene(SNAPSHOTS, "snapshot-during-batch", 3, snapshot_during_batch),
 )

@@ -16,7 +16,7 @@ from raftviz.lab_runner.stages.replication import (
     hold_rejections,
     send_entry,
 )
-from raftviz.lab_runner.stages.scene import Director, Scene
+from raftviz.lab_runner.stages.scene import Director, StageScene
 
 SNAPSHOTS = 6
 
@@ -366,26 +366,26 @@ def entries_across_snapshot(d: Director) -> None:
 
 
 SCENES = (
-    Scene(SNAPSHOTS, "compaction", 3, compaction),
-    Scene(SNAPSHOTS, "compacted-voter", 3, compacted_voter),
-    Scene(SNAPSHOTS, "lagging-follower", 3, lagging_follower),
-    Scene(SNAPSHOTS, "snapshot-over-conflict", 3, snapshot_over_conflict),
-    Scene(SNAPSHOTS, "late-snapshot", 3, late_snapshot),
-    Scene(SNAPSHOTS, "older-snapshot", 3, older_snapshot),
-    Scene(SNAPSHOTS, "duplicated-snapshot", 3, duplicated_snapshot),
-    Scene(SNAPSHOTS, "needless-snapshot", 3, needless_snapshot),
-    Scene(SNAPSHOTS, "acknowledged-suffix", 3, acknowledged_suffix),
-    Scene(SNAPSHOTS, "compacted-entries", 3, compacted_entries),
-    Scene(SNAPSHOTS, "apply-order", 3, apply_order),
-    Scene(SNAPSHOTS, "restart-from-snapshot", 3, restart_from_snapshot),
-    Scene(SNAPSHOTS, "restart-after-install", 3, restart_after_install),
-    Scene(SNAPSHOTS, "rejection-after-snapshot", 3, rejection_after_snapshot),
-    Scene(SNAPSHOTS, "conflict-after-snapshot", 3, conflict_after_snapshot),
-    Scene(SNAPSHOTS, "snapshot-for-old-leader", 3, snapshot_for_old_leader),
-    Scene(SNAPSHOTS, "snapshot-from-old-leader", 3, snapshot_from_old_leader),
-    Scene(SNAPSHOTS, "snapshot-after-vote", 3, snapshot_after_vote),
-    Scene(SNAPSHOTS, "vote-install-restart", 3, partial(snapshot_after_vote, restart=True)),
-    Scene(SNAPSHOTS, "compaction-after-vote", 3, compaction_after_vote),
-    Scene(SNAPSHOTS, "compacted-vote-in-known-term", 5, compacted_vote_in_known_term),
-    Scene(SNAPSHOTS, "entries-across-snapshot", 3, entries_across_snapshot),
+    StageScene(SNAPSHOTS, "compaction", 3, compaction),
+    StageScene(SNAPSHOTS, "compacted-voter", 3, compacted_voter),
+    StageScene(SNAPSHOTS, "lagging-follower", 3, lagging_follower),
+    StageScene(SNAPSHOTS, "snapshot-over-conflict", 3, snapshot_over_conflict),
+    StageScene(SNAPSHOTS, "late-snapshot", 3, late_snapshot),
+    StageScene(SNAPSHOTS, "older-snapshot", 3, older_snapshot),
+    StageScene(SNAPSHOTS, "duplicated-snapshot", 3, duplicated_snapshot),
+    StageScene(SNAPSHOTS, "needless-snapshot", 3, needless_snapshot),
+    StageScene(SNAPSHOTS, "acknowledged-suffix", 3, acknowledged_suffix),
+    StageScene(SNAPSHOTS, "compacted-entries", 3, compacted_entries),
+    StageScene(SNAPSHOTS, "apply-order", 3, apply_order),
+    StageScene(SNAPSHOTS, "restart-from-snapshot", 3, restart_from_snapshot),
+    StageScene(SNAPSHOTS, "restart-after-install", 3, restart_after_install),
+    StageScene(SNAPSHOTS, "rejection-after-snapshot", 3, rejection_after_snapshot),
+    StageScene(SNAPSHOTS, "conflict-after-snapshot", 3, conflict_after_snapshot),
+    StageScene(SNAPSHOTS, "snapshot-for-old-leader", 3, snapshot_for_old_leader),
+    StageScene(SNAPSHOTS, "snapshot-from-old-leader", 3, snapshot_from_old_leader),
+    StageScene(SNAPSHOTS, "snapshot-after-vote", 3, snapshot_after_vote),
+    StageScene(SNAPSHOTS, "vote-install-restart", 3, partial(snapshot_after_vote, restart=True)),
+    StageScene(SNAPSHOTS, "compaction-after-vote", 3, compaction_after_vote),
+    StageScene(SNAPSHOTS, "compacted-vote-in-known-term", 5, compacted_vote_in_known_term),
+    StageScene(SNAPSHOTS, "entries-across-snapshot", 3, entries_across_snapshot),
 )

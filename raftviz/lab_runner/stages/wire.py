@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from raftviz.lab_runner.stages.scene import Director, Scene
+from raftviz.lab_runner.stages.scene import Director, StageScene
 
 
 def every_input(d: Director) -> None:
@@ -17,8 +17,8 @@ def every_input(d: Director) -> None:
 
 
 SCENES = (
-    Scene(0, "valid-answers", 3, every_input),
+    StageScene(0, "valid-answers", 3, every_input),
     # A random program would also differ in reused processes, so fresh ones come first.
-    Scene(0, "two-runs-agree", 3, every_input, repeat="fresh"),
-    Scene(0, "start-forgets", 3, every_input, repeat="reused"),
+    StageScene(0, "two-runs-agree", 3, every_input, repeat="fresh"),
+    StageScene(0, "start-forgets", 3, every_input, repeat="reused"),
 )

@@ -20,14 +20,14 @@ from raftviz.paxos.waiting.fates import explain_verdict
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.replica import Pending
 from raftviz.protocols.roles import Roles
-from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, phrase
+from raftviz.protocols.waits import CommandSequence, GlobalState, Reason, Wait, phrase
 from raftviz.protocols.waits import WaitPhrase as WaitPhrase
 
 Resume = Callable[[NodeId, NodeState], PaxosNode]
 """Function that creates a node from its id and state."""
 
 
-def multi_paxos_waits(resume: Resume, situation: Situation) -> Iterator[Wait]:
+def multi_paxos_waits(resume: Resume, situation: GlobalState) -> Iterator[Wait]:
     """Return a diagnosis of each client, node and slot that is waiting in a Multi-Paxos cluster."""
     cluster = ClusterView(resume, situation)
     no_leader = leaders.explain_no_leader(cluster) if cluster.leader is None else None
@@ -70,7 +70,7 @@ def multi_paxos_waits(resume: Resume, situation: Situation) -> Iterator[Wait]:
     return (_worded_for(cluster.roles, wait) for wait in waits)
 
 
-def single_decree_waits(resume: Resume, situation: Situation) -> Iterator[Wait]:
+def single_decree_waits(resume: Resume, situation: GlobalState) -> Iterator[Wait]:
     """Return a diagnosis of each client and node that is waiting in a single-decree Paxos cluster."""
     cluster = ClusterView(resume, situation)
 

@@ -21,19 +21,19 @@ from raftviz.paxos.slots import Index
 from raftviz.paxos.state import NodeState, Role
 from raftviz.paxos.waiting.verdicts import Verdicts
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.waits import CommandSequence, Situation, Tally, Verdict, WaitPhrase, phrase
+from raftviz.protocols.waits import CommandSequence, GlobalState, Tally, Verdict, WaitPhrase, phrase
 
 MAX_TIMEOUTS = 3
 """Maximum number of phase 1 attempts needed. A node may first have to learn of a higher ballot."""
 
 
 class ClusterView(ReplicaView[PaxosNode]):
-    """A `Situation` with a Paxos node for each state, and the queries that all diagnoses share."""
+    """A `GlobalState` with a Paxos node for each state, and the queries that all diagnoses share."""
 
     PHRASES = "paxos"
 
     def __init__(
-        self, resume: Callable[[NodeId, NodeState], PaxosNode], situation: Situation
+        self, resume: Callable[[NodeId, NodeState], PaxosNode], situation: GlobalState
     ) -> None:
         super().__init__(resume, situation)
         first = next(iter(self.nodes.values()))
@@ -195,10 +195,10 @@ def has_counted(node: PaxosNode, index: Index) -> bool:
     return proposer is not None and len(proposer.acceptances.get(index, ())) >= node.commit_quorum
 
 
-def knows_chosen_predicate(node_id: NodeId, index: Index) -> Callable[[Situation], bool]:
+def knows_chosen_predicate(node_id: NodeId, index: Index) -> Callable[[GlobalState], bool]:
     """Return a predicate that tests whether a node knows all slots up to `index` are chosen."""
 
-    def over(later: Situation) -> bool:
+    def over(later: GlobalState) -> bool:
         chosen: Index = later.states[node_id].volatile.commit_index
         return chosen >= index
 

@@ -24,7 +24,7 @@ from raftviz.paxos.waiting.cluster_view import (
 from raftviz.paxos.waiting.fates import explain_untold, explain_verdict
 from raftviz.paxos.waiting.verdicts import proposal_of
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, WaitPhrase, phrase
+from raftviz.protocols.waits import CommandSequence, GlobalState, Reason, Wait, WaitPhrase, phrase
 
 
 def has_pending_request(node: PaxosNode) -> bool:
@@ -85,7 +85,7 @@ def _explain_chosen(cluster: ClusterView) -> tuple[WaitPhrase, ...]:
     return (phrase(key, term=chosen.term), *unknown)
 
 
-def _any_node_knows(later: Situation) -> bool:
+def _any_node_knows(later: GlobalState) -> bool:
     return any(state.volatile.commit_index for state in later.states.values())
 
 
@@ -250,11 +250,11 @@ def _node_wait(cluster: ClusterView, node: PaxosNode) -> Wait:
     return Wait(topic, Reason((phrase("paxos.waits.acceptor", node=node.id),)), lambda _: False)
 
 
-def _all_acknowledged_predicate(node_id: NodeId) -> Callable[[Situation], bool]:
+def _all_acknowledged_predicate(node_id: NodeId) -> Callable[[GlobalState], bool]:
     return lambda later: not later.states[node_id].unacknowledged
 
 
-def _no_pending_predicate(node_id: NodeId) -> Callable[[Situation], bool]:
+def _no_pending_predicate(node_id: NodeId) -> Callable[[GlobalState], bool]:
     """Return a predicate that tests whether a node has no waiting clients left."""
     return lambda later: not later.states[node_id].waiting
 

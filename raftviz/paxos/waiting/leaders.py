@@ -25,7 +25,7 @@ from raftviz.paxos.waiting.cluster_view import (
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.node import ELECTION, HEARTBEAT
 from raftviz.protocols.roles import Roles
-from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, WaitPhrase, phrase
+from raftviz.protocols.waits import CommandSequence, GlobalState, Reason, Wait, WaitPhrase, phrase
 
 
 def timeouts_to_lead(cluster: ClusterView, node_id: NodeId) -> int | None:
@@ -165,7 +165,7 @@ def cluster_wait(cluster: ClusterView, no_leader: Reason | None) -> Wait:
     return overview.with_leader(leader.id, last_index, cluster.majority_commands(leader.id))
 
 
-def is_running_leader(later: Situation, node_id: NodeId, roles: Roles) -> bool:
+def is_running_leader(later: GlobalState, node_id: NodeId, roles: Roles) -> bool:
     """Return whether a node is running as the leader of a ballot that a quorum still accepts."""
     state = later.states[node_id]
     if not is_leader(state) or node_id in later.stalled:
@@ -177,5 +177,5 @@ def is_running_leader(later: Situation, node_id: NodeId, roles: Roles) -> bool:
     return accepting >= roles.commit_quorum
 
 
-def _has_leader_predicate(roles: Roles) -> Callable[[Situation], bool]:
+def _has_leader_predicate(roles: Roles) -> Callable[[GlobalState], bool]:
     return lambda later: any(is_running_leader(later, each, roles) for each in roles.proposers)

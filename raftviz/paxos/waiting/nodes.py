@@ -22,7 +22,7 @@ from raftviz.paxos.waiting.leaders import (
     is_running_leader,
 )
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.waits import Reason, Situation, Wait, WaitPhrase, phrase
+from raftviz.protocols.waits import GlobalState, Reason, Wait, WaitPhrase, phrase
 
 
 def node_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
@@ -64,7 +64,7 @@ def explain_stale_leader(cluster: ClusterView, node: PaxosNode) -> Reason:
     )
 
 
-def _stepped_down_predicate(node_id: NodeId) -> Callable[[Situation], bool]:
+def _stepped_down_predicate(node_id: NodeId) -> Callable[[GlobalState], bool]:
     return lambda later: not is_leader(later.states[node_id])
 
 
@@ -108,13 +108,13 @@ def _preparing_wait(cluster: ClusterView, node: PaxosNode, no_leader: Reason | N
     return Wait(("node", node_id), reason, _has_leader_predicate(node), main=True)
 
 
-def _has_leader_predicate(node: PaxosNode) -> Callable[[Situation], bool]:
+def _has_leader_predicate(node: PaxosNode) -> Callable[[GlobalState], bool]:
     """Return a predicate that tests whether a node is, or follows, a running leader.
 
     A late message from a former leader does not count.
     """
 
-    def over(later: Situation) -> bool:
+    def over(later: GlobalState) -> bool:
         leader = later.states[node.id].volatile.leader_id
         return leader is not None and is_running_leader(later, leader, node.roles)
 

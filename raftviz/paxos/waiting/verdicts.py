@@ -18,7 +18,7 @@ from raftviz.paxos.messages import Accept, Prepare, Promise
 from raftviz.paxos.slots import Entry, Index
 from raftviz.paxos.state import NodeState, PersistentState, Role
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.waits import InFlight, Situation, Verdict
+from raftviz.protocols.waits import GlobalState, InFlight, Verdict
 
 ANY_VALUE = None
 """The value of a proposal whose proposer is still free to choose."""
@@ -41,9 +41,11 @@ def proposal_of(entry: Entry | None) -> Proposal:
 
 
 class Verdicts:
-    """The verdicts for all slots in a `Situation`, where phase 1 needs `quorum_size` acceptors."""
+    """The verdicts for all slots in a `GlobalState`, where phase 1 needs `quorum_size` acceptors."""
 
-    def __init__(self, situation: Situation, acceptors: Iterable[NodeId], quorum_size: int) -> None:
+    def __init__(
+        self, situation: GlobalState, acceptors: Iterable[NodeId], quorum_size: int
+    ) -> None:
         self._situation = situation
         self._quorum_size = quorum_size
         self._possible: dict[Index, set[str | None]] = {}
@@ -166,7 +168,7 @@ class Verdicts:
             yield from (each for each in proposals if max(disk.promised, 1) <= each.ballot < ballot)
 
 
-def _durable_state(situation: Situation, node_id: NodeId) -> PersistentState:
+def _durable_state(situation: GlobalState, node_id: NodeId) -> PersistentState:
     """Return what a node has promised and accepted so far that a crash cannot undo.
 
     A step is atomic unless the disk is stalled, so its unsaved changes count.

@@ -15,7 +15,7 @@ from raftviz.engine.core.rng import stream
 from raftviz.i18n.practice_text import Text
 from raftviz.practice.figure8 import pick_case
 from raftviz.practice.question import Choice, Message, Note, Question
-from raftviz.practice.runs import Run, divergent_runs, pick
+from raftviz.practice.runs import PracticeRun, divergent_runs, pick
 from raftviz.raft.messages import AppendEntries
 from raftviz.raft.types import Role
 
@@ -53,7 +53,7 @@ def generate(seed: int, version: int = 1) -> Question:
     return _ask(run, seed, case, request)
 
 
-def _back_up(run: Run) -> None:
+def _back_up(run: PracticeRun) -> None:
     """Let the leader retry after some rejections, so that requests also carry older entries."""
     leader = run.sim.leader
     for flight in run.flights()[::-1]:
@@ -67,7 +67,7 @@ def _back_up(run: Run) -> None:
             run.deliver(follower, leader)
 
 
-def _deliver_ahead(run: Run, case: str) -> None:
+def _deliver_ahead(run: PracticeRun, case: str) -> None:
     """Deliver one of two requests that share entries, so that the other one is of `case`."""
     requests = [each for each in run.flights() if _classify(run, each) in ("new", "conflict")]
     pairs = [
@@ -80,7 +80,7 @@ def _deliver_ahead(run: Run, case: str) -> None:
         run.do({"deliver": {"id": (earlier if case == "overlap" else later).id}})
 
 
-def _classify(run: Run, flight: InFlightMessage) -> str | None:
+def _classify(run: PracticeRun, flight: InFlightMessage) -> str | None:
     """Name the case that a message would be on arrival, or return None if it makes no question."""
     request, log = flight.message, run.log(flight.target)
     if not isinstance(request, AppendEntries) or not log:
@@ -113,7 +113,7 @@ def _count_shared(entries: list[int], rest: list[int]) -> int:
     return shared
 
 
-def _ask(run: Run, seed: int, case: str, request: InFlightMessage) -> Question:
+def _ask(run: PracticeRun, seed: int, case: str, request: InFlightMessage) -> Question:
     """Describe the state, then deliver the request to learn the answer."""
     leader, follower = request.source, request.target
     sent: dict[str, Any] = {"term": request.message.term, **request.message.fields()}
@@ -167,7 +167,7 @@ def _name_action(success: bool, before: list[int], after: list[int]) -> str:
     return "append" if after[: len(before)] == before else "delete"
 
 
-def _explain(run: Run, case: str, details: dict[str, Any]) -> list[Text]:
+def _explain(run: PracticeRun, case: str, details: dict[str, Any]) -> list[Text]:
     """Go through the follower's checks in order, and say what happens to the entries."""
     log, previous = run.log(details["follower"]), details["prevLogIndex"]
     params = {**details, "ownTerm": run.term(details["follower"]), "length": len(log)}

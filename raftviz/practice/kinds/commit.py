@@ -13,7 +13,7 @@ from raftviz.engine.core.rng import Stream, stream
 from raftviz.i18n.practice_text import Text
 from raftviz.practice.figure8 import elect_rival, pick_case, start_with_open_entries
 from raftviz.practice.question import Choice, Note, Proof, Question, Row
-from raftviz.practice.runs import MAX_LOG, Run, pick, shuffled
+from raftviz.practice.runs import MAX_LOG, PracticeRun, pick, shuffled
 from raftviz.raft.types import Role
 
 _OLD_TERM_SHARE = 0.46
@@ -95,7 +95,7 @@ def generate(seed: int, version: int = 1) -> Question:
     )
 
 
-def _elect_heir(rng: Stream) -> tuple[Run, str]:
+def _elect_heir(rng: Stream) -> tuple[PracticeRun, str]:
     """Return a run whose only leader is new, and has inherited entries that are not committed."""
     run, first = start_with_open_entries(rng)
     last = elect_rival(run, first, rng.between(1, 2)) if rng.chance(0.7) else first
@@ -109,7 +109,7 @@ def _elect_heir(rng: Stream) -> tuple[Run, str]:
     return run, heir
 
 
-def _replicate(run: Run, leader: str, case: str) -> None:
+def _replicate(run: PracticeRun, leader: str, case: str) -> None:
     """Append and replicate entries, and leave only the replies that will arrive in flight."""
     rng = run.rng
     writes = min(rng.between(1, 3), MAX_LOG - len(run.log(leader)))
@@ -136,14 +136,14 @@ def _replicate(run: Run, leader: str, case: str) -> None:
         run.do({"drop": {"from": unheard}})
 
 
-def _row(run: Run, leader: _Leader, node: str) -> Row:
+def _row(run: PracticeRun, leader: _Leader, node: str) -> Row:
     if node == leader.node:
         fact = Text("commit.fact.commit", index=leader.before)
         return run.row(node, commit=leader.before, facts=[fact])
     return run.row(node, facts=[Text("commit.fact.match", index=leader.match_index[node])])
 
 
-def _choice(run: Run, leader: _Leader, index: int) -> Choice:
+def _choice(run: PracticeRun, leader: _Leader, index: int) -> Choice:
     feedback = None
     if index < leader.after:
         feedback = Text("commit.too_low", index=leader.after)
@@ -153,7 +153,7 @@ def _choice(run: Run, leader: _Leader, index: int) -> Choice:
     return Choice(id=str(index), label=label, is_right=index == leader.after, feedback=feedback)
 
 
-def _obstacle(run: Run, leader: _Leader, index: int) -> Text:
+def _obstacle(run: PracticeRun, leader: _Leader, index: int) -> Text:
     """Say why the leader cannot commit the entry at `index`."""
     nodes = leader.replicas(index)
     if len(nodes) < run.majority:
@@ -162,7 +162,7 @@ def _obstacle(run: Run, leader: _Leader, index: int) -> Text:
     return Text("commit.old_term", index=index, nodes=nodes, term=term, current=leader.term)
 
 
-def _explain(run: Run, leader: _Leader) -> list[Text]:
+def _explain(run: PracticeRun, leader: _Leader) -> list[Text]:
     if len(leader.replicas(leader.before + 1)) < run.majority:
         return [_obstacle(run, leader, leader.before + 1)]
     first_own = leader.log.index(leader.term) + 1
@@ -178,7 +178,7 @@ def _explain(run: Run, leader: _Leader) -> list[Text]:
     return explanation
 
 
-def _note(run: Run, leader: _Leader, node: str) -> Note:
+def _note(run: PracticeRun, leader: _Leader, node: str) -> Note:
     if node == leader.node:
         headline = Text("commit.note.counts", index=len(leader.log))
         return Note(node=node, headline=headline, reason=Text("commit.note.leader"))

@@ -12,7 +12,7 @@ from typing import Any
 from raftviz.engine.core.rng import stream
 from raftviz.i18n.practice_text import Text
 from raftviz.practice.question import Choice, Note, Proof, Question
-from raftviz.practice.runs import Run, divergent_runs, pick
+from raftviz.practice.runs import PracticeRun, divergent_runs, pick
 
 _TRAP_SHARE = 0.4
 """The share of version 1's seeds that wait for logs whose lengths mislead. Others may by chance."""
@@ -66,7 +66,7 @@ def _last_term(log: list[int]) -> int:
     return log[-1] if log else 0
 
 
-def _is_suitable(run: Run, trap: _Measure | None) -> bool:
+def _is_suitable(run: PracticeRun, trap: _Measure | None) -> bool:
     """Return whether some node would lose, and comparing logs by `trap` picks wrong winners."""
     electable = run.electable()
     logs = {node: run.log(node) for node in run.nodes}
@@ -97,7 +97,7 @@ def poll_candidates(question: Question) -> list[Choice]:
     return [each for each in question.choices if each.is_right]
 
 
-def _restart_in_one_term(run: Run) -> None:
+def _restart_in_one_term(run: PracticeRun) -> None:
     """Leave all nodes as followers in one term, so that only their logs decide the next election."""
     term = max(map(run.term, run.nodes))
     for node in run.nodes:
@@ -116,7 +116,7 @@ def _election(node: str) -> list[dict[str, Any]]:
     ]
 
 
-def _hold_election(run: Run, node: str) -> tuple[bool, dict[str, bool]]:
+def _hold_election(run: PracticeRun, node: str) -> tuple[bool, dict[str, bool]]:
     """Let a node campaign in a copy of the run. Return whether it wins, and each node's vote."""
     sim = run.sim.fork()
     for command in _election(node):
@@ -128,7 +128,7 @@ def _hold_election(run: Run, node: str) -> tuple[bool, dict[str, bool]]:
     return wins, votes
 
 
-def _explain(run: Run, node: str, wins: bool, votes: Mapping[str, bool]) -> Text:
+def _explain(run: PracticeRun, node: str, wins: bool, votes: Mapping[str, bool]) -> Text:
     """Say why each refusal happens, and point out where the length of a log misleads."""
     term, length = run.log_end(node)
     ends = {other: run.log_end(other) for other in run.others(node)}

@@ -23,7 +23,7 @@ from raftviz.engine.core.rng import Stream, stream
 from raftviz.i18n.practice_text import Text
 from raftviz.practice.figure8 import elect_rival, pick_case, start_with_open_entries
 from raftviz.practice.question import Choice, Note, Proof, Question
-from raftviz.practice.runs import FIGURE_2, MAX_LOG, Run, pick, shuffled
+from raftviz.practice.runs import FIGURE_2, MAX_LOG, PracticeRun, pick, shuffled
 from raftviz.raft.types import Role
 
 _SHARES: dict[int, dict[tuple[str, int | None], int]] = {
@@ -91,7 +91,7 @@ def generate(seed: int, version: int = 1) -> Question:
     )
 
 
-def _find_entry(rng: Stream, case: str, age: int | None) -> tuple[Run, _Entry]:
+def _find_entry(rng: Stream, case: str, age: int | None) -> tuple[PracticeRun, _Entry]:
     """Play runs until one has an entry in `case`. Most runs do."""
     verdict = "committed" if case in _SAFE_CASES else "open"
     while True:
@@ -105,7 +105,7 @@ def _find_entry(rng: Stream, case: str, age: int | None) -> tuple[Run, _Entry]:
                 return run, entry
 
 
-def _play(rng: Stream, case: str, age: int | None) -> Run:
+def _play(rng: Stream, case: str, age: int | None) -> PracticeRun:
     """Play a variation of Figure 8 that is likely to have an entry in `case`."""
     run, first = start_with_open_entries(rng)
     # A deposed leader without entries of its own appears with both answers.
@@ -134,7 +134,7 @@ def _play(rng: Stream, case: str, age: int | None) -> Run:
     return run
 
 
-def _entries(run: Run, age: int | None) -> list[_Entry]:
+def _entries(run: PracticeRun, age: int | None) -> list[_Entry]:
     """Return the entries of an age in `_SHARES` that some node lacks, oldest first."""
     logs = {node: run.log(node) for node in run.nodes}
     latest = max(map(run.term, run.nodes))
@@ -149,18 +149,18 @@ def _entries(run: Run, age: int | None) -> list[_Entry]:
     return entries
 
 
-def _reach(run: Run, node: str) -> tuple[int, int]:
+def _reach(run: PracticeRun, node: str) -> tuple[int, int]:
     """Return the log end that a node can reach on its own: a leader can append an entry."""
     term, index = run.log_end(node)
     return (run.term(node), index + 1) if run.state(node).role is Role.LEADER else (term, index)
 
 
-def _voters(run: Run, node: str) -> list[str]:
+def _voters(run: PracticeRun, node: str) -> list[str]:
     """Return the nodes that would vote for `node` with its log at `_reach`, including itself."""
     return [voter for voter in run.nodes if run.log_end(voter) <= _reach(run, node)]
 
 
-def _classify(run: Run, entry: _Entry) -> str | None:
+def _classify(run: PracticeRun, entry: _Entry) -> str | None:
     """Return the case that explains an entry's fate, or None if it needs a longer argument."""
     if len(entry.holders) < run.majority:
         return "minority"
@@ -177,7 +177,7 @@ def _classify(run: Run, entry: _Entry) -> str | None:
     return "blocked" if all(log == longest[: len(log)] for log in logs) else None
 
 
-def _explain(run: Run, entry: _Entry, case: str, rival: str) -> Text:
+def _explain(run: PracticeRun, entry: _Entry, case: str, rival: str) -> Text:
     if case in ("minority", "rival"):
         voters = run.supporters(rival)
     else:
@@ -193,7 +193,7 @@ def _explain(run: Run, entry: _Entry, case: str, rival: str) -> Text:
     )
 
 
-def _note(run: Run, entry: _Entry, node: str, can_be_lost: bool) -> Note:
+def _note(run: PracticeRun, entry: _Entry, node: str, can_be_lost: bool) -> Note:
     if node in entry.holders:
         return Note(node=node, headline=Text("lost.note.holds"))
     voters, outcome = [node, *run.supporters(node)], "wins"
@@ -212,7 +212,7 @@ def _note(run: Run, entry: _Entry, node: str, can_be_lost: bool) -> Note:
     )
 
 
-def _proof(run: Run, case: str, rival: str, state: Mapping[str, Any]) -> Proof:
+def _proof(run: PracticeRun, case: str, rival: str, state: Mapping[str, Any]) -> Proof:
     """Return the run in which `rival` campaigns in a new term, and overwrites the entry if it wins."""
     write = {"write": {"key": "x", "value": 0, "to": rival}}
     settle, timeout = {"settle": True}, {"timeout": rival}

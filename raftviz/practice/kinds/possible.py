@@ -17,7 +17,7 @@ from raftviz.errors import ClusterError
 from raftviz.i18n.practice_text import Text
 from raftviz.practice.figure8 import pick_case
 from raftviz.practice.question import Choice, Note, Proof, Question, Row
-from raftviz.practice.runs import Run, pick, shuffled
+from raftviz.practice.runs import PracticeRun, pick, shuffled
 from raftviz.practice.story import tell_elections
 from raftviz.raft.reachability import find_strict_impossibility
 
@@ -88,9 +88,9 @@ def generate(seed: int) -> Question:
     )
 
 
-def _play(rng: Stream, size: int) -> Run:
+def _play(rng: Stream, size: int) -> PracticeRun:
     """Return a run that leaves divergent logs."""
-    run = Run(rng, size, _MAX_LOG)
+    run = PracticeRun(rng, size, _MAX_LOG)
     for _ in range(rng.between(3, 4)):
         electable = shuffled(rng, run.electable())
         leader = min(electable, key=run.log_end) if rng.chance(0.7) else electable[0]
@@ -99,7 +99,7 @@ def _play(rng: Stream, size: int) -> Run:
     return run
 
 
-def _grid(run: Run) -> Grid:
+def _grid(run: PracticeRun) -> Grid:
     return {node: {"term": run.term(node), "log": run.log(node)} for node in run.nodes}
 
 

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from raftviz.engine.core.rng import stream
 from raftviz.i18n.practice_text import Text
 from raftviz.practice.question import Choice, Message, Note, Question, Row
-from raftviz.practice.runs import Run, divergent_runs, pick
+from raftviz.practice.runs import PracticeRun, divergent_runs, pick
 
 _FIELDS = ("term", "candidateId", "lastLogIndex", "lastLogTerm")
 _UP_TO_DATE = ("newer_shorter", "newer", "longer", "equal")
@@ -64,7 +64,7 @@ def generate(seed: int, version: int = 1) -> Question:
     return _ask(run, seed, candidate, voter)
 
 
-def _compare_logs(run: Run, candidate: str, voter: str) -> str:
+def _compare_logs(run: PracticeRun, candidate: str, voter: str) -> str:
     """Name how the candidate's log compares with the voter's, and whether its length misleads."""
     (term, length), (voter_term, voter_length) = run.log_end(candidate), run.log_end(voter)
     if term > voter_term:
@@ -76,7 +76,7 @@ def _compare_logs(run: Run, candidate: str, voter: str) -> str:
     return "longer" if length > voter_length else "shorter"
 
 
-def _send_request(run: Run, case: _Case, candidate: str, voter: str) -> None:
+def _send_request(run: PracticeRun, case: _Case, candidate: str, voter: str) -> None:
     """Continue the run until the candidate's newest request to the voter is an instance of `case`."""
     (third,) = (node for node in run.nodes if node not in (candidate, voter))
     is_supported = voter in run.supporters(third)
@@ -95,14 +95,14 @@ def _send_request(run: Run, case: _Case, candidate: str, voter: str) -> None:
         run.deliver(candidate, voter)
 
 
-def _meet_rival(run: Run, rival: str, voter: str, candidate: str, lead: int) -> None:
+def _meet_rival(run: PracticeRun, rival: str, voter: str, candidate: str, lead: int) -> None:
     """Move the voter into a rival's election, in a term that can be `lead` above the candidate's."""
     run.campaign(rival, above=max(run.term(voter), run.term(candidate) + lead))
     if rival != voter:
         run.deliver(rival, voter)
 
 
-def _ask(run: Run, seed: int, candidate: str, voter: str) -> Question:
+def _ask(run: PracticeRun, seed: int, candidate: str, voter: str) -> Question:
     """Describe the state, then deliver the request to learn the answer."""
     request = run.newest(candidate, voter)
     sent: dict[str, Any] = {"term": request.message.term, **request.message.fields()}
@@ -137,16 +137,16 @@ def _ask(run: Run, seed: int, candidate: str, voter: str) -> Question:
     )
 
 
-def _voted_for(run: Run, node: str) -> str:
+def _voted_for(run: PracticeRun, node: str) -> str:
     return run.state(node).persistent.voted_for or "null"
 
 
-def _row(run: Run, node: str) -> Row:
+def _row(run: PracticeRun, node: str) -> Row:
     fact = Text("vote.voted_for", vote=_voted_for(run, node))
     return run.row(node, commit=run.state(node).volatile.commit_index, facts=[fact])
 
 
-def _explain(run: Run, details: dict[str, Any]) -> list[Text]:
+def _explain(run: PracticeRun, details: dict[str, Any]) -> list[Text]:
     """Go through the voter's checks in order, up to the first one that fails."""
     candidate, voter, vote = details["candidateId"], details["voter"], details["votedFor"]
     own_last_term, own_last_index = run.log_end(voter)

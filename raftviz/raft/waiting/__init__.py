@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterator
 
 from raftviz.diagnosis.connections import with_last_resort
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.waits import Situation, Wait
+from raftviz.protocols.waits import GlobalState, Wait
 from raftviz.raft.node import RaftNode
 from raftviz.raft.state import NodeState
 from raftviz.raft.waiting import clients, elections, entries, followers, members, overview
@@ -20,7 +20,9 @@ from raftviz.raft.waiting.plain_facts import with_facts_only
 from raftviz.raft.waiting.quorum_wording import reworded
 
 
-def waits(resume: Callable[[NodeId, NodeState], RaftNode], situation: Situation) -> Iterator[Wait]:
+def waits(
+    resume: Callable[[NodeId, NodeState], RaftNode], situation: GlobalState
+) -> Iterator[Wait]:
     """Return a diagnosis of each client, node and log entry that is waiting in a Raft cluster.
 
     `resume` creates a node from a state.

@@ -17,7 +17,7 @@ from raftviz.diagnosis.connections import (
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.node import HEARTBEAT
 from raftviz.protocols.quorums import majority
-from raftviz.protocols.waits import CommandSequence, Situation, Tally, WaitPhrase, phrase
+from raftviz.protocols.waits import CommandSequence, GlobalState, Tally, WaitPhrase, phrase
 from raftviz.raft.core import LEADER_CONTACT, Core
 from raftviz.raft.log import Log
 from raftviz.raft.messages import AppendEntriesReply
@@ -28,12 +28,12 @@ from raftviz.raft.waiting.verdicts import Verdicts, disk_of
 
 
 class ClusterView(Connections):
-    """A `Situation` with a Raft node for each state, and the queries that all diagnoses share."""
+    """A `GlobalState` with a Raft node for each state, and the queries that all diagnoses share."""
 
     resume: Callable[[NodeId, NodeState], RaftNode]
 
     def __init__(
-        self, resume: Callable[[NodeId, NodeState], RaftNode], situation: Situation
+        self, resume: Callable[[NodeId, NodeState], RaftNode], situation: GlobalState
     ) -> None:
         super().__init__(situation)
         self.resume = resume
@@ -175,13 +175,13 @@ def current_term(node: Core) -> int:
     return node.state.persistent.current_term
 
 
-def committed_term(situation: Situation, index: Index) -> Term | None:
+def committed_term(situation: GlobalState, index: Index) -> Term | None:
     """Return the term of the entry that was committed at `index`, or None if that is unknown."""
     found = situation.committed(index)
     return None if found is None else found.term
 
 
-def entry_term(situation: Situation, log: Log, index: Index) -> Term | None:
+def entry_term(situation: GlobalState, log: Log, index: Index) -> Term | None:
     """Return the term of a log's entry at `index`, even if the entry was compacted.
 
     A compacted entry is committed, so its term comes from the global commit record.

@@ -22,8 +22,8 @@ from raftviz.protocols.base import NodeId
 from raftviz.protocols.node import ELECTION
 from raftviz.protocols.waits import (
     CommandSequence,
+    GlobalState,
     Reason,
-    Situation,
     Tally,
     Wait,
     WaitPhrase,
@@ -159,7 +159,7 @@ def leaderless_wait(cluster: ClusterView, no_leader: Reason) -> Wait:
     """Return the cluster-wide diagnosis that explains why the cluster has no leader."""
     superseded = max(map(current_term, cluster.superseded.values()), default=0)
 
-    def over(later: Situation) -> bool:
+    def over(later: GlobalState) -> bool:
         return any(
             is_leader(state)
             and state.persistent.current_term > superseded
@@ -259,8 +259,8 @@ def _explain_votes(node: Core, tallies: Sequence[Tally]) -> Iterator[WaitPhrase]
             yield phrase(f"{stem}{suffix}", node=node.id, have=granted, needed=count.needed)
 
 
-def _has_leader_predicate(node_id: NodeId) -> Callable[[Situation], bool]:
-    def over(later: Situation) -> bool:
+def _has_leader_predicate(node_id: NodeId) -> Callable[[GlobalState], bool]:
+    def over(later: GlobalState) -> bool:
         state = later.states[node_id]
         return is_leader(state) or state.volatile.leader_id is not None
 

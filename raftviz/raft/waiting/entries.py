@@ -16,9 +16,9 @@ from raftviz.protocols.base import Message, NodeId
 from raftviz.protocols.command_types import Command
 from raftviz.protocols.waits import (
     CommandSequence,
+    GlobalState,
     PhraseParam,
     Reason,
-    Situation,
     Tally,
     Wait,
     WaitPhrase,
@@ -66,13 +66,13 @@ def entry_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait
 
 def committed_predicate(
     node_id: NodeId, index: Index, term: Term | None, if_discarded: bool
-) -> Callable[[Situation], bool]:
+) -> Callable[[GlobalState], bool]:
     """Return a predicate that tests whether a node knows that the given entry is committed.
 
     If the node no longer holds the entry, the predicate returns `if_discarded`.
     """
 
-    def over(later: Situation) -> bool:
+    def over(later: GlobalState) -> bool:
         state = later.states[node_id]
         log = state.persistent.log
         if log.last_index < index or entry_term(later, log, index) not in (term, None):
@@ -88,7 +88,7 @@ def _has_entry(cluster: ClusterView, node: Core, index: Index, term: Term | None
     return _is_in(cluster.situation, node.state.persistent.log, index, term)
 
 
-def _is_in(situation: Situation, log: Log, index: Index, term: Term | None) -> bool:
+def _is_in(situation: GlobalState, log: Log, index: Index, term: Term | None) -> bool:
     return log.last_index >= index and entry_term(situation, log, index) in (term, None)
 
 
@@ -128,7 +128,7 @@ def _group_boundaries(cluster: ClusterView, node: Core, first: Index) -> Iterato
 
 
 def last_matching_index(
-    situation: Situation, log: Log, term_at: Callable[[Index], Term | None], last: Index
+    situation: GlobalState, log: Log, term_at: Callable[[Index], Term | None], last: Index
 ) -> Index:
     """Return the last index at which `log` matches another log, whose terms `term_at` provides.
 
@@ -146,7 +146,7 @@ def last_matching_index(
     return low
 
 
-def last_index_matching_leader(situation: Situation, log: Log, leader_log: Log) -> Index:
+def last_index_matching_leader(situation: GlobalState, log: Log, leader_log: Log) -> Index:
     """Return the last index at which `log` matches the leader's log."""
     return last_matching_index(
         situation, log, partial(entry_term, situation, leader_log), leader_log.last_index

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 
 from raftviz.diagnosis.connections import heartbeat_command, timeout_command
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, phrase
+from raftviz.protocols.waits import CommandSequence, GlobalState, Reason, Wait, phrase
 from raftviz.raft.core import Core
 from raftviz.raft.types import Index, Term
 from raftviz.raft.waiting.cluster_view import (
@@ -62,13 +62,13 @@ def _leaderless_wait(cluster: ClusterView, node: Core, no_leader: Reason) -> Wai
     return Wait(("node", node.id), why, _has_leader_predicate(node.id, term))
 
 
-def _has_leader_predicate(node_id: NodeId, term: Term) -> Callable[[Situation], bool]:
+def _has_leader_predicate(node_id: NodeId, term: Term) -> Callable[[GlobalState], bool]:
     """Return a predicate that tests whether a node follows a running leader of `term` or later.
 
     A late message from a former leader does not count.
     """
 
-    def over(later: Situation) -> bool:
+    def over(later: GlobalState) -> bool:
         leader = later.states[node_id].volatile.leader_id
         if leader not in later.states or leader in later.stalled:
             return False
@@ -141,10 +141,10 @@ def _idle_wait(cluster: ClusterView, node_id: NodeId, key: str, leader: NodeId) 
     return Wait(("node", node_id), why, lambda _: False)
 
 
-def _has_entry_predicate(node_id: NodeId, index: Index, term: int) -> Callable[[Situation], bool]:
+def _has_entry_predicate(node_id: NodeId, index: Index, term: int) -> Callable[[GlobalState], bool]:
     """Return a predicate that tests whether a node holds the entry with this index and term."""
 
-    def over(later: Situation) -> bool:
+    def over(later: GlobalState) -> bool:
         log = later.states[node_id].persistent.log
         return log.last_index >= index and entry_term(later, log, index) in (term, None)
 

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Sequence
 from raftviz.diagnosis.connections import heartbeat_command
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.node import ELECTION
-from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, phrase
+from raftviz.protocols.waits import CommandSequence, GlobalState, Reason, Wait, phrase
 from raftviz.raft import membership
 from raftviz.raft.core import TRANSFER, Core
 from raftviz.raft.state import LeaderState, MembershipChange, NodeState
@@ -51,7 +51,7 @@ def membership_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator
     yield Wait(("members",), why, _members_committed_predicate(members), main=True)
 
 
-def _members_committed_predicate(members: Sequence[NodeId]) -> Callable[[Situation], bool]:
+def _members_committed_predicate(members: Sequence[NodeId]) -> Callable[[GlobalState], bool]:
     """Return a predicate that tests whether any node has committed exactly these members."""
 
     def has_committed(state: NodeState) -> bool:
@@ -100,14 +100,14 @@ def non_member_waits(cluster: ClusterView) -> Iterator[Wait]:
         yield Wait(("node", node_id), why, _follows_predicate(node_id))
 
 
-def _follows_predicate(node_id: NodeId) -> Callable[[Situation], bool]:
+def _follows_predicate(node_id: NodeId) -> Callable[[GlobalState], bool]:
     """Return a predicate that tests whether the latest leader can replicate to a node.
 
     The node must be a reachable follower, because a leader gives up on a learner that does not
     reply.
     """
 
-    def over(later: Situation) -> bool:
+    def over(later: GlobalState) -> bool:
         leaders = [each for each, state in later.states.items() if is_leader(state)]
         leader = max(leaders, key=lambda each: _term(later, each), default=node_id)
         return (
@@ -120,7 +120,7 @@ def _follows_predicate(node_id: NodeId) -> Callable[[Situation], bool]:
     return over
 
 
-def _term(later: Situation, node_id: NodeId) -> int:
+def _term(later: GlobalState, node_id: NodeId) -> int:
     term: int = later.states[node_id].persistent.current_term
     return term
 
@@ -143,7 +143,7 @@ def transfer_waits(cluster: ClusterView) -> Iterator[Wait]:
         ({"timer": {"node": leader.id, "name": TRANSFER}},),
     )
 
-    def over(later: Situation) -> bool:
+    def over(later: GlobalState) -> bool:
         now = later.states[leader.id]
         return not is_leader(now) or now.leader.transfer_to is None
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.waits import Situation, Verdict
+from raftviz.protocols.waits import GlobalState, Verdict
 from raftviz.raft import election, membership
 from raftviz.raft.core import Core
 from raftviz.raft.messages import RequestVote
@@ -29,7 +29,7 @@ class Outlook:
     """The index of the last entry that can no longer be lost, or 0."""
 
 
-def find_outlook(situation: Situation, nodes: Mapping[NodeId, Core]) -> Outlook:
+def find_outlook(situation: GlobalState, nodes: Mapping[NodeId, Core]) -> Outlook:
     """Return the outlook of the cluster in `situation`, which consists of `nodes`."""
     votes = {
         name: _voters(node, nodes) for name, node in nodes.items() if membership.may_campaign(node)

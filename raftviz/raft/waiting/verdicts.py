@@ -17,7 +17,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.waits import Situation, Verdict
+from raftviz.protocols.waits import GlobalState, Verdict
 from raftviz.raft.core import Core
 from raftviz.raft.log import Log
 from raftviz.raft.messages import AppendEntries, RequestVote, RequestVoteReply
@@ -32,7 +32,7 @@ _ORDER: tuple[Verdict, ...] = ("committed", "open", "lost")
 class Verdicts:
     """The verdicts for the entries of one cluster. `nodes` supplies each node's options."""
 
-    def __init__(self, situation: Situation, nodes: Mapping[NodeId, Core]) -> None:
+    def __init__(self, situation: GlobalState, nodes: Mapping[NodeId, Core]) -> None:
         self._situation = situation
         self._nodes = nodes
 
@@ -86,7 +86,7 @@ class Verdicts:
         return _Futures(self._situation, self._nodes, self._committed).winners()
 
 
-def disk_of(situation: Situation, node_id: NodeId) -> PersistentState:
+def disk_of(situation: GlobalState, node_id: NodeId) -> PersistentState:
     """Return the state that a node would restart from."""
     disk: PersistentState = situation.disks.get(node_id) or PersistentState()
     return disk
@@ -96,7 +96,7 @@ class _Futures:
     """The logs that each node can come to have, beyond the entry `committed`."""
 
     def __init__(
-        self, situation: Situation, nodes: Mapping[NodeId, Core], committed: Position
+        self, situation: GlobalState, nodes: Mapping[NodeId, Core], committed: Position
     ) -> None:
         self._situation = situation
         self._nodes = nodes

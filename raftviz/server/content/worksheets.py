@@ -67,7 +67,7 @@ class Row(Immutable):
     cells: tuple[Cell, ...]
 
 
-class Scene(Immutable):
+class PrintedScene(Immutable):
     """The printable state of a cluster at one moment.
 
     `rules` lists the enabled options and injected bugs, `sent` the in-flight
@@ -88,7 +88,7 @@ class Scene(Immutable):
 
 def scene(
     view: Mapping[str, Any], protocol: Description, title: str, language: str, verdicts: bool = True
-) -> Scene:
+) -> PrintedScene:
     """Build the printable scene for a cluster view, in `language`. `verdicts` marks old leaders."""
     fields = [
         field
@@ -99,7 +99,7 @@ def scene(
         and not protocol.single_decree
     ]
     indexes = _columns(view["nodes"].values())
-    return Scene(
+    return PrintedScene(
         card([Frame(1, view)], 1, title, protocol=protocol, verdicts=verdicts),
         tuple(_rules(view["options"], language)),
         tuple(_in_flight(view, language)),
@@ -261,9 +261,9 @@ class Item(Immutable):
     html: str
     question: str
     choices: tuple[Choice, ...]
-    scene: Scene | None
+    scene: PrintedScene | None
     beside: str | None
-    other: Scene | None
+    other: PrintedScene | None
 
 
 class Worksheet(Immutable):

@@ -11,14 +11,14 @@ from raftviz.diagnosis.connections import with_last_resort
 from raftviz.narrate.formatting import format_write
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.replica import Pending
-from raftviz.protocols.waits import Reason, Situation, Wait, phrase
+from raftviz.protocols.waits import GlobalState, Reason, Wait, phrase
 from raftviz.zab.node import ZabNode
 from raftviz.zab.state import NodeState, PendingRequest
 from raftviz.zab.waiting import history, leaders, nodes, syncs
 from raftviz.zab.waiting.cluster_view import ClusterView, knows_committed
 
 
-def waits(resume: Callable[[NodeId, NodeState], ZabNode], situation: Situation) -> Iterator[Wait]:
+def waits(resume: Callable[[NodeId, NodeState], ZabNode], situation: GlobalState) -> Iterator[Wait]:
     """Return a diagnosis of each client, node and transaction that is waiting in a ZAB cluster.
 
     `resume` creates a node from a state.

@@ -14,7 +14,7 @@ from raftviz.diagnosis.replica_view import ReplicaView
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.command_types import Command
 from raftviz.protocols.node import ELECTION
-from raftviz.protocols.waits import CommandSequence, Situation, Tally, WaitPhrase, phrase
+from raftviz.protocols.waits import CommandSequence, GlobalState, Tally, WaitPhrase, phrase
 from raftviz.zab.core import CHECK_QUORUM, MORE_VOTES
 from raftviz.zab.history import Epoch, Index
 from raftviz.zab.node import ZabNode
@@ -23,12 +23,12 @@ from raftviz.zab.waiting.verdicts import Verdicts
 
 
 class ClusterView(ReplicaView[ZabNode]):
-    """A `Situation` with a ZAB node for each state, and the queries that all diagnoses share."""
+    """A `GlobalState` with a ZAB node for each state, and the queries that all diagnoses share."""
 
     PHRASES = "zab"
 
     def __init__(
-        self, resume: Callable[[NodeId, NodeState], ZabNode], situation: Situation
+        self, resume: Callable[[NodeId, NodeState], ZabNode], situation: GlobalState
     ) -> None:
         super().__init__(resume, situation)
         any_node = next(iter(self.nodes.values()))
@@ -56,7 +56,7 @@ class ClusterView(ReplicaView[ZabNode]):
         """Return whether later epochs keep a leader from committing new transactions."""
         return self._is_superseded(leader.state, self.situation, leader.quorum_size)
 
-    def _is_superseded(self, leader: NodeState, situation: Situation, quorum: int) -> bool:
+    def _is_superseded(self, leader: NodeState, situation: GlobalState, quorum: int) -> bool:
         """Return whether a later epoch has begun, or fewer than `quorum` voters can follow `leader`."""
         epoch, states = leader.persistent.current_epoch, situation.states
         return (
@@ -64,7 +64,7 @@ class ClusterView(ReplicaView[ZabNode]):
             or sum(accepted_epoch(states[voter]) <= epoch for voter in self.voters) < quorum
         )
 
-    def is_running_leader(self, later: Situation, node_id: NodeId | None) -> bool:
+    def is_running_leader(self, later: GlobalState, node_id: NodeId | None) -> bool:
         """Return whether a node is running in `later` as a leader that the cluster has not moved past."""
         if node_id is None or node_id in later.stalled:
             return False

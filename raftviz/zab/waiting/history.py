@@ -7,7 +7,7 @@ from functools import partial
 from itertools import groupby
 
 from raftviz.diagnosis.connections import count_with_status, heartbeat_command
-from raftviz.protocols.waits import PhraseParam, Reason, Situation, Tally, Wait, phrase
+from raftviz.protocols.waits import GlobalState, PhraseParam, Reason, Tally, Wait, phrase
 from raftviz.zab.history import Index, Transaction
 from raftviz.zab.node import ZabNode
 from raftviz.zab.waiting.cluster_view import ClusterView, is_leader, knows_committed
@@ -32,11 +32,11 @@ def transaction_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterato
             yield Wait(topic, reason, over, main=cluster.leader is node, verdict=verdict)
 
 
-def _settled_predicate(node: ZabNode, index: Index) -> Callable[[Situation], bool]:
+def _settled_predicate(node: ZabNode, index: Index) -> Callable[[GlobalState], bool]:
     """Return a predicate that tests whether a node has committed or discarded a transaction."""
     held = node.entry(index)
 
-    def over(later: Situation) -> bool:
+    def over(later: GlobalState) -> bool:
         state = later.states[node.id]
         return bool(
             state.volatile.commit_index >= index or state.persistent.history.entry(index) != held

@@ -12,7 +12,7 @@ from collections.abc import Collection, Iterator
 from typing import NamedTuple
 
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.waits import Situation, Verdict
+from raftviz.protocols.waits import GlobalState, Verdict
 from raftviz.zab.history import Epoch, History, Transaction, Zxid
 from raftviz.zab.messages import EpochAccepted, NewLeader
 from raftviz.zab.state import NodeState, PersistentState, Phase
@@ -35,9 +35,9 @@ def _candidate(persistent: PersistentState) -> Candidate:
 
 
 class Verdicts:
-    """The verdicts on the transactions in a `Situation`."""
+    """The verdicts on the transactions in a `GlobalState`."""
 
-    def __init__(self, situation: Situation, observers: Collection[NodeId] = ()) -> None:
+    def __init__(self, situation: GlobalState, observers: Collection[NodeId] = ()) -> None:
         voters = [each for each in situation.final_states if each not in observers]
         self._situation = situation
         self._states: dict[NodeId, NodeState] = {

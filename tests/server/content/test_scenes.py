@@ -7,10 +7,10 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation
-from raftviz.server.content.worksheets import MAX_COLUMNS, Scene, scene
+from raftviz.server.content.worksheets import MAX_COLUMNS, PrintedScene, scene
 
 
-def scene_of(simulation: Simulation, language: str = "en") -> Scene:
+def scene_of(simulation: Simulation, language: str = "en") -> PrintedScene:
     return scene(simulation.view(), simulation.description, "Here", language)
 
 
