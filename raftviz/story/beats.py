@@ -9,7 +9,7 @@ from raftviz.engine.core.events import Event, Handler, on
 from raftviz.i18n.narration import Sentence, catalog, chained
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.description import leading_roles
-from raftviz.story import clients, elections, faults, writes
+from raftviz.story import campaigns, clients, elections, faults, followers, writes
 from raftviz.story.kinds import KINDS
 from raftviz.story.losses import losses
 from raftviz.story.moment import Beat, StoryMoment
@@ -56,12 +56,12 @@ _WITH_STORY: Handlers = dict(
     [
         *_ANY_PROTOCOL.items(),
         on(ev.ROLE_CHANGED, elections.role_changed),
-        on(ev.TERM_CHANGED, elections.term_changed),
-        on(ev.PROMISED, elections.promised),
-        on(ev.BALLOT_SEEN, elections.promised),
-        on(ev.VOTE_CHANGED, elections.vote_changed),
-        on(ev.VOTED, elections.voted),
-        on(ev.PRE_VOTED, elections.voted),
+        on(ev.TERM_CHANGED, campaigns.term_changed),
+        on(ev.PROMISED, campaigns.promised),
+        on(ev.BALLOT_SEEN, campaigns.promised),
+        on(ev.VOTE_CHANGED, campaigns.vote_changed),
+        on(ev.VOTED, campaigns.voted),
+        on(ev.PRE_VOTED, campaigns.voted),
         on(ev.PHASE_CHANGED, elections.phase_changed),
         on(ev.LEADER_KNOWN, elections.leader_known),
         on(ev.CLIENT_REQUEST, clients.requested),
@@ -87,7 +87,8 @@ def find_beats(scene: Scene) -> list[Beat]:
     """Return the beats of a step, in the order of their events."""
     # The first step only sets up the initial state.
     has_story = scene.protocol.has_story and scene.step[0].seq > 1
-    beats = [*losses(scene)] if has_story else []
+    beats = scene.found
+    beats += losses(scene) if has_story else ()
     # Replies come last, because other beats tell most of them.
     for handlers in (_WITH_STORY, _REPLIES) if has_story else (_ANY_PROTOCOL,):
         for event in scene.step:
@@ -97,6 +98,7 @@ def find_beats(scene: Scene) -> list[Beat]:
             if beat := handler(scene, event, event.data):
                 scene.covered.add(event.seq)
                 beats.append(beat)
+    beats += followers.gains(scene) if has_story else ()
     rest = [event for event in scene.step if event.seq not in scene.covered]
     if any(beat.said for beat in beats):
         rest = [event for event in rest if event.kind not in MINOR]

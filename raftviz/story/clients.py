@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from bisect import bisect_left
+from bisect import bisect_right
+from collections.abc import Iterator
 from operator import attrgetter
 
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence
+from raftviz.narrate.context import triggering_input
 from raftviz.narrate.formatting import format_stored_value, format_write
 from raftviz.protocols import event_data as ev
 from raftviz.story.moment import Beat
@@ -17,15 +19,21 @@ _MAX_CLIENT_EVENTS = 1000
 """How far back a reply's request is looked for."""
 
 
-def request_of(scene: Scene, event: Event) -> ev.Operation | None:
-    """Return the request that a reply answers. The view has only each client's latest one."""
-    events, reply = scene.journal.client_events, event.data_as(ev.CLIENT_REPLY)
-    end = bisect_left(events, event.seq, key=attrgetter("seq"))
+def requests_of(scene: Scene, request: tuple[str, int]) -> Iterator[Event]:
+    """Yield the attempts of a request, given by its client and serial number, the latest first."""
+    events = scene.journal.client_events
+    end = bisect_right(events, scene.step[-1].seq, key=attrgetter("seq"))
     for each in reversed(events[max(0, end - _MAX_CLIENT_EVENTS) : end]):
         asked = each.data_if(ev.CLIENT_REQUEST)
-        if asked and (asked["client"], asked["serial"]) == (reply["client"], reply["serial"]):
-            return asked["request"]
-    return None
+        if asked and (asked["client"], asked["serial"]) == request:
+            yield each
+
+
+def request_of(scene: Scene, event: Event) -> ev.Operation | None:
+    """Return the request that a reply answers. The view has only each client's latest one."""
+    reply = event.data_as(ev.CLIENT_REPLY)
+    asked = next(requests_of(scene, (reply["client"], reply["serial"])), None)
+    return asked.data_as(ev.CLIENT_REQUEST)["request"] if asked else None
 
 
 def unknown_outcomes(scene: Scene, node: str) -> tuple[Sentence, ...]:
@@ -43,8 +51,10 @@ def unknown_outcomes(scene: Scene, node: str) -> tuple[Sentence, ...]:
 
 
 def requested(scene: Scene, event: Event, data: ev.ClientRequest) -> Beat | None:
-    """Tell why a leader does not answer a read at once."""
-    node, request = str(event.node), data["request"]
+    """Tell why a leader does not answer a read at once. Remember the retry of an appended write."""
+    node, request, key = str(event.node), data["request"], (data["client"], data["serial"])
+    if any(each.topic.request == key for each in scene.earlier("append", ())):
+        return Beat("retry", event.seq, topic=key)
     if request["op"] != "read" or node not in scene.leaders or scene.has(ev.CLIENT_REPLY):
         return None
     if not scene.is_faithful or (not scene.has(ev.MESSAGE_SENT) and "waits" not in data):
@@ -53,8 +63,7 @@ def requested(scene: Scene, event: Event, data: ev.ClientRequest) -> Beat | None
     said = [scene.say(claim, node=node, key=request["key"])]
     if scene.reaches_majority(node) is False:
         said.append(scene.say("campaign.minority"))
-    topic = data["client"], data["serial"], node
-    return scene.once(Beat("read", event.seq, (node,), tuple(said), topic))
+    return scene.once(Beat("read", event.seq, (node,), tuple(said), (key, node)))
 
 
 def replied(scene: Scene, event: Event, data: ev.ClientReply) -> Beat:
@@ -70,6 +79,10 @@ def replied(scene: Scene, event: Event, data: ev.ClientReply) -> Beat:
             beat.said = (scene.say("read", node=node, key=request["key"], value=value),)
         return beat
     beat = narrate(event, scene.lookup, "redirect" if data["why"] == "not_leader" else "event")
+    is_immediate = triggering_input(event, scene.lookup).kind == ev.CLIENT_REQUEST
+    if request and request["op"] != "sync" and is_immediate and not scene.find(ev.APPLIED, node):
+        # Only a client's session lets a node answer a write that it does not apply.
+        beat.said = (scene.say("duplicate.ok", node=node),)
     # A client that retries may be turned away by one node after another.
     beat.topic = (data["client"], data["serial"]) if beat.kind == "redirect" else beat.said
     return beat if data["outcome"] == "ok" else scene.once(beat)

@@ -1,4 +1,4 @@
-"""The beats of elections: campaigns, refused votes, new leaders and step-downs."""
+"""The beats of an election's results: new leaders, what they inherit, and step-downs."""
 
 from __future__ import annotations
 
@@ -7,13 +7,13 @@ from raftviz.i18n.narration import Sentence
 from raftviz.narrate.context import triggering_input
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.description import LEADER
+from raftviz.story.campaigns import FRESH_STARTS, campaign, find_occasion, keeps_changing
 from raftviz.story.clients import unknown_outcomes
-from raftviz.story.kinds import FAULTS
 from raftviz.story.moment import Beat
-from raftviz.story.notable import narrate
 from raftviz.story.scene import Scene
 
-_FRESH_STARTS = ("action", "elected")
+_NAMED = ("news", "failing")
+"""The occasions on which a campaign is told with its term."""
 
 
 def role_changed(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat | None:
@@ -23,53 +23,44 @@ def role_changed(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat | Non
     if data["from"] == LEADER:
         return _step_down(scene, event, data)
     if data["to"] == "preparing":
-        return _campaign(scene, event, data["term"])
-    return Beat("role", event.seq)
-
-
-def promised(scene: Scene, event: Event, data: ev.Promised) -> Beat | None:
-    """Tell that a Paxos proposer tries a higher ballot, which does not change its role."""
-    is_retry = data["by"] == event.node and not scene.find(ev.ROLE_CHANGED, event.node)
-    is_preparing = scene.nodes[str(event.node)]["state"] == "preparing"
-    return _campaign(scene, event, data["to"]) if is_retry and is_preparing else None
-
-
-def term_changed(scene: Scene, event: Event, data: ev.TermChanged) -> Beat | None:
-    """Tell a Raft campaign."""
-    return _campaign(scene, event, data["to"]) if data["why"] == "election" else None
-
-
-def vote_changed(scene: Scene, event: Event, data: ev.VoteChanged) -> Beat | None:
-    """Tell the start of a ZAB election."""
-    node = str(event.node)
-    is_campaign = data["why"] == "own" and node in scene.voters(node)
-    return _campaign(scene, event, data["round"]) if is_campaign else None
-
-
-def voted(scene: Scene, event: Event, data: ev.Voted) -> Beat | None:
-    """Tell the start of a pre-vote, and the refusals that keep a node from becoming the leader."""
-    node, candidate = str(event.node), data["for"]
-    if event.kind == ev.PRE_VOTED and data["why"] == "self":
-        return _campaign(scene, event, scene.nodes[node]["term"], is_pre_vote=True)
-    said: tuple[Sentence, ...]
-    if data["why"] == "refused_log_behind" and scene.is_faithful:
-        said = (scene.say("refused", node=node, candidate=candidate),)
-    elif data["why"] in ("refused_log_behind", "refused_leader_alive", "refused_leader_stickiness"):
-        said = narrate(event, scene.lookup).said
-    else:
-        return None
-    # A late refusal no longer matters.
-    said = said if candidate not in scene.leaders else ()
-    return scene.once(Beat("refused", event.seq, (node, candidate), said, (candidate, data["why"])))
+        return campaign(scene, event, data["term"])
+    return Beat("role", event.seq, (str(event.node),), topic=data["why"])
 
 
 def phase_changed(scene: Scene, event: Event, data: ev.PhaseChanged) -> Beat | None:
-    """Tell that a ZAB node has won the vote, which does not yet make it the leader."""
+    """Tell that a ZAB node has won the vote and why, which does not yet make it the leader."""
     node = str(event.node)
     if data["why"] != "majority" or node in scene.leaders:
         return None
-    said = scene.say("agreed" if scene.needs_majority(node) else "agreed.plain", node=node)
-    return scene.once(Beat("agreed", event.seq, (node,), (said,), node))
+    said = [scene.say("agreed" if scene.needs_majority(node) else "agreed.plain", node=node)]
+    said += _outranks(scene, node)
+    if scene.needs_majority(node):
+        said.append(scene.say("agreed.next"))
+    beat = scene.once(Beat("agreed", event.seq, (node,), tuple(said), node), FRESH_STARTS)
+    # The step that makes it the leader also commits its history.
+    if beat.said and (left := scene.uncommitted(node)):
+        beat.said += (scene.say("inherited.plain", entries=scene.labels(left)),)
+    return beat
+
+
+def _outranks(scene: Scene, node: str) -> list[Sentence]:
+    """Compare a ZAB winner with the best of the nodes that vote for it."""
+
+    def history(each: str) -> tuple[int, int, int]:
+        state = scene.nodes[each]
+        last = state["log"][-1] if state["log"] else state["snapshot"] or {"term": 0}
+        return state["term"], last["term"], scene.last_index(each)
+
+    own, order = history(node), list(scene.nodes)
+    others = [each for each in scene.voters(node) if each != node and history(each) <= own]
+    backers = [each for each in others if scene.nodes[each]["vote"] == scene.nodes[node]["vote"]]
+    if not (other := max(backers or others, key=history, default=None)):
+        return []
+    if history(other) < own:
+        claim = "outranks.epoch" if history(other)[0] < own[0] else "outranks.history"
+    else:
+        claim = "outranks.lower" if order.index(node) < order.index(other) else "outranks.higher"
+    return [scene.say(claim, other=other)]
 
 
 def leader_known(scene: Scene, event: Event, data: ev.LeaderKnown) -> Beat | None:
@@ -88,99 +79,62 @@ def leader_known(scene: Scene, event: Event, data: ev.LeaderKnown) -> Beat | Non
     return beat
 
 
-def _campaign(scene: Scene, event: Event, term: int, is_pre_vote: bool = False) -> Beat:
-    """Tell the first campaign since the last action or leader, and then once that they repeat."""
-    node = str(event.node)
-    is_hopeless = scene.reaches_majority(node) is False
-    topic = "hopeless" if is_hopeless else "pre_vote" if is_pre_vote else "open"
-    beat = Beat("campaign", event.seq, (node,), topic=topic)
-    has_led = any(data["from"] == LEADER for _, data in scene.find(ev.ROLE_CHANGED, node))
-    if has_led or scene.has(ev.RESTARTED) or node in scene.leaders:
-        return beat  # The step has more to tell than that.
-    is_forced = scene.step[0].kind == ev.COMMAND
-    if not is_forced and not is_pre_vote and _has_rival(scene, node):
-        return Beat("rival", event.seq)
-    earlier = scene.earlier("campaign", FAULTS if is_hopeless and not is_forced else _FRESH_STARTS)
-    tried = [each.nodes[0] for each in earlier if each.topic == topic]
-    beat.is_repeat = len(tried) > (topic == "open")  # The retry after a split vote matters too.
-    asks = _asks(scene, event, term, is_pre_vote)
-    if not tried:
-        beat.said = (asks, scene.say("campaign.minority")) if is_hopeless else (asks,)
-    elif topic == "open":
-        # If nodes share their rounds, a second one usually just completes the first election.
-        if len(tried) == 2 or (len(tried) == 1 and not scene.protocol.shared_rounds):
-            beat.said = (scene.say("campaign.failing" if tried[1:] else "campaign.again"), asks)
-    elif node in tried and len(set(tried)) == len(tried):
-        claim = "stuck.pre_vote" if is_pre_vote and scene.is_faithful else "stuck.plain"
-        beat.said = (scene.say("stuck" if is_hopeless and not is_pre_vote else claim, node=node),)
-    if _keeps_changing(scene):
-        beat.said = ()
-    return beat
-
-
-def _has_rival(scene: Scene, node: str) -> bool:
-    """Return whether a node joins an election that one of its peers has started."""
-    own = scene.nodes[node]
-    field = "round" if scene.protocol.shared_rounds else "term"
-    return any(
-        other["state"] == own["state"]
-        and (scene.protocol.owned_terms or other[field] == own[field])
-        for other in map(scene.nodes.__getitem__, scene.peers(node))
-    )
-
-
-def _asks(scene: Scene, event: Event, term: int, is_pre_vote: bool) -> Sentence:
-    node = str(event.node)
-    if is_pre_vote:
-        claim = "campaign.pre_vote"
-    elif any(d["why"] == "pre_vote_majority" for _, d in scene.find(ev.ROLE_CHANGED, node)):
-        claim = "campaign.after_pre_vote"
-    elif triggering_input(event, scene.lookup).kind == ev.TIMER_FIRED:
-        claim = "campaign"
-    else:
-        claim = "campaign.plain"
-    return scene.say(claim, node=node, term=term)
-
-
 def _elected(scene: Scene, event: Event, term: int) -> Beat:
     node = str(event.node)
     tallies = [d["votes"] for _, d in scene.find(ev.VOTE_COUNTED, node) if not d.get("pre")]
     tallies += [d["promises"] for _, d in scene.find(ev.PROMISE_COUNTED, node)]
     tallies += [d["answers"] for _, d in scene.find(ev.ANSWER_COUNTED, node)]
-    if _keeps_changing(scene):
+    if keeps_changing(scene, event.seq):
         said = [scene.say("elected.changing", node=node, term=term)]
-    elif tallies and scene.needs_majority(node):
-        size = len(scene.voters(node))
-        said = [scene.say("elected", node=node, term=term, count=tallies[-1], size=size)]
     else:
-        said = [scene.say("elected.plain", node=node, term=term)]
+        said = _untold_campaign(scene, node, term)
+        if tallies and not scene.nodes[node].get("oldMembers"):
+            claim = "elected" if scene.needs_majority(node) else "elected.counted"
+            size = len(scene.voters(node))
+            said.append(scene.say(claim, node=node, term=term, count=tallies[-1], size=size))
+        else:
+            said.append(scene.say("elected.plain", node=node, term=term))
+    said += _inherited(scene, node, term)
     stale = [other for other in scene.leaders if scene.nodes[other]["term"] < term]
     if stale:
         said.append(scene.say("stale", nodes=stale))
-    elif scene.is_faithful and node in scene.leaders:
-        left = scene.uncommitted(node)
-        if scene.protocol.has_acceptors:
-            proposals = (*scene.find(ev.ACCEPTED, node), *scene.find(ev.PROPOSED, node))
-            left = [data["entry"] for _, data in proposals if data["why"] == "reported"]
-        elif left and left[-1]["term"] == term:
-            left = []  # It begins with an entry of its own, so it has nothing to wait for.
-        if left:
-            said.append(scene.say("inherited", node=node, entries=scene.labels(left), term=term))
     return Beat("elected", event.seq, (node, *stale), tuple(said))
+
+
+def _untold_campaign(scene: Scene, node: str, term: int) -> list[Sentence]:
+    """Tell a winner's campaign if it seemed to be a mere repeat when it began."""
+    # In ZAB, the winner of the vote has been told. A lone voter wins without a campaign.
+    if scene.protocol.shared_rounds or any(each.kind == "campaign" for each in scene.found):
+        return []
+    latest = next((each for each in scene.earlier("campaign", ()) if each.nodes == (node,)), None)
+    if not latest or find_occasion(scene, latest) in _NAMED:
+        return []
+    return [scene.say("campaign.untold", node=node, term=term)]
+
+
+def _inherited(scene: Scene, node: str, term: int) -> list[Sentence]:
+    """Tell which uncommitted entries a new leader takes over from earlier ones."""
+    if scene.protocol.has_acceptors:
+        proposals = (*scene.find(ev.ACCEPTED, node), *scene.find(ev.PROPOSED, node))
+        left = [data["entry"] for _, data in proposals if data["why"] == "reported"]
+    else:
+        left = [entry for entry in scene.uncommitted(node) if entry["term"] < term]
+    claim = "inherited" if scene.is_faithful else "inherited.plain"
+    return [scene.say(claim, entries=scene.labels(left), term=term)] if left else []
 
 
 def _step_down(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat:
     node, why = str(event.node), data["why"]
-    if why in ("higher_term", "higher_ballot", "newer_epoch") and scene.is_faithful:
-        claim = "step_down"
-    elif why in ("check_quorum", "no_quorum") and scene.needs_majority(node):
+    message = triggering_input(event, scene.lookup).data_if(ev.MESSAGE_DELIVERED)
+    if why in ("check_quorum", "no_quorum") and scene.needs_majority(node):
         claim = "step_down.minority"
+    elif why == "removed":
+        claim = "step_down.removed"
+    elif not message:
+        claim = "step_down.plain"
+    elif why in ("higher_term", "higher_ballot", "newer_epoch") and scene.is_faithful:
+        claim = "step_down"
     else:
-        claim = "step_down.removed" if why == "removed" else "step_down.plain"
-    said = scene.say(claim, node=node, term=data["term"])
+        claim = "step_down.message"
+    said = scene.say(claim, node=node, term=data["term"], sender=message["from"] if message else "")
     return Beat("step_down", event.seq, (node,), (said, *unknown_outcomes(scene, node)))
-
-
-def _keeps_changing(scene: Scene) -> bool:
-    """Return whether two leaders have already been elected since the user's last action."""
-    return len([*scene.earlier("elected")]) >= 2

@@ -36,7 +36,7 @@ _ROLE = (ev.ROLE_CHANGED, ev.PHASE_CHANGED)
 
 KINDS: Mapping[str, MomentKind] = {
     "violation": MomentKind(0, is_outcome=True),
-    "lost": MomentKind(1, "hold", 3, is_outcome=True),
+    "lost": MomentKind(1, "hold", 3, is_outcome=True, covers=(ev.LOG_TRUNCATED,)),
     "step_down": MomentKind(2, "hold", 3, is_outcome=True, covers=(ev.ROLE_CHANGED,)),
     "elected": MomentKind(3, "hold", 3, is_outcome=True, covers=_ROLE),
     "crash": MomentKind(4, is_fault=True),
@@ -48,7 +48,7 @@ KINDS: Mapping[str, MomentKind] = {
     "learn": MomentKind(),
     "read": MomentKind(pace="slow", is_outcome=True),
     "redirect": MomentKind(pace="hold", is_outcome=True),
-    "replaced": MomentKind(is_outcome=True),
+    "replaced": MomentKind(is_outcome=True, covers=(ev.LOG_TRUNCATED,)),
     "snapshot": MomentKind(covers=(ev.SNAPSHOT_TAKEN, ev.SNAPSHOT_INSTALLED)),
     "members": MomentKind(pace="slow", covers=(ev.LOG_APPENDED, ev.CONFIGURATION_CHANGED)),
     "cut": MomentKind(is_fault=True),

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cached_property
+from math import inf
 from typing import Any
 
 from raftviz.checks.monitor import CommittedEntries
@@ -38,6 +39,8 @@ class Scene:
         lookup: Lookup,
         committed: Callable[[int], CommittedEntries],
         journal: Journal,
+        view_at: Callable[[int], View],
+        horizon: int,
     ) -> None:
         self.protocol, self.step, self.view, self.removed = protocol, step, view, removed
         self.lookup, self.committed, self.journal = lookup, committed, journal
@@ -46,7 +49,9 @@ class Scene:
         """The events that need no narration of their own, because a beat accounts for them."""
         self.told: set[int] = set()
         """Those of them that a sentence tells, besides its beat's own event and `covers`."""
-        self._beats = beats
+        self.found: list[Beat] = []
+        """The step's own beats so far."""
+        self._beats, self._view_at, self._horizon = beats, view_at, horizon
 
     # Sentences.
 
@@ -80,17 +85,26 @@ class Scene:
         """Return whether the step has an event of one of these kinds."""
         return any(event.kind in kinds for event in self.step)
 
-    def earlier(self, kind: str, since: Sequence[str] = ("action",)) -> Iterator[Beat]:
-        """Yield the remembered beats of one kind, the latest first, back to a kind in `since`."""
+    def earlier(
+        self, kind: str | tuple[str, ...], since: Sequence[str] = ("action",), before: float = inf
+    ) -> Iterator[Beat]:
+        """Yield the remembered beats of some kinds, from event `before` back to a kind in `since`."""
+        kinds = (kind,) if isinstance(kind, str) else kind
         for beat in reversed(self._beats):
-            if beat.kind == kind:
+            if beat.about >= before:
+                continue
+            if beat.kind in kinds:
                 yield beat
             elif beat.kind in since:
                 return
 
-    def once(self, beat: Beat) -> Beat:
+    def remembers(self, seq: int) -> bool:
+        """Return whether an event is recent enough for its beats to be remembered."""
+        return seq > self._horizon
+
+    def once(self, beat: Beat, since: Sequence[str] = ("action",)) -> Beat:
         """Return a beat, without its sentences if it repeats one since the user's last action."""
-        if any(each.topic == beat.topic for each in self.earlier(beat.kind)):
+        if any(each.topic == beat.topic for each in self.earlier(beat.kind, since)):
             beat.said = ()
         return beat
 
@@ -156,6 +170,17 @@ class Scene:
         found = [n for n, s in self.nodes.items() if s["state"] == LEADER and not s["crashed"]]
         return sorted(found, key=lambda node: -self.nodes[node]["term"])
 
+    @cached_property
+    def followed_leader(self) -> str | None:
+        """The leader that a majority follows and can hear from, if there is one."""
+        for leader in self.leaders:
+            own, voters = self.nodes[leader], self.voters(leader)
+            states = (self.nodes[each] for each in voters if not self.is_cut(leader, each))
+            count = sum((s["leader"], s["term"]) == (leader, own["term"]) for s in states)
+            if count >= majority(len(voters)) and not own["paused"]:
+                return leader
+        return None
+
     def last_index(self, node: str) -> int:
         """Return the index of a node's last entry."""
         return self.snapshot_index(node) + len(self.nodes[node]["log"])
@@ -182,6 +207,27 @@ class Scene:
         """Return the entry at an index of a node's log, or None if it has none there."""
         log, position = self.nodes[node]["log"], index - self.snapshot_index(node) - 1
         return log[position] if 0 <= position < len(log) and "term" in log[position] else None
+
+    def is_same(self, own: ev.Entry | None, entry: ev.Entry) -> bool:
+        """Return whether two entries are copies. A Paxos value stays the same in a higher ballot."""
+        if own and self.protocol.has_acceptors:
+            return {**own, "term": 0} == {**entry, "term": 0}
+        return own == entry
+
+    def has_entry(self, node: str, entry: ev.Entry) -> bool:
+        """Return whether a node has an entry in its log or its snapshot."""
+        index = entry["index"]
+        if index > self.snapshot_index(node):
+            return self.is_same(self.entry(node, index), entry)
+        if not self.is_safe:  # Snapshots may differ. If it is unknown what one has, claim no loss.
+            return self.is_same(self.snapshot_entries[node].get(index, entry), entry)
+        committed = self.committed(self.step[-1].seq)
+        return not committed(index) or committed.is_copy(index, entry["term"])
+
+    @cached_property
+    def messages(self) -> list[Mapping[str, Any]]:
+        """The pending messages. They are rarely needed, so the teller does not track them."""
+        return list(self._view_at(self.step[-1].seq)["messages"].values())
 
     def uncommitted(self, node: str) -> list[ev.Entry]:
         """Return the entries at the end of a node's log whose indexes no node has committed."""

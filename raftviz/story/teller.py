@@ -12,6 +12,7 @@ from raftviz.engine.core.events import Event
 from raftviz.engine.event_log import EventLog
 from raftviz.protocols import event_data as ev
 from raftviz.story.beats import find_beats, to_moment
+from raftviz.story.losses import ended_entries
 from raftviz.story.moment import Beat, StoryMoment
 from raftviz.story.notable import is_action
 from raftviz.story.scene import Scene
@@ -46,7 +47,7 @@ class Teller:
         committed: Callable[[int], CommittedEntries],
         start: int = 0,
     ) -> None:
-        self._log, self._committed = log, committed
+        self._log, self._view_at, self._committed = log, view_at, committed
         self._protocol = log.cluster.protocol
         self.seq = start
         """The event up to which the moments have been returned."""
@@ -55,6 +56,8 @@ class Teller:
         self._read = keyframe if keyframe <= start - WINDOW else 0
         self._view = view_at(self._read) if self._protocol.has_story else empty_view()
         self._beats: deque[Beat] = deque()
+        self._watch_until = 0
+        """Up to this event, the end of a message may be the end of an entry's last copy."""
 
     def read(self, end: int) -> list[StoryMoment]:
         """Return the moments after the previous `end`, up to and including event `end`."""
@@ -63,7 +66,7 @@ class Teller:
         for step, is_whole in steps(self._log, self._read, end):
             self._read = step[-1].seq
             events = [event for event in step if event.kind not in _ROUTINE and _matters(event)]
-            if not events:
+            if not events and not (step[0].seq <= self._watch_until and ended_entries(step)):
                 continue
             yield_point()
             moment = self._tell(step, events)
@@ -75,10 +78,11 @@ class Teller:
     def _tell(self, step: Sequence[Event], events: Sequence[Event]) -> StoryMoment | None:
         removed = self._apply(events) if self._protocol.has_story else []
         beats = self._beats
-        while beats and beats[0].about <= step[-1].seq - WINDOW:
+        horizon = step[-1].seq - WINDOW
+        while beats and beats[0].about <= horizon:
             beats.popleft()
         if is_action(step[0]):
-            beats.append(Beat("action", step[0].seq))
+            beats.append(Beat("action", step[0].seq, topic=next(iter(step[0].data["command"]))))
         scene = Scene(
             self._protocol,
             step,
@@ -88,9 +92,13 @@ class Teller:
             self._lookup,
             self._committed,
             self._log.journal,
+            self._view_at,
+            horizon,
         )
         found = find_beats(scene)
         beats.extend(found)
+        if any(beat.kind == "carried" for beat in found):
+            self._watch_until = step[-1].seq + WINDOW
         return to_moment(scene, found) if step[-1].seq > self.seq else None
 
     def _lookup(self, seq: int) -> Event:

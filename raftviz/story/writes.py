@@ -1,16 +1,39 @@
-"""The beats of a log entry: the leader appends and commits it, and the followers learn that."""
+"""The beats of a log entry: the leader appends and commits it, and nodes compact it."""
 
 from __future__ import annotations
 
 from itertools import takewhile
+from typing import NamedTuple
 
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence
+from raftviz.narrate.context import triggering_input
 from raftviz.protocols import event_data as ev
 from raftviz.story.clients import request_of
+from raftviz.story.followers import learned
 from raftviz.story.kinds import FAULTS
 from raftviz.story.moment import Beat
-from raftviz.story.scene import Scene
+from raftviz.story.retries import retry_outcomes
+from raftviz.story.scene import MAX_NAMED_ENTRIES, Scene
+
+
+class Append(NamedTuple):
+    """The topic of an append's beat."""
+
+    entry: ev.Entry
+    request: tuple[str, int] | None
+    """The client and the serial number."""
+    overlaps: int = 0
+    """How many of the leader's writes before it are pending, counted up to two."""
+
+
+class Commit(NamedTuple):
+    """The topic of a commit's beat, which covers the indexes after `base` through `last`."""
+
+    base: int
+    last: int
+    is_burst: bool
+    """Whether the leader's next write is already pending."""
 
 
 def appended(scene: Scene, event: Event, data: ev.LogAppended | ev.Accepted) -> Beat | None:
@@ -18,21 +41,27 @@ def appended(scene: Scene, event: Event, data: ev.LogAppended | ev.Accepted) -> 
     if data["why"] != "client":
         return None
     node, entry = str(event.node), scene.label(data["entry"])
-    beat = Beat("append", event.seq, (node,))
-    waiting = data["index"] - scene.nodes[node]["commitIndex"]
-    if waiting <= 0:
+    asked = triggering_input(event, scene.lookup).data_if(ev.CLIENT_REQUEST)
+    topic = Append(data["entry"], (asked["client"], asked["serial"]) if asked else None)
+    beat = Beat("append", event.seq, (node,), topic=topic)
+    index, committed = data["index"], scene.nodes[node]["commitIndex"]
+    if index <= committed:
         return beat  # The same step commits it.
+    pending = (each for each in (index - 1, index - 2) if each > committed)
+    overlaps = len([*takewhile(lambda each: _is_own_write(scene, node, each), pending)])
     if scene.reaches_majority(node) is False:
         peers = scene.peers(node)
         claim = "append.minority" if peers else "append.alone"
         beat.said = (scene.say(claim, node=node, entry=entry, peers=peers),)
-    elif waiting > 1 and _is_own_write(scene, node, data["index"] - 1):
-        beat.topic = "burst"
+    elif overlaps:
+        beat.topic = topic._replace(overlaps=overlaps)
         own = (each for each in scene.earlier("append", FAULTS) if each.nodes == beat.nodes)
-        if (previous := next(own, None)) and previous.topic == beat.topic:
+        previous = next((each.topic.overlaps for each in own), 0)
+        if previous >= overlaps:
             scene.covered.add(scene.step[0].seq)  # Or the command would be told instead.
         else:
-            beat.said = (scene.say("append.burst", node=node),)
+            claim = "append.second" if overlaps == 1 else "append.burst"
+            beat.said, beat.is_repeat = (scene.say(claim, node=node, entry=entry),), previous > 0
     else:
         sent = (message.get("entries", ()) for _, message in scene.find(ev.MESSAGE_SENT, node))
         claim = "append" if any(data["entry"] in each for each in sent) else "append.plain"
@@ -53,7 +82,7 @@ def index_changed(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | N
         return None
     if data["why"] in ("majority", "chosen", "new_leader", "over_gap"):
         return _commit(scene, event, data)
-    return _learn(scene, event, data["to"])
+    return learned(scene, event, data["to"])
 
 
 def _commit(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:
@@ -67,25 +96,26 @@ def _commit(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:
     before = scene.committed(scene.step[0].seq - 1)
     fresh = [entry for entry in entries if not before(entry["index"])]
     is_burst = _is_own_write(scene, node, last + 1)
-    beat = Beat("commit", event.seq, (node,), topic=(is_burst, data["from"], last))
+    beat = Beat("commit", event.seq, (node,), topic=Commit(data["from"], last, is_burst))
     beat.is_repeat = is_burst  # Only a burst's last commit holds.
+    retries = retry_outcomes(scene, node, entries)
     if data["why"] == "new_leader":
         if fresh:
-            beat.said = (scene.say("commit.also", node=node, entries=scene.labels(fresh)),)
+            beat.said = (scene.say("commit.also", node=node, entries=scene.labels(fresh)), *retries)
         return beat
     own = [entry for entry in entries if entry["term"] == entries[-1]["term"]]
     is_ok = _covers_replies(scene, node, own)
     earlier = scene.earlier("commit", ("elected", *FAULTS))
-    burst = [*takewhile(lambda each: each.nodes == (node,) and each.topic[0], earlier)]
-    if burst:
+    burst = [*takewhile(lambda each: each.nodes == (node,) and each.topic.is_burst, earlier)]
+    if burst and (count := last - burst[-1].topic.base) > MAX_NAMED_ENTRIES:
         # Each one is counted, because a crash could make it the last.
-        count = last - burst[-1].topic[1]
-        beat.said = (scene.say("commit.burst", node=node, count=count, index=last),)
-        return beat
-    said = [_confirmed(scene, node, own, is_ok)]
-    if older := [entry for entry in fresh if entry["term"] != entries[-1]["term"]]:
-        said.append(scene.say("commit.also", node=node, entries=scene.labels(older)))
-    beat.said = tuple(said)
+        claim = "commit.burst.ok" if is_ok else "commit.burst"
+        said = [scene.say(claim, node=node, count=count, index=last)]
+    else:
+        said = [_confirmed(scene, node, own, is_ok)]
+        if older := [entry for entry in fresh if entry["term"] != entries[-1]["term"]]:
+            said.append(scene.say("commit.also", node=node, entries=scene.labels(older)))
+    beat.said = (*said, *retries)
     return beat
 
 
@@ -114,52 +144,22 @@ def _confirmed(scene: Scene, node: str, entries: list[ev.Entry], is_ok: bool) ->
         is_shared = all(chosen.get(entry["index"]) == chosen.get(last) for entry in entries)
         counted = chosen.get(last, set()) if is_shared else set()
     peers = [each for each in voters if each in counted and each != node]
-    is_counted = (
-        peers
-        and node in counted
-        and scene.needs_majority(node)
-        and not scene.has(ev.CONFIGURATION_CHANGED)
-        and any("noop" not in entry for entry in entries)
-    )
+    count = len(counted.intersection(voters))
+    is_joint = scene.nodes[node].get("oldMembers") or scene.has(ev.CONFIGURATION_CHANGED)
+    if is_joint or not count or len(voters) == 1 or all("noop" in entry for entry in entries):
+        claim = "commit.plain"
+    elif peers and node in counted and scene.needs_majority(node):
+        claim = "commit"
+    else:
+        claim = "commit.counted"
     return scene.say(
-        ("commit" if is_counted else "commit.plain") + (".ok" if is_ok else ""),
+        claim + (".ok" if is_ok else ""),
         node=node,
         peers=peers,
         entries=scene.labels(entries),
-        count=len(peers) + 1,
+        count=count,
         size=len(voters),
     )
-
-
-def _learn(scene: Scene, event: Event, index: int) -> Beat | None:
-    """Tell when the last reachable follower learns of a commit, or a later one catches up."""
-    node = str(event.node)
-    leader = scene.nodes[node]["leader"]
-    if not scene.is_faithful or leader == node or leader not in scene.leaders:
-        return None
-    if scene.nodes[leader]["commitIndex"] != index:
-        return None
-    voters = scene.voters(leader)
-    followers = [
-        n for n in scene.peers(leader) if n in voters or scene.nodes[n]["leader"] == leader
-    ]
-    informed = [n for n in followers if scene.nodes[n]["commitIndex"] >= index]
-    is_last = all(n in informed or scene.nodes[n]["paused"] for n in followers)
-    beat = Beat("learn", event.seq, (node,), topic=(index, is_last))
-    commit = next(scene.earlier("commit", ()), None)
-    earlier = (*scene.earlier("learn", ()), *scene.earlier("caught_up", ()))
-    if commit and commit.topic[2] == index and all(each.topic != (index, True) for each in earlier):
-        entry = scene.entry(leader, index) if scene.last_index(leader) == index else None
-        if is_last and informed and entry and "noop" not in entry:
-            claim = "learn" if len(informed) + 1 == len(scene.nodes) else "learn.some"
-            beat.nodes = tuple(informed)
-            beat.said = (scene.say(claim, nodes=informed, entry=scene.label(entry)),)
-    elif not any(scene.earlier("elected")) and not scene.has(ev.SNAPSHOT_INSTALLED):
-        beat.kind = "caught_up"  # Later steps read both kinds alike.
-        beat.is_repeat = any(scene.earlier("learn")) or any(scene.earlier("caught_up"))
-        if scene.last_index(node) == index:  # Otherwise the index would seem to be its log's end.
-            beat.said = (scene.say("caught_up", node=node, leader=leader, index=index),)
-    return beat
 
 
 def snapshot_taken(scene: Scene, event: Event, data: ev.SnapshotTaken) -> Beat:

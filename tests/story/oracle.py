@@ -14,6 +14,7 @@ from raftviz.i18n.narration import Sentence, text
 from raftviz.narrate import describe_command, describe_event
 from raftviz.story import StoryMoment
 from tests.story import oracle_nodes  # noqa: F401 (It registers its checks.)
+from tests.story.oracle_causes import missing_causes
 from tests.story.oracle_clauses import CHECKS, Clause, named, split
 from tests.story.oracle_entries import COMMITS, open_entries, told_commits
 from tests.story.oracle_facts import Entry, Step, leaders, record
@@ -48,6 +49,7 @@ def check_story(
     if len(by_seq) < len(moments):
         yield Finding("two moments in a step", 0, "", "")
     untold: dict[str, tuple[Step, str, Entry]] = {}
+    told: list[Clause] = []
     for step in steps:
         moment = by_seq.pop(step.seq, None)
         clauses = split(moment.sentence, step) if moment else []
@@ -58,8 +60,10 @@ def check_story(
                 tally.update(["moments", *(each.sentence.key for each in clauses + loss)])
         for clause in clauses + loss:
             yield from _check_claim(clause)
-        if step.after is not step.before or moment or step.find("invariant_violated"):
-            for kind, truth in _omissions(step, clauses, loss):
+        told += clauses
+        if step.after is not step.before or moment or step.lost or step.find("invariant_violated"):
+            omissions = (*_omissions(step, clauses, loss), *missing_causes(step, clauses, told))
+            for kind, truth in omissions:
                 yield Finding(kind, step.seq, moment.text if moment else "", truth)
             _count_commits(step, clauses, untold)
     for moment in by_seq.values():
@@ -137,7 +141,7 @@ def _count_commits(step: Step, clauses: list[Clause], untold: dict) -> None:
     for clause in clauses:
         if clause.name in COMMITS:
             told = told_commits(clause)
-        elif clause.name == "commit.burst":
+        elif clause.name.startswith("commit.burst"):
             indexes = range(clause.index - clause.count + 1, clause.index + 1)
             told = [
                 e for _, by, e in untold.values() if by == clause.node and e["index"] in indexes

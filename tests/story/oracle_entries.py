@@ -8,7 +8,10 @@ from raftviz.i18n.narration import Sentence
 from tests.story.oracle_clauses import Clause, checks, listed, named
 from tests.story.oracle_facts import Entry, Step, leaders, log, snapshot_index, write_label
 
-COMMITS = ("commit", "commit.ok", "commit.plain", "commit.plain.ok", "commit.also")
+COMMITS = (
+    *(f"commit{count}{ok}" for count in ("", ".counted", ".plain") for ok in ("", ".ok")),
+    "commit.also",
+)
 LOSSES = tuple(
     f"lost{fate}{number}" for fate in ("", ".committed", ".plain") for number in ("", ".several")
 )
@@ -119,14 +122,14 @@ def read(c):
     yield {"read_index", "log"}.intersection(fits), f"it replies {[e.data for e in replies]}"
 
 
-@checks("append.burst")
+@checks("append.second", "append.burst")
 def append_burst(c):
     yield c.node in leaders(c.step.after), "it is not a leader"
     writes = [each for each in open_entries(c.step, c.node) if "set" in each]
-    yield len(writes) > 1, f"its open writes are {writes}"
+    yield len(writes) > 1 + (c.name == "append.burst"), f"its open writes are {writes}"
 
 
-@checks("append", "append.plain", "append.minority", "append.alone")
+@checks("append", "append.plain", "append.second", "append.minority", "append.alone")
 def append(c):
     step = c.step
     entries = named(c.entry, _added(step, c.node))
@@ -137,7 +140,7 @@ def append(c):
             e for each in step.find("message_sent", c.node) for e in each.data.get("entries", ())
         ]
         yield entries[0]["index"] in {each["index"] for each in sent}, "it sends it to no node"
-    elif c.name != "append.plain":
+    elif c.name in ("append.minority", "append.alone"):
         peers = set(listed(c.peers)) if c.name == "append.minority" else set()
         known = {*step.node(c.node).get("members", step.after["nodes"])}
         receivers = step.receivers(c.node) - {c.node}
@@ -177,9 +180,41 @@ def confirmed(c):
         yield peers <= have, f"only {have} stored {entry}"
 
 
-@checks("commit.burst")
+@checks("commit.counted", "commit.counted.ok")
+def counted(c):
+    step, (voters, *old) = c.step, c.step.voter_sets(c.node, c.step.before)
+    yield c.size == len(voters) and not old, f"the voters are {voters, *old}"
+    last = max(entry["index"] for entry in told_commits(c))
+    if step.run.is_paxos:
+        heard = set(next(step.so_far("chosen", c.node, index=last)).data["acceptors"])
+    else:
+        matches = step.node(c.node)["matchIndex"].items()
+        heard = {c.node, *(peer for peer, index in matches if index >= last)}
+    yield c.count == len(heard & voters), f"it counts {heard}"
+
+
+@checks("received")
+def received(c):
+    gained = c.step.gained(c.node)
+    missed = [each for each in gained if next(c.step.earlier()).was_committed(each)]
+    is_counted = isinstance(c.entries[0], Sentence) and "count" in c.entries[0].params
+    fits = c.entries[0].params["count"] <= len(missed) if is_counted else named(c.entries, missed)
+    yield fits, f"it gains {gained}, and had missed {missed}"
+
+
+@checks("received.all")
+def logs_match(c):
+    step, nodes = c.step, c.step.after["nodes"]
+    ends = {snapshot_index(state) + len(state["log"]) for state in nodes.values()}
+    yield len(ends) == 1, f"the logs end at {ends}"
+    for entry in (entry for node in nodes for entry in log(step.after, node)):
+        yield step.holders(entry) == set(nodes), f"only {step.holders(entry)} have {entry}"
+
+
+@checks("commit.burst", "commit.burst.ok")
 def burst(c):
     step = c.step
+    yield c.name == "commit.burst" or _answered(step, c.node, "ok"), "it replies no OK"
     yield decided(step, c.node), "it commits nothing"
     yield c.index == step.node(c.node)["commitIndex"] or not step.run.is_standard, "wrong index"
     steps = takewhile(lambda each: c.node in leaders(each.after), step.earlier())
@@ -197,6 +232,10 @@ def learn(c):
     knowing = {node for node in step.holders(entries[0]) if nodes[node]["commitIndex"] >= index}
     if c.name == "learn.some":
         yield set(listed(c.nodes)) <= knowing, f"only {knowing} know"
+        others = {
+            n for n in knowing - leaders(step.after) if nodes[n]["leader"] in leaders(step.after)
+        }
+        yield len(c.nodes) == 1 or set(c.nodes) >= others, f"{others} know"
     else:
         leader = max(leaders(step.after) or knowing, key=lambda node: nodes[node]["term"])
         members = set(nodes[leader].get("members", nodes))
@@ -231,6 +270,20 @@ def kept(c):
         yield named(c.entry, compacted + log(c.step.after, node)), f"{node} does not have it"
 
 
+@checks("carried")
+def carried(c):
+    entries = named(c.entry, told_removals(c))
+    yield entries and c.step.is_carried(entries[0]), "no message has it"
+    yield not c.step.holders(entries[0]), "a node has it"
+
+
+@checks("uncarried")
+def uncarried(c):
+    names = {*map(c.step.run.identity, c.step.released)}
+    entries = named(c.entries, c.step.lost)
+    yield entries and names >= {*map(c.step.run.identity, entries)}, "no such message ends"
+
+
 @checks(*LOSSES, "loss", "loss.several")
 def lost(c):
     entries = told_removals(c)
@@ -238,6 +291,7 @@ def lost(c):
     yield (len(entries) > 1) == c.name.endswith(".several"), f"they are {len(entries)}"
     for entry in entries:
         yield not c.step.holders(entry), f"{c.step.holders(entry)} still have {entry}"
+        yield not c.step.is_carried(entry), f"a message still has {entry}"
         if c.name.startswith("lost") and ".plain" not in c.name:
             is_committed = c.step.was_committed(entry)
             yield is_committed == (".committed" in c.name), f"{entry} committed: {is_committed}"

@@ -44,13 +44,22 @@ def _steps(sim: Simulation, ends: set[int]) -> Iterator[Step]:
     for command, end in zip(commands, [*(each.seq - 1 for each in commands[1:]), len(events)]):
         if not TIME_COMMANDS.intersection(command.data["command"]):
             ends -= set(range(command.seq, end))
+    pending: dict[str, Any] = {}
     for first, last in pairwise(sorted({min(end, len(events)) for end in (*ends, len(events))})):
         before, own = view, [event for event in events[first:last] if event.kind not in TRAFFIC]
         for event in own:
             view = _changed(view, event)
         step = Step(run, len(run.steps), last, own, events[first:last], before, view)
+        step.pending = pending = _pending(pending, step.all_events)
         run.add(step)
         yield step
+
+
+def _pending(before: dict[str, Any], events: list[Event]) -> dict[str, Any]:
+    """Return the undelivered messages after some events, by id."""
+    changes = (each for event in events for each in event.changes if each[0][0] == "messages")
+    after = before | {path[1]: new for path, _, new in changes if len(path) == 2}
+    return {id: message for id, message in after.items() if message}
 
 
 def _changed(view: View, event: Event) -> View:
@@ -139,6 +148,8 @@ class Step:
     after: View
     compacted: dict[str, dict[int, str]] = field(default_factory=dict)
     """The identities of the entries in each node's latest snapshot, by index."""
+    pending: dict[str, Any] = field(default_factory=dict)
+    """The messages that are neither delivered nor dropped after the step."""
 
     def find(self, kind: str, node: str | None = None, **fields: object) -> list[Event]:
         """Return the step's events of a kind, at `node` if given, whose data has these fields."""
@@ -214,11 +225,37 @@ class Step:
         gone = [each for each in log(self.before, node) if self.run.identity(each) not in kept]
         return [entry for entry in gone if node not in self.holders(entry)]
 
+    def is_carried(self, entry: Entry) -> bool:
+        """Return whether a pending message has an entry, possibly in a snapshot."""
+        name = self.run.identity(entry)
+        return any(
+            name in map(self.run.identity, message.get("entries", ()))
+            or (self.was_committed(entry) and entry["index"] <= _snapshot_sent(message))
+            for message in self.pending.values()
+        )
+
+    @cached_property
+    def released(self) -> list[Entry]:
+        """The entries in the messages that the step delivers or drops."""
+        ends = (*self.find("message_delivered"), *self.find("message_dropped"))
+        found = (entry for each in ends for entry in each.data.get("entries", ()))
+        return list({self.run.identity(entry): entry for entry in found}.values())
+
     @cached_property
     def lost(self) -> list[Entry]:
-        """The entries whose last copy disappeared in this step."""
+        """The entries whose last copy left the logs and the pending messages in this step."""
         nodes = self.after["nodes"] if self.after is not self.before else ()
-        return [entry for node in nodes for entry in self.removed(node) if not self.holders(entry)]
+        gone = [*self.released, *(entry for node in nodes for entry in self.removed(node))]
+        gone = list({self.run.identity(entry): entry for entry in gone}.values())
+        return [entry for entry in gone if not self.holders(entry) and not self.is_carried(entry)]
+
+    def gained(self, node: str) -> list[Entry]:
+        """Return the entries that a node stores in this step, and did not have before it."""
+        stores = (self.find(kind, node) for kind in ("log_appended", "accepted", "learned"))
+        entries = {e.data["index"]: e.data["entry"] for events in stores for e in events}.values()
+        previous = next(self.earlier(), None)
+        is_new = previous and node in previous.after["nodes"]
+        return [each for each in entries if not is_new or node not in previous.holders(each)]
 
     def node(self, name: str) -> dict[str, Any]:
         return self.after["nodes"][name]
@@ -251,6 +288,10 @@ class Step:
         """Return whether a node can exchange messages with a majority."""
         linked = {other for other in self.receivers(node) if not self.is_cut(other, node)}
         return self.is_majority(node, linked | {node})
+
+
+def _snapshot_sent(message: dict[str, Any]) -> int:
+    return message.get("lastIncludedIndex") or message.get("snapshot", {}).get("index", 0)
 
 
 def write_label(entry: Entry) -> str:

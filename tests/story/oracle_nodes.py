@@ -40,12 +40,12 @@ def _is_the_leader(view, node) -> bool:
     return node in terms and terms[node] == max(terms.values())
 
 
-@checks("campaign", "campaign.pre_vote", "stuck.pre_vote", "stuck.plain")
+@checks("campaign", "campaign.retry", "campaign.pre_vote", "stuck.pre_vote", "stuck.plain")
 def times_out(c):
     yield c.step.find("timer_fired", c.node), "no timer fired"
 
 
-@checks("campaign", "campaign.plain", "campaign.after_pre_vote")
+@checks("campaign", "campaign.retry", "campaign.plain", "campaign.after_pre_vote")
 def campaign(c):
     yield campaigns(c.step, c.node), "it does not campaign"
     if c.step.run.sim.protocol != "zab":
@@ -66,26 +66,119 @@ def wins_pre_vote(c):
     yield c.step.find("role_changed", c.node, why="pre_vote_majority"), "it wins no pre-vote"
 
 
-@checks("campaign.minority", "stuck", "minority")
+@checks("campaign.minority", "stuck.minority", "minority")
 def lacks_majority(c):
     yield not c.step.reaches_majority(c.recall("node")), "it reaches a majority"
 
 
-@checks("campaign.again", "campaign.failing")
+@checks("campaign.failing")
 def no_winner(c):
-    least = 1 if c.name == "campaign.again" else 2
-    yield _campaigns_since_election(c.step) >= least, "the previous campaigns did not fail"
+    yield _campaigns_since_election(c.step) >= 2, "the previous campaigns did not fail"
     yield not c.step.find("role_changed", to="leader"), "a candidate wins"
+    for node in leaders(c.step.after):
+        own, states = c.step.node(node), c.step.after["nodes"].items()
+        following = {n for n, s in states if (s["leader"], s["term"]) == (node, own["term"])}
+        has_majority = c.step.is_majority(node, following & c.step.receivers(node))
+        yield own["paused"] or not has_majority, f"{node} leads a majority"
 
 
-@checks("stuck", "stuck.pre_vote", "stuck.plain")
+@checks("stuck")
+def term_rises(c):
+    if c.step.run.sim.protocol != "zab":
+        old = c.step.before["nodes"][c.node]["term"]
+        yield c.step.node(c.node)["term"] > old, "its term does not rise"
+
+
+@checks("campaign.untold")
+def has_campaigned(c):
+    step = next(each for each in (c.step, *c.step.earlier()) if campaigns(each, c.node))
+    yield step.node(c.node)["term"] == c.term, "it asked in another term"
+
+
+@checks("campaign.rival")
+def competes(c):
+    own = c.step.node(c.recall("node"))
+    for state in map(c.step.node, c.nodes):
+        yield state["state"] == own["state"] and not state["crashed"], "it is not a candidate"
+        yield c.step.run.is_paxos or state["term"] == own["term"], "it has another term"
+
+
+@checks("campaign.unheard")
+def unheard(c):
+    yield c.leader in leaders(c.step.after), "that node does not lead"
+    yield c.step.is_cut(c.leader, c.recall("node")), "the link is not cut"
+
+
+def _last_attempt(c) -> tuple[Step, list[Step]]:
+    """Return the step in which a sentence's candidate last campaigned, and the steps since."""
+    since = [*takewhile(lambda each: not _asks(each, c), c.step.earlier())]
+    return c.step.run.steps[max(0, c.step.number - len(since) - 1)], since
+
+
+def _asks(step: Step, c) -> bool:
+    is_pre_vote = c.step.find("pre_voted", why="self") and not c.step.find("voted", why="self")
+    return any(is_pre_vote or e.kind != "pre_voted" for e in campaigns(step, c.candidate))
+
+
+RETRIES = tuple(
+    f"retry.{each}"
+    for each in (
+        "few",
+        "few.pre_vote",
+        "refused",
+        "minority",
+        "unlinked",
+        "outbid",
+        "unsynchronized",
+    )
+)
+
+
+@checks(*RETRIES)
+def has_not_won(c):
+    attempt, since = _last_attempt(c)
+    yield campaigns(attempt, c.candidate), "it never campaigned"
+    yield not any(each.find("role_changed", c.candidate, to="leader") for each in since), "it won"
+    if c.name == "retry.minority":
+        yield not attempt.reaches_majority(c.candidate), "it reached a majority"
+    elif c.name == "retry.unlinked":
+        linked = {n for n, s in c.step.after["nodes"].items() if not s["crashed"]}
+        linked -= {
+            n for n in linked if c.step.is_cut(n, c.candidate) or c.step.is_cut(c.candidate, n)
+        }
+        yield not c.step.is_majority(c.candidate, linked), "it reaches a majority"
+    elif c.name == "retry.refused":
+        fields = {"for_": c.candidate, "granted": False}
+        found = {e.node for s in since for k in ("voted", "pre_voted") for e in s.find(k, **fields)}
+        yield set(c.nodes) <= found, f"only {found} refused"
+    elif c.name == "retry.outbid":
+        yield attempt.node(c.candidate)["term"] == c.term, "that was not its ballot"
+        yield any(s.find("role_changed", c.candidate, why="higher_ballot") for s in since), "none"
+    elif c.name == "retry.unsynchronized":
+        phase = c.step.before["nodes"][c.candidate]["phase"]
+        yield phase in ("discovery", "synchronization"), f"its phase was {phase}"
+    elif c.step.run.sim.protocol == "zab":
+        yield c.step.before["nodes"][c.candidate]["phase"] == "election", "it had chosen a leader"
+
+
+@checks("retry.split")
+def split_vote(c):
+    votes = [*c.step.so_far("voted", term=c.term, granted=True)]
+    yield not any(c.step.so_far("role_changed", to="leader", term=c.term)), "that term had a winner"
+    for node in c.nodes:
+        backers = {each.node for each in votes if each.data["for"] == node}
+        yield node in backers, f"{node} was not a candidate"
+        yield not c.step.is_majority(node, backers), f"{node} had the votes"
+
+
+@checks("stuck", "stuck.pre_vote", "stuck.plain", "campaign.retry")
 def keeps_trying(c):
     yield campaigns(c.step, c.node), "it does not campaign"
     yield _campaigns_since_election(c.step, c.node), "this is its first try"
     yield not c.step.find("role_changed", c.node, to="leader"), "it wins"
 
 
-@checks("stuck", "append.minority", "append.alone", "read")
+@checks("stuck.minority", "retry.split", "append.minority", "append.alone", "read")
 def standard(c):
     yield c.step.run.is_standard, NOT_STANDARD
 
@@ -115,7 +208,44 @@ def agreed(c):
         yield 2 * (tally.data["votes"] if tally else 1) > size, "it counted no majority"
 
 
-@checks("elected", "elected.plain", "elected.changing")
+@checks("agreed.next")
+def has_yet_to_lead(c):
+    yield c.recall("node") not in leaders(c.step.after), "it leads already"
+
+
+@checks(*(f"outranks.{each}" for each in ("epoch", "history", "lower", "higher")))
+def outranks(c):
+    def rank(node):
+        state, entries = c.step.node(node), log(c.step.after, node)
+        last = entries[-1] if entries else state["snapshot"] or {"term": 0, "index": 0}
+        return state["term"], last["term"], last["index"]
+
+    node = c.recall("node")
+    own, other = rank(node), rank(c.other)
+    holds = {
+        "outranks.epoch": own[0] > other[0],
+        "outranks.history": own[0] == other[0] and own > other,
+        "outranks.lower": own == other and node < c.other,
+        "outranks.higher": own == other and node > c.other,
+    }
+    yield holds[c.name], f"they have {own} and {other}"
+
+
+@checks("elected.counted")
+def counts_votes(c):
+    step, (voters, *old) = c.step, c.step.voter_sets(c.node, c.step.before)
+    yield c.size == len(voters) and not old, f"the voters are {voters, *old}"
+    yield c.count == tally(step, c.node), f"it counts {tally(step, c.node)}"
+
+
+def tally(step: Step, node: str) -> int | None:
+    """Return the last count of supporters that a node makes in a step."""
+    fields = {"vote_counted": "votes", "promise_counted": "promises", "answer_counted": "answers"}
+    counts = [e for kind in fields for e in step.find(kind, node) if not e.data.get("pre")]
+    return counts[-1].data[fields[counts[-1].kind]] if counts else None
+
+
+@checks("elected", "elected.counted", "elected.plain", "elected.changing")
 def elected(c):
     yield (
         c.step.find("role_changed", c.node, to="leader", term=c.term),
@@ -162,13 +292,16 @@ def several_leaders(c):
     yield (len(c.nodes) == 2) == (c.name == "leaders.two"), "both means two"
 
 
-@checks("inherited")
+@checks("inherited", "inherited.plain")
 def inherited(c):
     node = c.recall("node")
     state, entries = c.step.node(node), log(c.step.after, node)
     if c.step.run.is_paxos:
         events = (*c.step.find("accepted", node), *c.step.find("proposed", node))
         pool = [each.data["entry"] for each in events if each.data["why"] == "reported"]
+    elif c.name == "inherited.plain":
+        pool = [each for each in entries if not c.step.was_committed(each)]
+        pool = [e for e in pool if e["term"] < state["term"] or c.step.run.sim.protocol == "zab"]
     else:
         yield c.step.run.keeps_rules, NOT_STANDARD
         yield c.term == state["term"] and c.step.run.sim.protocol == "raft", "wrong term"
@@ -177,7 +310,14 @@ def inherited(c):
     yield named(c.entries, pool) or named(c.entries, doubtful), f"it inherits {pool}"
 
 
-@checks("step_down", "step_down.minority", "step_down.removed", "step_down.plain")
+@checks("step_down", "step_down.message")
+def names_sender(c):
+    yield c.step.find("message_delivered", c.node, from_=c.sender), "it gets no such message"
+
+
+@checks(
+    "step_down", "step_down.message", "step_down.minority", "step_down.removed", "step_down.plain"
+)
 def step_down(c):
     events = c.step.find("role_changed", c.node, from_="leader")
     yield events, "it does not step down"
@@ -217,6 +357,11 @@ def caught_up(c):
     last = max([snapshot_index(state), *(each["index"] for each in log(step.after, c.node))])
     yield c.index <= last, f"its log ends at {last}"
     yield any(step.so_far("role_changed", c.leader, to="leader")), "that node never led"
+    earlier = (each for each in step.earlier() if each.number)
+    gains = (
+        (s, entry) for s in earlier if c.node in s.after["nodes"] for entry in s.gained(c.node)
+    )
+    yield any(next(s.earlier()).was_committed(entry) for s, entry in gains), "it missed nothing"
 
 
 @checks("snapshot", "snapshot.installed")

@@ -1,0 +1,138 @@
+"""The oracle's rules for the causes and the endings that a story must not leave out."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import takewhile
+
+from raftviz.i18n.narration import Sentence
+from tests.story.oracle_clauses import Clause, listed, named
+from tests.story.oracle_entries import told_commits
+from tests.story.oracle_facts import Entry, Step
+from tests.story.oracle_nodes import campaigns, tally
+
+LOOK_BACK = 3000
+"""A cause that is more events back than this may be left out."""
+
+ASKS = (
+    "campaign",
+    *(f"campaign.{each}" for each in ("retry", "plain", "after_pre_vote", "untold")),
+)
+Omissions = Iterator[tuple[str, str]]
+
+
+def missing_causes(step: Step, clauses: list[Clause], told: list[Clause]) -> Omissions:
+    """Yield what a step's `clauses` leave out. `told` has all clauses so far, including these."""
+    if step.number:
+        yield from _catch_ups(step, clauses)
+        yield from _step_downs(step, clauses)
+        yield from _winners(step, clauses, told)
+        yield from _retries(step, clauses)
+        yield from _inheritances(step, told)
+        yield from _commit_counts(step, clauses)
+
+
+def _recent(step: Step) -> Iterator[Step]:
+    return takewhile(lambda each: each.all_events[0].seq > step.seq - LOOK_BACK, step.earlier())
+
+
+def _catch_ups(step: Step, clauses: list[Clause]) -> Omissions:
+    for node in step.after["nodes"]:
+        gained, since = step.gained(node), step.number
+        if gained and step.run.sim.protocol != "raft" and node not in step.run.sim.quorums.voters:
+            # Such a node is sent only committed entries, so it misses one only during a fault.
+            since = next((each.number for each in _recent(step) if _is_repair(each)), 0)
+        missed = [e for e in gained if step.run.committed.get(step.run.identity(e), since) < since]
+        is_told = any(each.name == "received" and each.node == node for each in clauses)
+        if missed and not is_told and not any(step.so_far("invariant_violated")):
+            yield "untold catch-up", f"{node} gains {missed}"
+
+
+def _is_repair(step: Step) -> bool:
+    names = (name for each in step.find("command") for name in each.data["command"])
+    return not {"heal", "restart", "resume"}.isdisjoint(names)
+
+
+def _step_downs(step: Step, clauses: list[Clause]) -> Omissions:
+    log = step.run.sim.event_log
+    for event in step.find("role_changed", from_="leader"):
+        cause = log[event.cause - 1]
+        # A removed leader steps down because of its commit, whichever reply completes that.
+        if cause.kind == "message_delivered" and event.data["why"] != "removed":
+            senders = [each.sentence.params.get("sender") for each in clauses]
+            if cause.data["from"] not in senders:
+                yield "untold sender", cause.data["from"]
+
+
+def _winners(step: Step, clauses: list[Clause], told: list[Clause]) -> Omissions:
+    for event in step.find("role_changed", to="leader"):
+        node, term = event.node, event.data["term"]
+        own = [each for each in told if each.recall("node") == node]
+        names = {each.name for each in clauses if each in own}
+        if step.run.sim.protocol == "zab":
+            wins = (s.number for s in step.earlier() if s.find("role_changed", node, to="leader"))
+            last_win = next(wins, 0)
+            is_told = any(c.name.startswith("outranks") and c.step.number > last_win for c in own)
+            if not is_told and not step.find("phase_changed", node, why="majority"):
+                yield "untold reason for a winner", node
+        elif "elected.changing" not in names and not campaigns(step, node):
+            if not any(each.name in ASKS and each.term == term for each in own):
+                yield "untold campaign", node
+        if "elected.plain" in names and tally(step, node) and len(step.voter_sets(node)) == 1:
+            yield "untold count", node
+
+
+def _retries(step: Step, clauses: list[Clause]) -> Omissions:
+    """Yield each told campaign that does not say why its node's previous one has not succeeded."""
+    if any(each.name.startswith("retry.") or each.name.endswith(".minority") for each in clauses):
+        return
+    for clause in clauses:
+        if not clause.name.startswith("stuck") and clause.name not in ASKS[:-1]:
+            continue
+        for earlier in _recent(step):
+            news = [
+                *earlier.find("leader_known", clause.node),
+                *earlier.find("restarted", clause.node),
+                *earlier.find("role_changed", clause.node, to="leader"),
+            ]
+            if any(each.data.get("leader", True) for each in news):
+                break
+            if any(each.kind != "pre_voted" for each in campaigns(earlier, clause.node)):
+                yield "untold reason for a retry", clause.node
+                break
+
+
+def _inheritances(step: Step, told: list[Clause]) -> Omissions:
+    """Yield each entry of an earlier leader that commits before the story has said who has it."""
+    run = step.run
+    for node, entry in step.commits:
+        if run.committed[run.identity(entry)] != step.number or not step.is_deciding(node):
+            continue
+        if run.is_paxos:
+            stores = (*step.so_far("accepted", node, entry=entry), *step.so_far("proposed", node))
+            is_old = any(e.data["why"] == "reported" and e.data["entry"] == entry for e in stores)
+        else:
+            is_old = entry["term"] < step.node(node)["term"] and len(step.voter_sets(node)[0]) > 1
+        own = (c for c in told if c.name.startswith("inherited") and c.recall("node") == node)
+        if is_old and not any(_includes(each.entries, entry) for each in own):
+            yield "untold inheritance", f"{node} commits {entry}"
+
+
+def _includes(phrases: object, entry: Entry) -> bool:
+    return any(
+        named(each, [entry]) or (isinstance(each, Sentence) and "count" in each.params)
+        for each in listed(phrases)
+    )
+
+
+def _commit_counts(step: Step, clauses: list[Clause]) -> Omissions:
+    for clause in (each for each in clauses if each.name.startswith("commit.plain")):
+        voters, *old = step.voter_sets(clause.node, step.before)
+        entries = told_commits(clause)
+        is_simple = len(voters) > 1 and not old and not step.find("configuration_changed")
+        if step.run.is_paxos:  # Slots with different acceptors have no common count.
+            chosen = {each.data["index"]: each.data["acceptors"] for each in step.find("chosen")}
+            tallies = {frozenset(chosen.get(entry["index"], ())) for entry in entries}
+            is_simple = is_simple and len(tallies) == 1 and all(tallies)
+        if is_simple and all("set" in entry for entry in entries):
+            yield "untold count", clause.node
