@@ -88,7 +88,7 @@ def find_beats(scene: Scene) -> list[Beat]:
     # The first step only sets up the initial state.
     has_story = scene.protocol.has_story and scene.step[0].seq > 1
     beats = scene.found
-    beats += losses(scene) if has_story else ()
+    beats += (*losses(scene), *followers.gains(scene)) if has_story else ()
     # Replies come last, because other beats tell most of them.
     for handlers in (_WITH_STORY, _REPLIES) if has_story else (_ANY_PROTOCOL,):
         for event in scene.step:
@@ -98,7 +98,6 @@ def find_beats(scene: Scene) -> list[Beat]:
             if beat := handler(scene, event, event.data):
                 scene.covered.add(event.seq)
                 beats.append(beat)
-    beats += followers.gains(scene) if has_story else ()
     rest = [event for event in scene.step if event.seq not in scene.covered]
     if any(beat.said for beat in beats):
         rest = [event for event in rest if event.kind not in MINOR]

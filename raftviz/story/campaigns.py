@@ -20,24 +20,28 @@ FRESH_STARTS = ("action", "elected")
 _REMINDER_US = 1_000_000
 """While elections keep failing, one campaign is told in each period of this length."""
 
+Stance = Literal["open", "rival", "joined", "hopeless", "pre_vote"]
+"""A rival competes with a peer. A node that has joined a shared or hopeless election is not news."""
 Occasion = Literal["news", "stuck", "failing"]
 
 
 class Attempt(NamedTuple):
     """The topic of a campaign's beat."""
 
-    stance: Literal["open", "rival", "hopeless", "pre_vote"]
-    is_pre_vote: bool
+    stance: Stance
     term: int
     time: int
+    is_pre_vote: bool
+    is_hopeless: bool
     is_forced: bool
     leader: str | None
     """The leader that a majority still follows, if any."""
 
 
 def promised(scene: Scene, event: Event, data: ev.Promised) -> Beat | None:
-    """Tell that a Paxos proposer tries a higher ballot, which does not change its role."""
-    is_retry = data["by"] == event.node and not scene.find(ev.ROLE_CHANGED, event.node)
+    """Tell that a Paxos proposer or leader tries a higher ballot."""
+    roles = (change["from"] for _, change in scene.find(ev.ROLE_CHANGED, event.node))
+    is_retry = data["by"] == event.node and "follower" not in roles
     is_preparing = scene.nodes[str(event.node)]["state"] == "preparing"
     return campaign(scene, event, data["to"]) if is_retry and is_preparing else None
 
@@ -76,14 +80,11 @@ def campaign(scene: Scene, event: Event, term: int, is_pre_vote: bool = False) -
     node, is_forced = str(event.node), scene.step[0].kind == ev.COMMAND
     rivals = [] if is_pre_vote else _rivals(scene, node)
     is_hopeless = scene.reaches_majority(node) is False
-    attempt = Attempt(
-        "hopeless" if is_hopeless else "pre_vote" if is_pre_vote else "open",
-        *(is_pre_vote, term, event.time, is_forced, scene.followed_leader),
-    )
+    stance: Stance = "hopeless" if is_hopeless else "pre_vote" if is_pre_vote else "open"
     if rivals and not is_forced:
-        if scene.protocol.shared_rounds or is_hopeless:
-            return Beat("joined", event.seq)
-        attempt = attempt._replace(stance="rival")
+        stance = "joined" if scene.protocol.shared_rounds or is_hopeless else "rival"
+    leader = scene.followed_leader
+    attempt = Attempt(stance, term, event.time, is_pre_vote, is_hopeless, is_forced, leader)
     beat = Beat("campaign", event.seq, (node,), topic=attempt)
     # A restart's own sentence says that the node looks for a leader. A lone voter asks nobody.
     if scene.has(ev.RESTARTED) or node in scene.leaders:
@@ -105,7 +106,7 @@ def keeps_changing(scene: Scene, before: int) -> bool:
 def find_occasion(scene: Scene, beat: Beat) -> Occasion | None:
     """Return why a campaign is worth telling, or None if it only repeats what has been told."""
     (node,), attempt = beat.nodes, beat.topic
-    if keeps_changing(scene, beat.about):
+    if attempt.stance == "joined" or keeps_changing(scene, beat.about):
         return None
     tried = [each.nodes[0] for each in _earlier_attempts(scene, beat, attempt.stance)]
     if not tried and attempt.stance != "rival":
@@ -201,7 +202,10 @@ def _own_attempt(scene: Scene, node: str, attempt: Attempt) -> Beat | None:
         if beat.kind != "campaign":
             return None
         if attempt.is_pre_vote or not beat.topic.is_pre_vote:
-            return beat
+            # A Raft node that has since adopted another node's term starts afresh.
+            is_raft = not (scene.protocol.owned_terms or scene.protocol.shared_rounds)
+            previous = attempt.term - (not attempt.is_pre_vote)
+            return None if is_raft and beat.topic.term < previous else beat
     return None
 
 
@@ -219,7 +223,7 @@ def _failed_attempt(scene: Scene, node: str, attempt: Attempt, own: Beat | None)
 def _explain_failure(scene: Scene, failed: Beat) -> Sentence:
     """Tell why a campaign has not succeeded, as exactly as the remembered beats show it."""
     (candidate,), attempt = failed.nodes, failed.topic
-    if attempt.stance == "hopeless":
+    if attempt.is_hopeless:
         return scene.say("retry.minority", candidate=candidate)
     roles = (each for each in scene.earlier("role", ()) if each.about > failed.about)
     if any(each.nodes == failed.nodes and each.topic == "higher_ballot" for each in roles):
@@ -229,9 +233,11 @@ def _explain_failure(scene: Scene, failed: Beat) -> Sentence:
         linked = {candidate, *scene.peers(candidate)}.intersection(voters)
         backers, refusers = _votes(scene, failed)
         undecided = linked.difference(refusers, *backers.values())
-        splitters = [node for node in voters if node in backers and node in linked]
+        splitters = [node for node in voters if node in backers]
         best, needed = max(map(len, backers.values()), default=0), majority(len(voters))
-        if len(splitters) > 1 and best + len(undecided) < needed <= len(linked):
+        if len(linked.intersection(splitters)) > 1 and best + len(undecided) < needed <= len(
+            linked
+        ):
             return scene.say("retry.split", nodes=splitters, term=attempt.term)
         if refusers and len(linked - refusers) < needed:
             nodes = [node for node in scene.nodes if node in refusers]

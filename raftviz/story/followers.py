@@ -28,7 +28,7 @@ def gains(scene: Scene) -> Iterator[Beat]:
         scene.told.update(each.seq for each in events)
         beat = Beat("caught_up", events[-1].seq, (node,), tuple(said), topic="received")
         beat.is_repeat = any(each.topic == "received" for each in scene.earlier("caught_up"))
-        yield _with_rejoin(scene, beat)
+        yield beat
 
 
 def _was_missed(scene: Scene, event: Event) -> bool:
@@ -68,15 +68,6 @@ def _logs_match(scene: Scene) -> bool:
     )
 
 
-def _with_rejoin(scene: Scene, beat: Beat) -> Beat:
-    """Let a catch-up name the moment in which its node also finds the leader."""
-    for other in scene.found:
-        if other.kind == "rejoin" and other.nodes[0] == beat.nodes[0]:
-            beat.said, other.said = (*other.said, *beat.said), ()
-            scene.told.add(other.about)
-    return beat
-
-
 def learned(scene: Scene, event: Event, index: int) -> Beat | None:
     """Tell when the last reachable follower learns of a commit, or one completes its catch-up."""
     node = str(event.node)
@@ -98,15 +89,29 @@ def learned(scene: Scene, event: Event, index: int) -> Beat | None:
             return _tell_learning(scene, beat, leader, informed if is_last else [])
         if node not in awaited and any(scene.earlier("commit")):
             return _tell_learning(scene, beat, leader, [node])  # Its link works only one way.
-    own = (each for each in scene.earlier(("caught_up", "learn"), ()) if each.nodes == (node,))
-    previous = next(own, None)
-    # A ZAB follower commits its new entries a round trip after it receives them.
-    is_complete = previous and previous.topic == "received" and scene.last_index(node) == index
-    if is_complete and not any(scene.earlier("elected")) and not scene.find(ev.LOG_APPENDED, node):
-        beat.kind, beat.is_repeat = "caught_up", True
-        if not _with_rejoin(scene, beat).said:
-            beat.said = (scene.say("caught_up", node=node, leader=leader, index=index),)
+    if scene.last_index(node) == index and not any(scene.earlier("elected")):
+        _complete_catch_up(scene, beat, leader)
     return beat
+
+
+def _complete_catch_up(scene: Scene, beat: Beat, leader: str) -> None:
+    """Tell that a node is up to date again, if it has just received the entries that it missed."""
+    (node,), kinds = beat.nodes, ("caught_up", "learn")
+    recent = (*scene.found, *scene.earlier(kinds, ()))
+    gain = next((each for each in recent if each.kind in kinds and each.nodes == (node,)), None)
+    if not gain or gain.topic != "received":
+        return
+    # A ZAB follower commits its new entries a round trip after it receives them.
+    if gain in scene.found:
+        beat = gain
+    else:
+        beat.kind, beat.is_repeat = "caught_up", True
+    for other in scene.found:  # The catch-up names the moment, although its rank is lower.
+        if other.kind == "rejoin" and other.nodes[0] == node:
+            beat.said, other.said = (*other.said, *beat.said), ()
+            scene.told.add(other.about)
+    index = scene.last_index(node)
+    beat.said = beat.said or (scene.say("caught_up", node=node, leader=leader, index=index),)
 
 
 def _tell_learning(scene: Scene, beat: Beat, leader: str, informed: list[str]) -> Beat:

@@ -25,8 +25,10 @@ def retry_outcomes(scene: Scene, node: str, entries: Sequence[ev.Entry]) -> list
             continue
         event, data = applied[entry["index"]]
         if data.get("duplicate"):
-            scene.told.add(event.seq)
-            said.append(scene.say("duplicate", node=node, entry=scene.label(entry)))
+            # A session also skips a request that a later one of its client has overtaken.
+            if len([*requests_of(scene, (entry["client"], entry["serial"]))]) > 1:
+                scene.told.add(event.seq)
+                said.append(scene.say("duplicate", node=node, entry=scene.label(entry)))
         elif retried and (outcome := _count_runs(scene, node, entry, appends, retried)):
             said.append(outcome)
     return said

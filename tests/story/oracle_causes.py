@@ -76,7 +76,8 @@ def _winners(step: Step, clauses: list[Clause], told: list[Clause]) -> Omissions
             if not is_told and not step.find("phase_changed", node, why="majority"):
                 yield "untold reason for a winner", node
         elif "elected.changing" not in names and not campaigns(step, node):
-            if not any(each.name in ASKS and each.term == term for each in own):
+            terms = [each.term for each in own if each.name in ASKS]
+            if term not in terms:
                 yield "untold campaign", node
         if "elected.plain" in names and tally(step, node) and len(step.voter_sets(node)) == 1:
             yield "untold count", node
@@ -94,6 +95,7 @@ def _retries(step: Step, clauses: list[Clause]) -> Omissions:
                 *earlier.find("leader_known", clause.node),
                 *earlier.find("restarted", clause.node),
                 *earlier.find("role_changed", clause.node, to="leader"),
+                *earlier.find("term_changed", clause.node, why="higher_term"),
             ]
             if any(each.data.get("leader", True) for each in news):
                 break

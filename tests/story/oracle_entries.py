@@ -295,3 +295,25 @@ def lost(c):
         if c.name.startswith("lost") and ".plain" not in c.name:
             is_committed = c.step.was_committed(entry)
             yield is_committed == (".committed" in c.name), f"{entry} committed: {is_committed}"
+
+
+def runs(step: Step, node: str, label: str) -> int:
+    """Count how often a node has executed a write since it last started."""
+    steps = takewhile(lambda each: not each.find("restarted", node), (step, *step.earlier()))
+    applied = [event.data for each in steps for event in each.find("applied", node)]
+    executed = (each["entry"] for each in applied if not each.get("duplicate"))
+    return sum("set" in entry and write_label(entry) == label for entry in executed)
+
+
+def attempts(step: Step, label: str) -> list:
+    """Return the requests for a write so far."""
+    writes = (each for each in step.so_far("client_request") if "value" in each.data["request"])
+    return [each for each in writes if "{key}={value}".format(**each.data["request"]) == label]
+
+
+@checks("duplicate", "duplicate.ok", "duplicate.ran", "duplicate.none")
+def retry(c):
+    (label,) = map(write_label, _answered(c.step, c.node, "ok")) if ".ok" in c.name else [c.entry]
+    yield len(attempts(c.step, label)) > 1, "it was not retried"
+    count = runs(c.step, c.recall("node"), label)
+    yield count > 1 if c.name == "duplicate.ran" else count == 1, f"it ran {count} times"
