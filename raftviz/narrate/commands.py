@@ -38,10 +38,28 @@ def describe_command(command: Mapping[str, Any]) -> Sentence:
     )
 
 
+def describe_command_on(
+    command: Mapping[str, Any], find_message: Callable[[int], Mapping[str, Any] | None]
+) -> Sentence:
+    """Describe `command`, and name a message that it selects by id if `find_message` knows it."""
+    phrase = describe_command(command)
+    if phrase.params.get("messages") != sentence("selected.one"):
+        return phrase
+    (argument,) = command.values()
+    message = find_message(argument.get("messages", argument)["id"])
+    if message is None:
+        return phrase
+    key = "selected.one.reply" if message["reply"] else "selected.one.request"
+    name = sentence(key, **{field: clip(message[field]) for field in ("type", "from", "to")})
+    return sentence(phrase.key, **{**phrase.params, "messages": name})
+
+
 def describe_selector(selector: ct.Selector) -> Sentence:
     """Describe a message selector, such as "all messages in flight" or "RequestVote from node1"."""
     if not isinstance(selector, Mapping):
         return sentence("selected.all")
+    if "id" in selector:
+        return sentence("selected.one")
     key = "selected.messages"
     if "reply" in selector:
         key = "selected.answers" if selector["reply"] else "selected.requests"
@@ -52,7 +70,7 @@ def describe_selector(selector: ct.Selector) -> Sentence:
             kind = sentence(f"selected.{name}" if verdict else f"selected.{name}.rejected")
     which = [
         sentence(f"selected.{name}", **{name: _criterion(selector[name])})
-        for name in ("from", "to", "term", "id")
+        for name in ("from", "to", "term")
         if name in selector
     ]
     if not which:

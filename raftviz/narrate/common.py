@@ -8,8 +8,15 @@ from itertools import chain
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, catalog, chained, sentence
 from raftviz.narrate import clients, given, logs, messages, verdicts
-from raftviz.narrate.commands import describe_command
-from raftviz.narrate.context import Lookup, Narrators, narrator_for, start_nodes, start_of
+from raftviz.narrate.commands import describe_command, describe_command_on
+from raftviz.narrate.context import (
+    Lookup,
+    Narrators,
+    narrator_for,
+    sent_message,
+    start_nodes,
+    start_of,
+)
 from raftviz.narrate.formatting import (
     clip,
     format_fields,
@@ -61,7 +68,7 @@ def _command(event: Event, data: ev.Command, lookup: Lookup) -> Sentence:
         order = [*start_nodes(start_of(lookup)), *sorted(chain(*groups))]  # Added nodes come last.
         sides = [sorted(group, key=order.index) for group in groups if group]
         return describe_command({"partition": sorted(sides, key=lambda side: order.index(side[0]))})
-    return describe_command(data["command"])
+    return describe_command_on(data["command"], lambda number: sent_message(event, lookup, number))
 
 
 # Faults.

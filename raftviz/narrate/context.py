@@ -53,6 +53,15 @@ def causing_message(event: Event, lookup: Lookup) -> ev.Message | None:
     return lookup(event.cause).data_if(ev.MESSAGE_DELIVERED) if event.cause else None
 
 
+def sent_message(event: Event, lookup: Lookup, number: int) -> ev.Message | None:
+    """Return the message with the id `number`, or None if it was sent too long before `event`."""
+    for earlier in preceding_events(event, lookup):
+        message = earlier.data_if(ev.MESSAGE_SENT) or earlier.data_if(ev.MESSAGE_DUPLICATED)
+        if message and message.get("copy", message["message"]) == number:
+            return message
+    return None
+
+
 def changed_nothing(reply: Event, lookup: Lookup) -> bool:
     """Return whether a node sends `reply` without any change since the request arrived."""
     for earlier in preceding_events(reply, lookup):

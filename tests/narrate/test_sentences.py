@@ -164,9 +164,10 @@ OUT_OF_REACH = {
 
 #: Phrases covered by the tests below or by the CLI.
 COVERED_SEPARATELY = [
-    "goal.none", "selected.id", "selected.requests", "setting.duplicate", "span.one",
+    "goal.none", "selected.requests", "setting.duplicate", "span.one",
     "role.follower", "role.candidate", "role.precandidate", "listed.more", "listed.last",
     "command.start.etcd",  # See tests/lab_tests/test_trace_etcd.py.
+    "selected.one", "selected.one.reply", "selected.one.request",  # See test_selected_messages.py.
     "paxos.help.subject",  # See tests/explanations/test_subjects.py.
     *(key for key in catalog() if key.startswith("lesson.")),
 ]  # fmt: skip
@@ -463,7 +464,7 @@ def test_control_characters_are_replaced() -> None:
         ({"type": "RequestVote", "reply": True}, "RequestVote replies"),
         ({"type": "RequestVote", "reply": False, "to": "b"}, "RequestVote requests to b"),
         ({"from": "a", "to": "b", "term": 2}, "messages from a to b in term 2"),
-        ({"id": 7}, "messages with id 7"),
+        ({"id": 7}, "one message"),
         ({"reply": False}, "requests"),
     ],
 )

@@ -22,6 +22,7 @@ from raftviz.lessons.format.links import escape_links
 from raftviz.lessons.format.schema_parts import GAP
 from raftviz.lessons.model import Lesson, Translation
 from raftviz.lessons.syntax.yaml_writer import Block, dumping
+from raftviz.narrate.commands import describe_command_on
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.command_types import Command
 from raftviz.protocols.description import leading_roles
@@ -266,7 +267,7 @@ class _Recorder:
                 if (title := self._titles[position]) is not None:
                     self._start_step(title)
             elif is_action and not isinstance(item, Wait):
-                self._start_step(title_of(item, self._lang), is_action=True)
+                self._start_step(self._title_of(item), is_action=True)
             elif not self._step.is_action:
                 self._start_headline_step()
             if isinstance(item, Wait):
@@ -283,6 +284,12 @@ class _Recorder:
         if not verdict.ok:
             expected["linearizable"] = False
         return self._steps
+
+    def _title_of(self, command: Command) -> str:
+        """Return the title of a step that starts with `command`, which is about to run."""
+        view = self._simulation.view
+        phrase = describe_command_on(command, lambda number: view()["messages"].get(str(number)))
+        return _as_title(narrate.text(phrase, self._lang))
 
     def _execute(self, command: Command) -> Generator[None, None, None]:
         """Add `command` to the current step and run it, within the limits on events and memory."""
