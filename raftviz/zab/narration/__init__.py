@@ -53,6 +53,9 @@ def vote_changed(event: Event, data: ev.VoteChanged, lookup: Lookup) -> Sentence
     params: Params = {"node": node, "to": clip(data["to"]), "round": data["round"]}
     if data["why"] == "joined" and data["to"] == event.node:
         key += ".self"
+    elif data["why"] == "joined" and not event.mistaken and (own := disk_state(event, lookup)):
+        key += _advantage_suffix(data, own)
+        params |= {"epoch": data["epoch"], "own": own["term"]}
     elif data["why"] == "better":
         params["old"] = clip(data["before"])
         if data["before"] == data["to"]:
@@ -62,6 +65,14 @@ def vote_changed(event: Event, data: ev.VoteChanged, lookup: Lookup) -> Sentence
             key += ".tie" if data["tie"] else ""
             key += ".highest" if "highest" in data else ""
     return sentence(key, **params)
+
+
+def _advantage_suffix(vote: ev.VoteChanged, own: ev.Disk) -> str:
+    """Return the key suffix for why the candidate in `vote` beats a voter with the disk `own`."""
+    if vote["epoch"] > own["term"]:
+        return ".epoch"
+    is_tie = (vote["lastEpoch"], vote["counter"]) == (own["lastTerm"], own.get("lastCounter", 0))
+    return ".tie" if is_tie else ".history"
 
 
 def vote_seen(event: Event, data: ev.VoteSeen, lookup: Lookup) -> Sentence:
