@@ -84,7 +84,7 @@ def diagnose(
     If `then` is given, it is a copy of the cluster taken during the last step, and that moment is
     diagnosed. `events` are those of the run, which show whether elections have been repeating.
     """
-    now = situation(cluster, known, then)
+    now = situation(cluster, known, then, events)
     trouble = find_instability(cluster, known, events)
     yield from _diagnose(cluster, now, Trials(cluster, known), Forecast(cluster, known), trouble)
 
@@ -284,7 +284,7 @@ class IncrementalDiagnosis:
             self._forecast = Forecast(cluster, known)
             self._update_trouble(cluster, known)
         assert self._trials is not None and self._forecast is not None
-        now = situation(cluster, known, then)
+        now = situation(cluster, known, then, self._events)
         if moved or self._now is None or not _is_same(now, self._now):
             found = tuple(_diagnose(cluster, now, self._trials, self._forecast, self._trouble))
             self._now = now

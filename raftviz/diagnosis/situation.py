@@ -7,10 +7,13 @@ internal state at the end of the step. A node that is blocked on its disk is als
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from math import inf
 from typing import Protocol
 
+from raftviz.engine.bare_entries import mark_bare
 from raftviz.engine.core.cluster import Cluster
+from raftviz.engine.core.events import Event
 from raftviz.engine.core.network import Link, LinkKey
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.node import ELECTION, HEARTBEAT
@@ -47,11 +50,13 @@ class CommitLookup(Protocol):
         ...
 
 
-def situation(cluster: Cluster, known: CommitLookup, then: Cluster | None = None) -> GlobalState:
+def situation(
+    cluster: Cluster, known: CommitLookup, then: Cluster | None = None, events: Sequence[Event] = ()
+) -> GlobalState:
     """Build a global snapshot of a cluster that is between steps.
 
     If `then` is given, it is a copy taken during the last step, and the snapshot describes that
-    moment.
+    moment. `events` are those of the run, which show the entries that were given only as terms.
     """
     seen = cluster if then is None else then
 
@@ -87,6 +92,7 @@ def situation(cluster: Cluster, known: CommitLookup, then: Cluster | None = None
         queued=[flight for flight in flights if flight.id in seen.held[flight.target]],
         final_states={node_id: cluster.nodes[node_id].state for node_id in seen.shown},
         is_committed_copy=known.is_copy,
+        is_bare=lambda entry: bool(events) and "bare" in mark_bare(entry, events[0]),
         lossy=[key for key, link in seen.network.links.items() if link.loss and _can_deliver(link)],
         slow=_slow_links(seen),
         clock_rates={

@@ -144,8 +144,8 @@ def short_term(term: int, protocol: Description | None) -> str:
 
 
 def short_entry(entry: Mapping[str, Any]) -> str:
-    """Abbreviate a log entry's operation, such as "x=1"."""
-    return entry_text(entry).strip("()").removeprefix("set, ")
+    """Abbreviate a log entry's operation, such as "x=1". A bare entry has none."""
+    return "" if "bare" in entry else entry_text(entry).strip("()").removeprefix("set, ")
 
 
 def plain_fields(node: Mapping[str, Any], protocol: Description | None) -> list[str]:

@@ -11,6 +11,8 @@ from raftviz.protocols import event_data as ev
 
 MAX_LENGTH = 60
 MAX_RULE_LENGTH = 120
+NO_OP = "(no-op)"
+_BARE_SUFFIXES = {"term": "", "ballot": ".paxos", "epoch": ".zab"}
 
 
 def clip(value: object, max_length: int = MAX_LENGTH) -> str:
@@ -88,7 +90,7 @@ def format_entry(value: ev.EntryCommand) -> str:
         return clip(f"(members, {before}{' '.join(members)})")
     if "read" in value:
         return clip(f"(read, {value['read']})")
-    return clip(value["other"]) if "other" in value else "(no-op)"
+    return clip(value["other"]) if "other" in value else NO_OP
 
 
 def format_write(value: ev.EntryCommand) -> str:
@@ -97,6 +99,15 @@ def format_write(value: ev.EntryCommand) -> str:
         return format_entry(value)
     ((key, new),) = value["set"].items()
     return clip(f"{key}={format_value(new)}")
+
+
+def name_bare_entry(entry: Mapping[str, Any]) -> Sentence | None:
+    """Name an entry that `mark_bare` has marked, as in "an entry from term 2", or return None."""
+    if "bare" not in entry:
+        return None
+    phrase = sentence(f"story.moment.entry.bare{_BARE_SUFFIXES[entry['bare']]}", term=entry["term"])
+    # The index keeps the names of two entries from one term unequal.
+    return replace(phrase, params={**phrase.params, "index": entry["index"]})
 
 
 def format_names(names: Sequence[object]) -> list[str]:

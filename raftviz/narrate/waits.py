@@ -7,7 +7,7 @@ from functools import reduce
 from typing import Any
 
 from raftviz.i18n.narration import Sentence, Value, catalog, chained, sentence, sources
-from raftviz.narrate.formatting import clip, format_write, milliseconds
+from raftviz.narrate.formatting import clip, format_write, milliseconds, name_bare_entry
 from raftviz.protocols import command_types as ct
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.waits import CommandSequence, PhraseParam, Topic, Verdict, WaitPhrase
@@ -122,7 +122,9 @@ def _name_entry(log: Sequence[ev.Entry], index: int) -> Sentence:
     entry = next((each for each in log if each["index"] == index), None)
     if entry is None or "gap" in entry:
         return sentence("help.subject.empty", index=index)
-    return sentence("help.subject", entry=format_write(entry), index=index)
+    return sentence(
+        "help.subject", entry=name_bare_entry(entry) or format_write(entry), index=index
+    )
 
 
 def _of_node(name: str) -> Callable[[str | ct.DiskArgs], Sentence]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from typing import Any
 
 from raftviz.errors import CommandError, Part, format_user_value
@@ -104,6 +105,19 @@ def read_entry(item: object, schema: Schema, where: str) -> dict[str, Any]:
             kind="notation.twice", where=where, first=commands[0], second=commands[1]
         )
     return entry
+
+
+def given_no_ops(state: wire.Fields, *, is_zab: bool) -> Iterator[tuple[int, int | None, bool]]:
+    """Yield the index and term of each no-op in a valid initial state, and whether it is implicit."""
+    index = (state.get("snapshot") or {}).get("index", 0)
+    for item in state.get("log") or state.get("history") or ():
+        entry = expand_transaction(item) if is_zab else expand_accepted(item)
+        index += 1
+        if isinstance(entry, dict):
+            entry = {_ALIASES.get(k, k): v for k, v in entry.items() if v is not None}
+            index, zxid = entry.get("index", index), split_zxid(entry.get("zxid"))
+            if not entry.keys() & {"value", "configuration", *wire.WRITES}:
+                yield index, zxid[0] if zxid else entry.get("term"), "noop" not in entry
 
 
 def command_of(entry: wire.Fields) -> Set | Delete | Cas | Noop:

@@ -199,6 +199,7 @@ class GlobalState(Immutable):
       identical election timeouts, or one can expire between two heartbeats.
     - `headline_only`: whether only the summary of the cluster is needed.
     - `blamed`: the fault that the answer about the cluster names first, if not the usual one.
+    - `is_bare`: whether the initial state gave an entry only as a term.
     """
 
     states: Mapping[NodeId, Any]
@@ -224,3 +225,4 @@ class GlobalState(Immutable):
     is_mistimed: bool = False
     headline_only: bool = False
     blamed: WaitPhrase | None = None
+    is_bare: Callable[[ev.Entry], bool] = field(default=lambda _: False, compare=False)

@@ -56,7 +56,7 @@ def parse_log(value: Sequence[object], where: str, snapshot: Snapshot = EMPTY_SN
     """Parse the log of a lesson's initial state, or raise ClusterError.
 
     The entries follow `snapshot`. The accepted forms are `[{term, set: {k: v}}, …]`, `["(set,
-    k=v)", …]` and bare terms such as `[1, 1, 4]`, which become no-op entries.
+    k=v)", …]` and bare terms such as `[1, 1, 4]`, which run as no-ops.
     """
     log = Log(snapshot=snapshot)
     for position, item in enumerate(yield_between(value)):

@@ -16,6 +16,7 @@ from raftviz.diagnosis.answers import IncrementalDiagnosis, WaitAnswer, diagnose
 from raftviz.diagnosis.situation import CommitLookup, situation
 from raftviz.diagnosis.summary import WRITE_KINDS, Summary, summarize
 from raftviz.engine.actions.leader import LEADER
+from raftviz.engine.bare_entries import mark_bare
 from raftviz.engine.changes import View, advance, copy_view, empty_view
 from raftviz.engine.core import view as visible
 from raftviz.engine.core.cluster import Cluster
@@ -471,7 +472,7 @@ class SimulationQueries:
     def _repr_svg_(self) -> str:
         from raftviz.drawing import svg
 
-        return svg(self.view(), self.description)
+        return svg(mark_bare(self.view(), self._events[0]), self.description)
 
     def save_svg(self, file: str | Path, at: int | None = None) -> None:
         """Save an SVG diagram of the cluster after event `at` (default: the latest).
@@ -481,7 +482,8 @@ class SimulationQueries:
         """
         from raftviz.drawing import svg
 
-        image = svg(self.view() if at is None else self.view_at(at), self.description)
+        view = self.view() if at is None else self.view_at(at)
+        image = svg(mark_bare(view, self._events[0]), self.description)
         files.write(str(file), image, force=True)
 
     def document_lines_of(self, view: View, comments: Mapping[str, str] | None = None) -> list[str]:

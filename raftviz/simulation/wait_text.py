@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from raftviz import narrate
 from raftviz.diagnosis.answers import WaitAnswer
+from raftviz.engine.bare_entries import mark_bare
 from raftviz.engine.changes import View
 from raftviz.narrate.waits import describe_advice, describe_verdict
 from raftviz.simulation.simulation import Simulation
@@ -21,7 +22,7 @@ def explain(simulation: Simulation, answer: WaitAnswer, view: View, lang: str) -
     reasons = explain_wait(answer, lang, prefix=prefix)
     if answer.verdict is None:
         return reasons
-    log = view["nodes"][str(answer.about[1])]["log"]
+    log = mark_bare(view["nodes"][str(answer.about[1])]["log"], simulation.event_log[0])
     verdict = describe_verdict(answer.about, answer.verdict, log, prefix=prefix)
     return narrate.text(narrate.sentence("help.sentences", a=verdict, b=reasons), lang)
 

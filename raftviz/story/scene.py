@@ -9,12 +9,13 @@ from math import inf
 from typing import Any
 
 from raftviz.checks.monitor import CommittedEntries
+from raftviz.engine.bare_entries import mark_bare
 from raftviz.engine.changes import View
 from raftviz.engine.core.events import Event
 from raftviz.engine.journal import Journal
-from raftviz.i18n.narration import Sentence, Value, catalog, sentence
+from raftviz.i18n.narration import Sentence, Value, catalog, sentence, text
 from raftviz.narrate.context import Lookup
-from raftviz.narrate.formatting import clip_nested, format_write
+from raftviz.narrate.formatting import clip_nested, format_write, name_bare_entry
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.description import LEADER, Description
 from raftviz.protocols.quorums import has_custom_sizes, majority
@@ -65,12 +66,15 @@ class Scene:
         """Name a log entry, as in "x=1"."""
         if "configuration" in entry:
             return self.say("entry.joint" if entry["configuration"]["old"] else "entry.members")
-        return self.say("entry.noop") if "noop" in entry else format_write(entry)
+        if "noop" not in entry:
+            return format_write(entry)
+        return name_bare_entry(mark_bare(entry, self.lookup(1))) or self.say("entry.noop")
 
     def labels(self, entries: Sequence[ev.Entry]) -> list[Value]:
         """Name a few log entries, or count them."""
         labels = [self.label(entry) for entry in entries[: MAX_NAMED_ENTRIES + 1]]
-        if len(labels) > MAX_NAMED_ENTRIES or (len(labels) > 1 and labels[0] == labels[1]):
+        names = {text(each) if isinstance(each, Sentence) else str(each) for each in labels}
+        if len(labels) > MAX_NAMED_ENTRIES or len(names) < len(labels):
             return [self.say("entry.count", count=len(entries))]
         return labels
 

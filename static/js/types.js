@@ -29,6 +29,7 @@
  * @property {string} [delete] The key to delete.
  * @property {{key: string, expected: any, value: any}} [cas]
  * @property {boolean} [noop]
+ * @property {'term'|'ballot'|'epoch'} [bare] Set on a no-op that the initial state gave only as such a number.
  * @property {string} [read] The key of a read that a program put in its log.
  * @property {string} [other] A program's own kind of command, as JSON.
  * @property {boolean} [gap] Whether the slot is empty although a later slot is filled.

@@ -12,6 +12,22 @@ STORIES: dict[str, Story] = {
         {},
         [{"inject": {"type": "RequestVote", "reply": True, "term": 1, "voteGranted": True, **ENDS}}],
     ),
+    "entries that were given only as terms": (
+        {"nodes": 5, "given": {
+            "node1": {"term": 3, "log": [1, 3]}, "node2": {"term": 3, "log": [1, 2]},
+            "node3": {"term": 3, "log": [1]}, "node4": {"term": 3}, "node5": {"term": 3, "log": [1]}}},
+        [{"timeout": "node1"}, {"settle": True}, {"write": {"key": "x", "value": 1}}, {"settle": True}],
+    ),
+    "a first entry that was given only as a term": (
+        {"given": {"node1": {"term": 1, "log": [1]}, "node2": {"term": 1}, "node3": {"term": 1}}},
+        [{"timeout": "node1"}, {"settle": True}],
+    ),
+    "zab: votes that join a round": (
+        {"protocol": "zab", "nodes": 5, "given": {
+            "node1": {"log": ["1-1"], "epoch": 2}, "node2": {"log": ["1-1", "1-2"]},
+            "node3": {"log": ["1-1"], "epoch": 2}, "node4": {"log": [], "epoch": 2}}},
+        [{"timeout": "node1"}, {"deliver": {"from": "node1"}}],
+    ),
     "paxos: given acceptors, and injected messages": (
         {"protocol": "paxos", "given": {"node2": {"accepted": [2, "A"]}, "node3": {"accepted": [2, "A"]}}},
         [{"inject": {"type": "Prepare", "ballot": 4, **ENDS}},

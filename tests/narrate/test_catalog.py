@@ -58,7 +58,7 @@ def test_phrases_about_rules_cite_sources() -> None:
         and not key.startswith(ours)
         # No paper describes a changed rule.
         and not {"harm", "rule", "rule_used", "story"} & set(key.split("."))
-        and not key.endswith(("other", "given", "reply", "peer"))
+        and not key.endswith(("other", "given", "given.bare", "reply", "peer"))
     ]
     assert silent == []
 

@@ -118,7 +118,7 @@ RARE: dict[str, tuple[str, dict[str, Any], str]] = {
     "client_reply.failed.other": (
         "client_reply",
         {**REPLY, "outcome": "failed", "why": "too_busy"},
-        "c's request fails: too busy.",
+        "c's attempt fails: too busy.",
     ),
     "client_reply.unknown.overwritten": (
         "client_reply",

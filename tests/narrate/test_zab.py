@@ -60,3 +60,14 @@ def test_tie_is_narrated_by_the_configured_rule() -> None:
 def test_early_epoch_and_the_following_crash_name_the_bug() -> None:
     keys = {each.key for _, each in narrated_events(buggy_run("zab", "epoch-before-history"))}
     assert {"zab.term_changed.before_history", "zab.crashed.epoch_before_history"} <= keys
+
+
+def test_vote_that_joins_a_round_gives_the_deciding_comparison() -> None:
+    votes = {
+        event.node: phrase
+        for event, phrase in narrated_events(run("zab: votes that join a round"))
+        if event.kind == "vote_changed" and event.data["why"] == "joined"
+    }
+    reasons = {node: phrase.key.rpartition(".")[2] for node, phrase in votes.items()}
+    assert reasons == {"node2": "epoch", "node3": "tie", "node4": "history", "node5": "epoch"}
+    assert (votes["node2"].params["epoch"], votes["node2"].params["own"]) == (2, 1)

@@ -12,7 +12,11 @@ from tests.story.oracle_facts import Entry, Step, write_label
 
 PREFIX = "story.moment."
 SUFFIXES = {"multipaxos": ".paxos", "zab": ".zab"}
-PHRASES = {"and", *(f"entry.{each}" for each in ("noop", "members", "joint", "count", "old", "at"))}
+PHRASES = {
+    "and",
+    "entry.bare",
+    *(f"entry.{each}" for each in ("noop", "members", "joint", "count", "old", "at")),
+}
 """The keys that only join sentences or name entries."""
 
 Check = Callable[["Clause"], Iterator[tuple[object, str]]]
@@ -111,6 +115,9 @@ def _is_named(phrase: Any, entry: Entry) -> bool:
         return phrase.params["term"] == entry["term"] and _is_named(phrase.params["entry"], entry)
     if name == "entry.at":
         return phrase.params["index"] == entry["index"]
+    if name == "entry.bare":
+        index, term = phrase.params["index"], phrase.params.get("term", entry["term"])
+        return "noop" in entry and (index, term) == (entry["index"], entry["term"])
     if configuration:
         return name == ("entry.joint" if configuration["old"] else "entry.members")
     return name == "entry.noop" and "noop" in entry

@@ -319,7 +319,8 @@ def explain_at_leader(cluster: ClusterView, leader: Core, index: Index, subject:
     if upto > index:
         # From here on, the replicas are those of the later entry, so each count must name it.
         stem = "waits.entry.later"
-        entry = format_write(leader.state.persistent.log.entry(upto).wire)
+        own = leader.state.persistent.log.entry(upto).wire
+        entry = f"t{own['term']}" if cluster.situation.is_bare(own) else format_write(own)
         later = {"later": upto, "entry": entry}
         explanation.append(
             phrase("waits.entry.together", term=term, leader=leader.id, now=leader_term, later=upto)

@@ -12,6 +12,7 @@ import zlib
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Literal, NoReturn, NotRequired, TypedDict
 
+from raftviz.engine.bare_entries import mark_bare
 from raftviz.engine.core.events import Event
 from raftviz.narrate import describe_event, languages, wire
 from raftviz.protocols import event_data as ev
@@ -109,6 +110,7 @@ def wire_event(event: Event, lookup: Callable[[int], Event]) -> WireEvent:
     """Convert an event to wire format, with its narration and without its changes' old values.
 
     `lookup` returns an event by sequence number, so that the narrator can inspect causes.
+    An entry that was given only as a term gets the field `bare`.
     """
     payload: WireEvent = {
         "seq": event.seq,
@@ -119,6 +121,8 @@ def wire_event(event: Event, lookup: Callable[[int], Event]) -> WireEvent:
         "data": event.data,
         "changes": [[list(path), new] for path, _, new in event.changes],
     }
+    if event.kind != ev.COMMAND:
+        payload = mark_bare(payload, lookup(1))
     sentence = describe_event(event, lookup)
     if sentence is not None:
         payload["say"] = wire(sentence)

@@ -39,7 +39,7 @@ function valueText(value, protocol) {
   if (Array.isArray(value)) return `[${value.map((each) => valueText(each, protocol)).join(', ')}]`;
   if (value === null || typeof value !== 'object') return String(value ?? null);
   if ('term' in value && 'index' in value) {
-    return `${value.index}: ${entryText(value)} ${fieldLabel(protocol, 'term')} ${value.term}`;
+    return `${value.index}: ${value.bare ? '' : `${entryText(value)} `}${fieldLabel(protocol, 'term')} ${value.term}`;
   }
   return Object.entries(value)
     .map(([name, each]) => `${name}: ${valueText(each, protocol)}`)

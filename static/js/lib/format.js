@@ -117,7 +117,8 @@ function members(ids, runs) {
  * @param {Entry} entry
  * @param {Abbreviation} [cut]
  * @returns {string} A short label for the entry's command: "key=value", "k…=value", "del key", "cas key: 1→2",
- *   "[1,2,3]" for a configuration, "[1,2]→[1,3]" for a joint configuration, or "no-op".
+ *   "[1,2,3]" for a configuration, "[1,2]→[1,3]" for a joint configuration, or "no-op". A bare entry is "an entry from
+ *   term 2", or "t2" if abbreviated.
  */
 export function entryLabel(entry, { keyLength, ranges: runs } = NO_ABBREVIATION) {
   // Replacing a single character with an ellipsis would save no space.
@@ -126,6 +127,10 @@ export function entryLabel(entry, { keyLength, ranges: runs } = NO_ABBREVIATION)
     return Object.entries(entry.set)
       .map(([key, each]) => `${shortenKey(key)}=${value(each)}`)
       .join(' ');
+  }
+  if (entry.bare) {
+    const { bare, term } = entry;
+    return keyLength === Infinity ? t(`log.entry.bare.${bare}`, { term }) : t(`fact.${bare}.short`, { term });
   }
   if (entry.delete !== undefined) return `del ${shortenKey(entry.delete)}`;
   if (entry.cas) return `cas ${shortenKey(entry.cas.key)}: ${value(entry.cas.expected)}→${value(entry.cas.value)}`;

@@ -67,7 +67,8 @@ export function describeCell(model, id, index, answered) {
   const entry = node && entryAt(node, index);
   if (!entry) return {};
   const stage = stageOf(node, index, answered);
-  const cell = { label: entryLabel(entry), term: entry.term, committed: stage !== null, status: stage };
+  const label = entry.bare ? '' : entryLabel(entry); // The cell shows the term anyway.
+  const cell = { label, term: entry.term, committed: stage !== null, status: stage };
   if (entry.unknown) return { ...cell, title: t(protocol.owned ? 'known.slot' : 'known.entry', { index }) };
   const topic = whyTopic('entry', id, index);
   if (entry.gap) return { ...cell, topic, title: t('log.gap', { index }) };

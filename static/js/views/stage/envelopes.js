@@ -93,7 +93,7 @@ const stackWords = (name) =>
 /** @param {Entry} entry @param {Model['protocol']} protocol @returns {Item} */
 function cellOf(entry, protocol) {
   const full = entryLabel(entry);
-  const text = [...(full.length > MAX.characters ? entryLabel(entry, MAX_ABBREVIATION) : full)];
+  const text = [...(entry.bare || full.length > MAX.characters ? entryLabel(entry, MAX_ABBREVIATION) : full)];
   const shown = text.length > MAX.characters ? [...text.slice(0, MAX.characters - 1), '…'] : text;
   return tile('cell', shown.join(''), termColor(entry.term, protocol), entry.index);
 }

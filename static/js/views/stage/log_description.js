@@ -22,7 +22,7 @@ function describeEntry(entry, commitIndex, { protocol, hidden }) {
   const facts = [
     term > 0 && !hidden.includes('term') && termText(protocol, term),
     index <= commitIndex && t(protocol.owned ? 'legend.short.chosen' : 'legend.short.committed'),
-    entry.unknown ? t('node.entry.unknown') : entryLabel(entry),
+    entry.unknown ? t('node.entry.unknown') : !entry.bare && entryLabel(entry),
   ];
   return t('node.says', {
     id: t(protocol.owned ? 'card.slot' : 'card.index', { index }),

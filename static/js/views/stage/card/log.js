@@ -60,8 +60,8 @@ const rangeText = (first, last) => (first === last ? String(first) : `${first}�
  *   shortened, but a value is not.
  */
 export function commandForms(entry, height) {
-  const text = entryLabel(entry);
-  const short = entry.noop ? '∅' : entryLabel(entry, MAX_ABBREVIATION);
+  const text = entryLabel(entry, entry.bare && MAX_ABBREVIATION);
+  const short = entry.noop && !entry.bare ? '∅' : entryLabel(entry, MAX_ABBREVIATION);
   const wrapped = height >= TALL_CELL ? text.match(/^(.+?[=:→]) ?(.+)$/)?.slice(1) : undefined;
   return [[text], wrapped ?? [text], [short]];
 }
@@ -113,6 +113,7 @@ function entryMarks(entry, box, { node, scene: { protocol, hidden }, regions: { 
     : termLabels(entry, protocol).slice(box.width < 62 && !entry.counter ? 1 : 0);
   const term = firstFit(terms, box.width - 2, fontSize, true);
   if (box.width < NARROW_CELL) return [shape];
+  if (entry.bare) return [shape, centered('cell-command', term, box, small)];
   const largest = box.height >= 40 ? 15 : box.height >= 30 ? 13 : box.height >= TWO_LINE_CELL ? 12 : fontSize;
   const { lines, size, cut } = fitCommand(entry, box.width - 3, largest, box.height, fontSize);
   const hasTwoLines = box.height >= TWO_LINE_CELL;

@@ -143,7 +143,7 @@ export function columnsFor(nodes, scene, { log, shape, fontSize }) {
   const all = Object.values(nodes);
   const atStake = scene.violation?.entry?.index;
   const recent = all.flatMap((node) => node.log.slice(-MEASURED_ENTRIES));
-  const longest = Math.max(0, ...recent.map((entry) => measure(entryLabel(entry), 12, true)));
+  const longest = Math.max(0, ...recent.map((entry) => (entry.bare ? 0 : measure(entryLabel(entry), 12, true))));
   const roomy = shape === 'row' && log.width >= 300;
   const terms = recent.flatMap((entry) => termLabels(entry, scene.protocol).slice(-1));
   // A seventh of a narrow column is the gap to the next one.
