@@ -103,7 +103,7 @@ def find_beats(scene: Scene) -> list[Beat]:
         rest = [event for event in rest if event.kind not in MINOR]
     if beat := headline(rest, scene.lookup):
         beats.append(beat)
-    return sorted(beats, key=lambda beat: (beat.about, beat.kind == "lost"))
+    return sorted(beats, key=lambda beat: (beat.about, beat.kind in ("lost", "replaced")))
 
 
 def to_moment(scene: Scene, beats: Sequence[Beat]) -> StoryMoment | None:

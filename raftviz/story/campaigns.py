@@ -182,12 +182,12 @@ def _keeps_trying(scene: Scene, node: str, attempt: Attempt) -> Sentence:
 
 
 def _asks(scene: Scene, event: Event, attempt: Attempt, is_retry: bool) -> Sentence:
-    node = str(event.node)
+    node, timer = str(event.node), triggering_input(event, scene.lookup).data_if(ev.TIMER_FIRED)
     if attempt.is_pre_vote:
         claim = "campaign.pre_vote"
     elif any(d["why"] == "pre_vote_majority" for _, d in scene.find(ev.ROLE_CHANGED, node)):
         claim = "campaign.after_pre_vote"
-    elif triggering_input(event, scene.lookup).kind == ev.TIMER_FIRED:
+    elif timer and timer["name"] != "check_quorum":
         claim = "campaign.retry" if is_retry else "campaign"
     else:
         claim = "campaign.plain"

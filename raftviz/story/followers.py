@@ -27,7 +27,10 @@ def gains(scene: Scene) -> Iterator[Beat]:
             said.append(scene.say("received.all"))
         scene.told.update(each.seq for each in events)
         beat = Beat("caught_up", events[-1].seq, (node,), tuple(said), topic="received")
-        beat.is_repeat = any(each.topic == "received" for each in scene.earlier("caught_up"))
+        # In a burst of writes, messages overtake each other even without a fault.
+        commit = next(scene.earlier("commit"), None)
+        is_first = all(each.topic != "received" for each in scene.earlier("caught_up"))
+        beat.is_repeat = not is_first or (commit is not None and commit.topic.is_burst)
         yield beat
 
 

@@ -7,9 +7,9 @@ from dataclasses import replace
 import pytest
 
 from raftviz import Simulation
-from raftviz.i18n.narration import Sentence, catalog
+from raftviz.i18n.narration import Sentence, catalog, chained
 from tests.story.oracle import check_story, findings
-from tests.story.oracle_clauses import CHECKS, PHRASES, short_name
+from tests.story.oracle_clauses import CHECKS, PHRASES, PREFIX, short_name, split
 from tests.story.oracle_facts import record
 from tests.story.oracle_runs import PROTOCOLS
 
@@ -81,6 +81,58 @@ def test_oracle_rejects_every_wrong_parameter(story):
 def test_oracle_notices_a_missing_moment(story, kind, omission):
     moments, steps = story
     found = check_story([each for each in moments if each.kind != kind], steps)
+    assert f"untold {omission}" in {each.kind for each in found}
+
+
+def returning(protocol: str) -> Simulation:
+    """Return a run in which a follower misses a write, and the next leader inherits one."""
+    sim = Simulation(3, 1, protocol, timers="auto")
+    sim.do({"advance": 500})
+    away = next(node for node in sim.node_ids if node != sim.leader)
+    first, second = ({"write": {"key": "x", "value": value}} for value in (1, 2))
+    for command in (
+        {"isolate": away},
+        first,
+        700,
+        {"heal": True},
+        700,
+        second,
+        {"crash": "leader"},
+    ):
+        sim.do({"advance": command} if isinstance(command, int) else command)
+    sim.do({"advance": 700})
+    sim.do({"write": {"key": "x", "value": 3}})
+    sim.do({"advance": 100})
+    return sim
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("protocol", "stem", "instead", "omission"),
+    [
+        *((protocol, "received", None, "catch-up") for protocol in PROTOCOLS),
+        *((protocol, "inherited", None, "inheritance") for protocol in PROTOCOLS),
+        ("raft", "step_down", "step_down.plain", "sender"),
+        ("raft", "campaign", None, "campaign"),
+        ("raft", "retry", None, "reason for a retry"),
+        ("zab", "outranks", None, "reason for a winner"),
+        ("raft", "elected", "elected.plain", "count"),
+        ("raft", "commit.ok", "commit.plain.ok", "count"),
+    ],
+)
+def test_oracle_notices_a_missing_cause(protocol, stem, instead, omission):
+    def shortened(moment):
+        kept = []
+        for each in (clause.sentence for clause in split(moment.sentence, steps[0])):
+            if not short_name(each.key).startswith(stem):
+                kept.append(each)
+            elif instead:
+                kept.append(replace(each, key=PREFIX + instead))
+        return kept and replace(moment, sentence=chained(f"{PREFIX}and", kept))
+
+    sim, steps = record(lambda: returning(protocol))
+    assert not list(check_story(sim.story(), steps))
+    found = check_story([*filter(None, map(shortened, sim.story()))], steps)
     assert f"untold {omission}" in {each.kind for each in found}
 
 

@@ -49,11 +49,10 @@ def test_burst_keeps_one_count_while_more_writes_arrive():
     for value in range(10):
         write(sim, "x", value, 8)
     sim.do({"advance": 300})
-    first, *others = (claims(m) for m in sim.story() if m.kind == "commit")
-    assert "commit.burst" not in first
-    assert [*others[-1]] == ["commit.burst"]
-    assert all("commit.burst" in each for each in others)
-    assert others[-1]["commit.burst"]["count"] == 10
+    first, second, *others = (claims(m) for m in sim.story() if m.kind == "commit")
+    assert [*first] == [*second] == ["commit.ok"]
+    assert all([*each] == ["commit.burst.ok"] for each in others)
+    assert others[-1]["commit.burst.ok"]["count"] == 10
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from raftviz import Error, Simulation, lab
@@ -12,6 +14,7 @@ from tests.lab_tests.nodes import make
 from tests.story.runs import PROTOCOLS, claims, crash, cut_off_leader, elected, partition, write
 
 ELECTION, WRITE = ["campaign", "elected"], ["append", "commit", "learn"]
+CONTEST = ["campaign", *ELECTION]
 BURST = [{"write": {"key": "x", "value": number, "client": f"c{number}"}} for number in range(6)]
 
 
@@ -30,37 +33,39 @@ def after(sim: Simulation, *commands: object) -> list[StoryMoment]:
 def test_partition_is_told_as_its_transcript() -> None:
     story = partition().story()
     healing = ["heal", "step_down", "append", "lost", "commit", "learn"]
-    assert kinds(story) == [*ELECTION, *WRITE, "cut", "append", *ELECTION, *healing]
-    assert claims(story[1]) == {"elected": {"node": "node3", "count": 3, "size": 5, "term": 1}}
-    assert claims(story[3])["commit.ok"] == {
+    assert kinds(story) == [*CONTEST, *WRITE, "cut", "append", *ELECTION, *healing]
+    assert claims(story[1])["campaign.rival"] == {"nodes": ["node3"]}
+    assert claims(story[2]) == {"elected": {"node": "node3", "count": 3, "size": 5, "term": 1}}
+    assert claims(story[4])["commit.ok"] == {
         "peers": ["node4", "node5"],
         "entries": ["x=1"],
         "node": "node3",
         "count": 3,
         "size": 5,
     }
-    assert claims(story[5]) == {"cut": {"nodes": ["node1", "node3"]}, "minority": {"node": "node3"}}
-    assert claims(story[6])["append.minority"]["peers"] == ["node1"]
-    assert claims(story[8])["stale"] == {"nodes": ["node3"]}
-    assert claims(story[9])["leaders.two"] == {"nodes": ["node3", "node5"]}
-    assert claims(story[10])["unknown"] == {"entries": ["y=2"]}
-    assert claims(story[12]) == {
+    assert claims(story[6]) == {"cut": {"nodes": ["node1", "node3"]}, "minority": {"node": "node3"}}
+    assert claims(story[7])["append.minority"]["peers"] == ["node1"]
+    assert claims(story[9])["stale"] == {"nodes": ["node3"]}
+    assert claims(story[10])["leaders.two"] == {"nodes": ["node3", "node5"]}
+    assert claims(story[11])["step_down"] == {"node": "node3", "term": 2, "sender": "node5"}
+    assert claims(story[11])["unknown"] == {"entries": ["y=2"]}
+    assert claims(story[13]) == {
         "replace": {"nodes": ["node1", "node3"], "entries": ["y=2"], "entry": "z=3"},
         "lost": {"entries": ["y=2"]},
     }
-    assert [n for n, moment in enumerate(story) if moment.verdict] == [5, 6, 8, 9, 10, 12]
+    assert [n for n, moment in enumerate(story) if moment.verdict] == [1, 6, 7, 9, 10, 11, 13]
 
 
 def test_crash_is_told_as_its_transcript() -> None:
     story = crash().story()
-    assert kinds(story) == [*ELECTION, "append", "crash", *ELECTION, "restart", "rejoin", *WRITE]
-    assert claims(story[3]) == {
+    assert kinds(story) == [*CONTEST, "append", "crash", *CONTEST, "restart", "rejoin", *WRITE]
+    assert claims(story[4]) == {
         "crash.pending": {"node": "node3", "entries": ["x=1"]},
         "unknown.same": {},
     }
-    assert claims(story[5])["inherited"] == {"entries": ["x=1"], "term": 2}
-    assert claims(story[7])["rejoin"] == {"node": "node3", "leader": "node5", "term": 2}
-    assert claims(story[9])["commit.also"] == {"entries": ["x=1"]}
+    assert claims(story[7])["inherited"] == {"entries": ["x=1"], "term": 2}
+    assert claims(story[9])["rejoin"] == {"node": "node3", "leader": "node5", "term": 2}
+    assert claims(story[11])["commit.also"] == {"entries": ["x=1"]}
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)
@@ -100,12 +105,73 @@ def test_step_down_and_loss_in_one_step_are_both_told() -> None:
     assert {"step_down", "replace", "lost"} <= claims(lost).keys()
 
 
-def test_catching_up_gives_way_to_a_loss() -> None:
+def test_loss_does_not_hide_a_catch_up() -> None:
     sim = elected()
     write(sim, "y", 2, 1000, to=cut_off_leader(sim))
     write(sim, "z", 3)
-    (lost,) = (moment for moment in after(sim, {"heal": True}, 500) if moment.loss)
-    assert "caught_up" not in claims(lost)
+    story = after(sim, {"heal": True}, 500)
+    assert sum(bool(moment.loss) for moment in story) == 1
+    both = [claims(moment) for moment in story if {"replace", "received"} <= claims(moment).keys()]
+    assert [each["received"]["entries"] for each in both] == [["z=3"]]
+
+
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_entry_is_not_lost_while_a_message_carries_it(protocol: str) -> None:
+    sim = elected(protocol, 3)
+    write(sim, "x", 1, 0)
+    (wipe,) = after(sim, {"wipe": "leader"})
+    assert "carried" in claims(wipe) and not wipe.loss
+    delivered, dropped = sim.fork(len(sim.event_log)), sim
+    assert not any(moment.loss for moment in after(delivered, 1000))
+    (lost,) = after(dropped, {"drop": "all"})
+    assert (lost.kind, lost.loss.params) == ("lost", {"entries": ["x=1"]})
+
+
+def test_split_vote_is_the_reason_for_the_retry() -> None:
+    sim = Simulation(3, 0, timers="auto")
+    after(sim, {"run_until": {"leader": True}}, 100, {"crash": "leader"})
+    _, rival, retry, _ = after(sim, {"run_until": {"elected": True}})
+    assert claims(rival)["campaign.rival"] == {"nodes": ["node3"]}
+    assert claims(retry)["retry.split"] == {"nodes": ["node1", "node3"], "term": 2}
+
+
+@pytest.mark.parametrize(
+    ("protocol", "options"), [("raft", {"leader_stickiness": True}), ("zab", {})]
+)
+def test_failing_node_is_named_while_the_leader_works(protocol: str, options: dict) -> None:
+    sim = elected(protocol, 3, **options)
+    leader = sim.leader
+    node = next(each for each in sim.node_ids if each != leader)
+    told = claims(*after(sim, {"cut": [leader, node]}, 2500))
+    assert "campaign.failing" not in told
+    assert told.get("stuck", told.get("stuck.zab")) == {"node": node}
+    assert told["campaign.unheard"] == {"leader": leader}
+
+
+@pytest.mark.parametrize("protocol", ["raft", "multipaxos"])
+def test_endless_duel_is_told_in_every_second_but_not_at_every_attempt(protocol: str) -> None:
+    sim = elected(protocol)
+    story = after(sim, {"network": {"latency": [400, 500]}}, {"crash": "leader"}, 3000)
+    later = [moment for moment in story if moment.time >= 2_000_000]
+    assert sim.leader is None
+    assert [moment.time // 1_000_000 for moment in later] == [2, 3]
+    assert all("campaign.failing" in claims(moment) for moment in later)
+
+
+def test_most_important_sentence_can_come_first() -> None:
+    sim = elected("multipaxos", 3)
+    behind = next(each for each in sim.node_ids if each != sim.leader)
+    after(sim, {"isolate": behind}, BURST[0], 60, {"heal": True}, {"timeout": behind})
+    moment = after(sim, {"run_until": {"leader": behind}})[-1]
+    told, ranked = [*claims(moment)], [*claims(replace(moment, sentence=moment.ranked))]
+    assert (told[0], ranked[0]) == ("received", "elected.paxos")
+    assert sorted(told) == sorted(ranked)
+
+
+def test_stage_directions_are_marked_but_faults_are_not() -> None:
+    sim = elected()
+    story = after(sim, {"heartbeat": "leader"}, {"deliver": {"to": "node1"}}, {"drop": "all"})
+    assert [moment.is_direction for moment in story] == [True, True, False]
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)
@@ -123,7 +189,8 @@ def test_hopeless_campaigns_are_told_once_despite_a_write(protocol: str) -> None
     story = after(sim, {"isolate": "node4"}, 8000, {"write": {"key": "x", "value": 1}}, 1000)
     assert kinds(story) == ["cut", "campaign", "campaign", *WRITE]
     assert claims(story[1])["campaign.minority"] == {}
-    assert claims(story[2]) == {"stuck": {"node": "node4"}}
+    assert [*claims(story[2]).values()] == [{"node": "node4"}, {}]
+    assert "stuck.minority" in claims(story[2])
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)
@@ -133,16 +200,18 @@ def test_commits_of_a_burst_are_counted(protocol: str) -> None:
         write(sim, "x", number, 0, client=f"c{number}")
     sim.do({"advance": 300})
     commits = [moment for moment in sim.story() if moment.kind == "commit"]
-    assert [*claims(*commits[1:]).values()] == [{"node": sim.leader, "count": 12, "index": 12}]
+    assert [*claims(commits[-1]).values()] == [{"node": sim.leader, "count": 12, "index": 12}]
+    assert all(key.startswith("commit.burst.ok") for key in claims(*commits[2:]))
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_overlapping_writes_are_told_once_for_each_burst(protocol: str) -> None:
     sim = elected(protocol)
     for _ in range(2):
-        first, second = after(sim, *BURST)
+        first, second, third = after(sim, *BURST)
         assert [*claims(first).values()] == [{"node": sim.leader, "entry": "x=0"}]
-        assert claims(second) == {"append.burst": {"node": sim.leader}}
+        assert [*claims(second).values()] == [{"node": sim.leader, "entry": "x=1"}]
+        assert claims(third) == {"append.burst": {"node": sim.leader}}
         sim.do({"advance": 300})
 
 
@@ -189,7 +258,7 @@ def test_pre_vote_and_membership_changes_are_told() -> None:
 )
 def test_no_majority_is_claimed_under_other_rules(options: dict[str, object]) -> None:
     told = claims(*partition(**options).story()).keys()
-    assert {"elected.plain", "commit.plain.ok"} <= told
+    assert {"elected.counted", "commit.counted.ok"} <= told
     assert not {"elected", "commit.ok", "minority", "append.minority"} & told
 
 
@@ -203,7 +272,7 @@ def test_violation_comes_first_and_hides_no_commit() -> None:
     moment = next(moment for moment in story if moment.kind == "violation")
     first, *others = claims(moment)
     assert first.startswith("invariant_violated") and moment.verdict
-    assert "commit.plain.ok" in others
+    assert "commit.counted.ok" in others
     assert any(key.startswith("rule_used") for key in others)
 
 

@@ -12,6 +12,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
+from raftviz.engine.bare_entries import mark_bare
 from raftviz.engine.core.events import Event
 from raftviz.engine.journal import CommandLogItem
 from raftviz.server.core.errors import ErrorCode, RequestError
@@ -226,7 +227,8 @@ class Branch:
 
     def _snapshot(self, seq: int) -> Snapshot:
         moments = recap(self.simulation, self.moments, self.encoded.skipped, seq)
-        return {"view": self.simulation.view_at(seq), "seq": seq, "moments": moments}
+        view = mark_bare(self.simulation.view_at(seq), self.simulation.event_log[0])
+        return {"view": view, "seq": seq, "moments": moments}
 
     def range_before(self, seq: int, limits: Limits) -> tuple[int, int]:
         """Return the index range of the page of events that precedes event `seq`."""

@@ -218,7 +218,10 @@ function resolveOldEntry(model) {
     .flatMap(({ log, commitIndex }) => log.filter(({ index }) => index > Math.max(commitIndex, leader.commitIndex)))
     .find(({ term, gap }) => term < leader.term && !gap);
   if (!entry) return null;
-  const params = { entry: entryLabel(entry), term: termText(model.protocol, entry.term) };
+  const params = {
+    entry: entry.bare ? `#${entry.index}` : entryLabel(entry),
+    term: termText(model.protocol, entry.term),
+  };
   return { name: 'resolve', node: id, params, commands: writeCommands(model, requestCount(model)) };
 }
 
