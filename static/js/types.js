@@ -192,7 +192,7 @@
  */
 
 /**
- * A point at which a teacher would speak, with one or two sentences about the whole cluster.
+ * A point at which a teacher would speak, with a few sentences about the whole cluster.
  * @typedef {object} WireMoment
  * @property {string} kind campaign, elected, append, commit, step_down, lost, violation, event, …
  * @property {NodeId[]} nodes
@@ -201,6 +201,11 @@
  * @property {true} [verdict] Present if it states a verdict, which waits while a question is open.
  * @property {Say} [loss] If entries were lost, a short sentence to keep beside later moments.
  * @property {{rate: number, seconds: number}} [pace] The slow motion after it at the speed Narrated. Rate 0 is a hold.
+ * @property {Say} [ranked] The text with its most important sentence first, unless `say` starts with that.
+ * @property {number[]} [covers] The events of its step that it tells, besides `about`.
+ * @property {true} [outcome] Present if it tells what came of an action.
+ * @property {true} [direction] Present if it only confirms a stage direction, such as a forced heartbeat.
+ * @property {Array<{kind: 'leader'|'step_down'|'commit', about: number}>} [labels] The events that a diagram labels.
  */
 
 /** @typedef {WireMoment & {seq: number, time: number}} StoryMoment A moment, with its event's number and time. */
@@ -415,8 +420,8 @@
  */
 
 /**
- * @typedef {'role'|'vote'|'term'|'ballot'|'commit'|'client'|'command'|'violation'} Moment The kinds of moments that the
- *   user can jump to.
+ * @typedef {'role'|'vote'|'term'|'ballot'|'commit'|'client'|'command'|'violation'} JumpKind A group of timeline marks
+ *   that the user can jump to.
  */
 
 /**
@@ -579,7 +584,7 @@
  *   while unchanged.
  * @property {TimeWindow} whole The time window of the whole branch, with some headroom if it is growing.
  * @property {boolean} partial Whether the branch extends beyond the visible window, so that an overview is needed.
- * @property {readonly Moment[]} jumpKinds The kinds of moments that "next moment" jumps to.
+ * @property {readonly JumpKind[]} jumpKinds The groups of marks that "next moment" jumps to.
  * @property {import('./store/classroom.js').Classroom} classroom
  * @property {string|null} tab The selected tab of the Inspect drawer.
  * @property {number|null} pointed The message under the pointer, anywhere on the page.
@@ -620,7 +625,7 @@
  *   | {type: 'point', message: number|null}
  *   | {type: 'markMove', on: boolean}
  *   | {type: 'moment', direction: 1|-1}
- *   | {type: 'moments', moments: Moment[]}
+ *   | {type: 'jumpKinds', kinds: JumpKind[]}
  *   | {type: 'lessonStep', index: number}
  *   | {type: 'next', held?: boolean}
  *   | {type: 'back'}

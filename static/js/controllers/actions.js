@@ -7,7 +7,7 @@ import { errorReporter } from '../lib/error_text.js';
 import { consequences } from './consequences.js';
 import { fetchAndSeek } from './earlier_events.js';
 import { nextRate } from '../lib/format.js';
-import { kindsOf } from '../lib/moment_kinds.js';
+import { jumpKindsOf, markKindsOf } from '../lib/jump_kinds.js';
 import { hasLeaders, hasSilentLeader, supportsAction, protocolNamed } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
 import { RequestError } from '../net/protocol.js';
@@ -458,9 +458,9 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     const { story, marks } = player.journal();
     const { jumpKinds } = uiState;
     const at = player.seq();
-    const offered = protocolNamed(store.session()?.cluster?.protocol).moments;
+    const offered = jumpKindsOf(protocolNamed(store.session()?.cluster?.protocol));
     if (offered.some((kind) => !jumpKinds.includes(kind)))
-      return (direction > 0 ? nextMark : previousMark)(marks, at, kindsOf(jumpKinds));
+      return (direction > 0 ? nextMark : previousMark)(marks, at, markKindsOf(jumpKinds));
     return direction > 0 ? story.moments.find(({ seq }) => seq > at) : story.moments.findLast(({ seq }) => seq < at);
   }
 
@@ -578,7 +578,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     seekSeq: ({ seq }) => jump(() => player.seekSeq(seq)),
     moment: ({ direction }) => toMoment(direction),
     earlier: () => jump(() => void fetchAndSeek({ store, player, uiState, room, changed }, store.journal().first - 1)),
-    moments: ({ moments }) => void (uiState.jumpKinds = moments),
+    jumpKinds: ({ kinds }) => void (uiState.jumpKinds = kinds),
     zoom: ({ factor, p }) => uiState.timeWindows.zoom(factor, p),
     pan: ({ share }) => uiState.timeWindows.pan(share),
     timeWindow: ({ timeWindow }) => uiState.timeWindows.show(timeWindow),

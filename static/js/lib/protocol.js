@@ -66,7 +66,7 @@ import { hasTranslation, t } from './i18n.js';
  * @property {string} [citedPrefix] If present, only narration keys with this prefix are cited: the shared citations
  *   are about other protocols.
  * @property {Record<string, import('../views/parts/inject_form.js').Fields>} injectable
- * @property {import('../types.js').Moment[]} moments The kinds of moments that the user can jump to.
+ * @property {import('../types.js').JumpKind[]} moments What the user can jump to. Read it with `jumpKindsOf`.
  * @property {string[]} orders The protocol-specific commands that this protocol supports.
  * @property {string[]} reads The supported read modes.
  * @property {LineField[]} line

@@ -3,7 +3,7 @@
  * position and the UI state.
  */
 
-import { ALL_MOMENTS } from '../lib/moment_kinds.js';
+import { ALL_JUMP_KINDS } from '../lib/jump_kinds.js';
 import { upcomingMove } from '../lib/next_button.js';
 import { isRefused, protocolNamed, protocolOf } from '../lib/protocol.js';
 import { readStored } from '../lib/storage.js';
@@ -90,7 +90,7 @@ export function createUiState() {
     pointed: null,
     marksMove: false,
     steppedFrom: null,
-    jumpKinds: ALL_MOMENTS,
+    jumpKinds: ALL_JUMP_KINDS,
     classroom: emptyClassroom(),
     tab: null,
     phone: false,

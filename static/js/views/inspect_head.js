@@ -3,7 +3,7 @@
 import { attr, createButton, hide, html, text } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
-import { ALL_MOMENTS } from '../lib/moment_kinds.js';
+import { jumpKindsOf } from '../lib/jump_kinds.js';
 import { protocolText, supportsAction } from '../lib/protocol.js';
 import { isInMotion } from './parts/between_events.js';
 import { attachDropdown, dropdownGroup, dropdownItem } from './parts/dropdown.js';
@@ -23,13 +23,13 @@ const CLOCK_FRAMES = 6;
 function jumpMenu({ protocol, jumpKinds }, dispatch) {
   /** @param {string} label @param {import('../types.js').Action} action @param {string} key */
   const item = (label, action, key) => dropdownItem(label, () => dispatch(action), key);
-  const offered = ALL_MOMENTS.filter((each) => protocol.moments.includes(each));
-  const boxes = offered.map((moment) =>
+  const offered = jumpKindsOf(protocol);
+  const boxes = offered.map((kind) =>
     html('input', {
       type: 'checkbox',
-      value: moment,
-      checked: jumpKinds.includes(moment),
-      onchange: () => dispatch({ type: 'moments', moments: offered.filter((_, i) => boxes[i].checked) }),
+      value: kind,
+      checked: jumpKinds.includes(kind),
+      onchange: () => dispatch({ type: 'jumpKinds', kinds: offered.filter((_, i) => boxes[i].checked) }),
     }),
   );
   const labels = boxes.map((box, i) =>

@@ -750,7 +750,7 @@ test('N follows the marks while the filter is changed, and the moments once it i
     [['commit'], marks.filter(({ kind }) => kind === 'commit')],
     [protocol.moments, moments],
   ]) {
-    lesson.dispatch({ type: 'moments', moments: kinds });
+    lesson.dispatch({ type: 'jumpKinds', kinds });
     lesson.dispatch({ type: 'seekSeq', seq: 1 });
     assert.deepEqual(
       jumps(lesson, 1),

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { markOf } from '../../../static/js/store/marks.js';
 import { supportsAction } from '../../../static/js/lib/protocol.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
-import { ALL_MOMENTS, kindsOf, momentOf } from '../../../static/js/lib/moment_kinds.js';
+import { ALL_JUMP_KINDS, jumpKindsOf, markKindsOf } from '../../../static/js/lib/jump_kinds.js';
 import { adjacentEvent, nextMark, previousMark, stepAt } from '../../../static/js/store/queries.js';
 import { event, journalOf, recorded } from '../recorded.js';
 import { test } from '../suite.js';
@@ -78,7 +78,7 @@ test('role spans match the node states', () => {
 
 test('nextMark and previousMark visit the same marks', () => {
   const { marks, last } = journalOf(recorded('partition'));
-  const kinds = kindsOf(['role', 'commit']);
+  const kinds = markKindsOf(['role', 'commit']);
   const there = [];
   for (let mark = nextMark(marks, 0, kinds); mark; mark = nextMark(marks, mark.seq, kinds)) there.push(mark);
   const back = [];
@@ -94,9 +94,9 @@ test('nextMark and previousMark visit the same marks', () => {
 test('every mark kind belongs to a navigation category', () => {
   const { raft } = PROTOCOLS;
   for (const { kind } of journalOf(recorded('partition')).marks) {
-    assert.ok(kindsOf([momentOf(kind, raft)]).includes(kind));
+    assert.ok(markKindsOf(jumpKindsOf(raft)).includes(kind));
   }
-  assert.deepEqual(new Set(Object.values(PROTOCOLS).flatMap(({ moments }) => moments)), new Set(ALL_MOMENTS));
+  assert.deepEqual(new Set(Object.values(PROTOCOLS).flatMap(({ moments }) => moments)), new Set(ALL_JUMP_KINDS));
 });
 
 test('offers only the navigation targets that the protocol has', () => {
@@ -113,7 +113,6 @@ test('offers only the navigation targets that the protocol has', () => {
     const has = [supportsAction(protocol, 'nextElection'), moments.includes('ballot'), moments.includes('vote')];
     assert.deepEqual(has, [elections, ballots, votes], name);
     assert.equal(supportsAction(protocol, 'nextCommit'), true);
-    assert.equal(momentOf('election', protocol), elections ? 'role' : 'ballot');
   }
 });
 
