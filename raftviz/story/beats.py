@@ -11,6 +11,7 @@ from raftviz.protocols import event_data as ev
 from raftviz.protocols.description import leading_roles
 from raftviz.story import campaigns, clients, elections, faults, followers, writes
 from raftviz.story.kinds import KINDS
+from raftviz.story.labels import find_labels
 from raftviz.story.losses import losses
 from raftviz.story.moment import Beat, StoryMoment
 from raftviz.story.notable import MINOR, headline, is_direction, narrate
@@ -134,6 +135,7 @@ def to_moment(scene: Scene, beats: Sequence[Beat]) -> StoryMoment | None:
         ranked,
         tuple(sorted(_told_events(scene, told) - {main.about})),
         all(is_direction(scene.lookup(beat.about)) for beat in told),
+        labels=tuple(find_labels(scene.step)),
     )
 
 

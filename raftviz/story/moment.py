@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Literal
 
 from raftviz.i18n.narration import Sentence, text
 from raftviz.narrate.spoken import require_language
@@ -18,6 +18,14 @@ class Pace:
     """Virtual seconds per real second. A hold has the rate 0."""
     seconds: float
     """The longest duration, in real time."""
+
+
+@dataclass(frozen=True, slots=True)
+class Label:
+    """An event that the diagram of a whole run names in a few words."""
+
+    kind: Literal["leader", "step_down", "commit"]
+    about: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +54,8 @@ class StoryMoment:
     """The events of its step that it tells, besides `about`."""
     is_direction: bool = False
     """Whether it only confirms a stage direction, such as a forced heartbeat."""
+    labels: tuple[Label, ...] = ()
+    """The new leaders, step-downs and commits of its step."""
 
     @property
     def is_outcome(self) -> bool:

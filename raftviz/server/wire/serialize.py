@@ -41,6 +41,13 @@ class WirePace(TypedDict):
     seconds: float
 
 
+class WireLabel(TypedDict):
+    """A moment's `Label`."""
+
+    kind: str
+    about: int
+
+
 class WireMoment(TypedDict):
     """A moment of the story, as a part of the event that ends its step."""
 
@@ -55,6 +62,7 @@ class WireMoment(TypedDict):
     covers: NotRequired[list[int]]
     outcome: NotRequired[Literal[True]]
     direction: NotRequired[Literal[True]]
+    labels: NotRequired[list[WireLabel]]
 
 
 class RecapMoment(WireMoment):
@@ -156,6 +164,8 @@ def wire_moment(moment: StoryMoment) -> WireMoment:
         payload["outcome"] = True
     if moment.is_direction:
         payload["direction"] = True
+    if moment.labels:
+        payload["labels"] = [{"kind": each.kind, "about": each.about} for each in moment.labels]
     return payload
 
 

@@ -2,14 +2,15 @@
 
 import { entryLabel } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
+import { JUMP_MARKS } from '../lib/jump_kinds.js';
 import { entryAt } from '../lib/log.js';
-import { MOMENTS } from '../lib/moment_kinds.js';
 import { momentText, momentsAt } from '../lib/moments.js';
-import { isLeading, termText } from '../lib/protocol.js';
+import { termText } from '../lib/protocol.js';
 import { stepMove } from '../lib/step_move.js';
+import { findStep, runOf } from '../lib/steps.js';
 import { shorten, widthOf } from './svg_markup.js';
 
-/** @import { Model } from '../types.js' */
+/** @import { Model, WireEvent } from '../types.js' */
 /** @import { Journal } from '../store/journal.js' */
 
 /**
@@ -40,13 +41,15 @@ const STAGGERED_LANES = 3;
 const MAX_NAMED_ENTRIES = 3;
 
 /**
- * Labels each action as *Next step* would name it, or else as the timeline does.
+ * Labels each action as *Next step* would name it, or else as the timeline does. Stage directions get no label.
  * @param {Journal} journal
  * @returns {Label[]}
  */
 function actionLabels({ story, marks, event, pOf }) {
-  const commandMarks = marks.filter(({ kind }) => MOMENTS.command.includes(kind));
+  const commandMarks = marks.filter(({ kind }) => JUMP_MARKS.command.includes(kind));
+  const directions = new Set(story.moments.filter(({ direction }) => direction).map(({ about }) => about));
   return story.actions.flatMap((seq) => {
+    if (directions.has(seq)) return [];
     if (event(seq)?.data.command.split) return { kind: 'action', seq, text: t('lesson.move.partition'), nodes: [] };
     const move = stepMove({ start: seq, end: seq }, event);
     const mark = move ? null : commandMarks.find(({ from, p }) => from >= seq && p === pOf(seq));
@@ -57,51 +60,46 @@ function actionLabels({ story, marks, event, pOf }) {
 }
 
 /**
- * Labels where each leadership begins, and where it ends without a crash.
+ * Words the labels that the moments list. An entry that a new leader commits again is not named again.
  * @param {Journal} journal
  * @param {Model['protocol']} protocol
  * @returns {Label[]}
  */
-function leaderLabels({ roles }, protocol) {
-  return Object.entries(roles).flatMap(([node, spans]) =>
-    spans.slice(1).flatMap(({ seq, role, term, crashed }, i) => {
-      const [led, leads] = [isLeading(spans[i].role) && !spans[i].crashed, isLeading(role)];
-      if (crashed || led === leads) return [];
-      const during = termText(protocol, term);
-      const text = t(leads ? (during ? 'takeaway.label.leads' : 'takeaway.label.leader') : 'takeaway.label.down', {
-        node,
-        term: during,
-      });
-      return { kind: leads ? 'leader' : 'step_down', seq, text, nodes: [node] };
-    }),
+function outcomeLabels(journal, protocol) {
+  const { story, event, viewAt } = journal;
+  const given = viewAt(findStep(runOf(journal, protocol), journal.first, 1)?.end ?? journal.last());
+  const named = new Set(
+    Object.values(given.nodes).flatMap(({ log = [], commitIndex }) =>
+      log.filter(({ index }) => index <= commitIndex).map((entry) => `${entry.index} ${entryLabel(entry)}`),
+    ),
   );
-}
-
-/**
- * Labels each entry's first commit. A new leader may commit it again.
- * @param {Journal} journal
- * @returns {Label[]}
- */
-function commitLabels({ events, marks, viewAt }) {
-  const times = new Set(marks.filter(({ kind }) => kind === 'commit').map(({ from }) => from));
-  const known = new Set();
-  return events.flatMap(({ seq, node, data }) => {
-    if (!times.has(seq) || !node) return [];
-    const state = viewAt(seq).nodes[node];
-    const names = [];
-    for (let index = data.from + 1; index <= data.to; index += 1) {
-      const entry = entryAt(state, index);
-      const name = entry ? entryLabel(entry) : `#${index}`;
-      if (!known.has(`${index} ${name}`)) names.push(name);
-      known.add(`${index} ${name}`);
-    }
-    if (names.length === 0) return [];
-    const text =
-      names.length > MAX_NAMED_ENTRIES
-        ? t('takeaway.label.commits', { node, count: names.length })
-        : t('takeaway.label.commit', { node, entries: names.join(', ') });
-    return { kind: 'commit', seq, text, nodes: [node] };
-  });
+  /** @type {Record<string, (node: string, event: WireEvent) => string>} */
+  const words = {
+    leader(node, { data }) {
+      const term = termText(protocol, data.term);
+      return t(term ? 'takeaway.label.leads' : 'takeaway.label.leader', { node, term });
+    },
+    step_down: (node) => t('takeaway.label.down', { node }),
+    commit(node, { seq, data }) {
+      const state = viewAt(seq).nodes[node];
+      const names = [];
+      for (let index = data.from + 1; index <= data.to; index += 1) {
+        const entry = entryAt(state, index);
+        const name = entry ? entryLabel(entry) : `#${index}`;
+        if (!named.has(`${index} ${name}`)) names.push(name);
+        named.add(`${index} ${name}`);
+      }
+      if (names.length > MAX_NAMED_ENTRIES) return t('takeaway.label.commits', { node, count: names.length });
+      return names.length > 0 ? t('takeaway.label.commit', { node, entries: names.join(', ') }) : '';
+    },
+  };
+  return story.moments
+    .flatMap(({ labels }) => labels ?? [])
+    .flatMap(({ kind, about }) => {
+      const each = event(about);
+      const text = each?.node && words[kind](each.node, each);
+      return text ? { kind, seq: about, text, nodes: [String(each.node)] } : [];
+    });
 }
 
 /**
@@ -125,7 +123,7 @@ export function storyLabels(model, journal, seen) {
       ? { kind, seq, text: t('takeaway.label.violation', { property: label }), nodes: [] }
       : [],
   );
-  return [actionLabels(journal), leaderLabels(journal, model.protocol), commitLabels(journal), losses, violations]
+  return [actionLabels(journal), outcomeLabels(journal, model.protocol), losses, violations]
     .flat()
     .filter(({ seq }) => seq <= seen)
     .sort((a, b) => a.seq - b.seq);

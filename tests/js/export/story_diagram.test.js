@@ -97,6 +97,27 @@ test.slow('an entry that a new leader commits again is labeled once', async () =
   );
 });
 
+test.slow('an entry that was committed in the given state has no label', async () => {
+  const run = frozen(await openRoom({ lesson: 'figure-8' }));
+  assert.ok(labelsOf(run).every(({ kind, text }) => kind !== 'commit' || !text.includes('x=1')));
+});
+
+test.slow('a stage direction has no label', async () => {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  await room.run({ timeout: 'node1' }, { advance: 100 }, { heartbeat: 'node1' });
+  assert.deepEqual(
+    labelsOf(frozen(room)).map(({ kind }) => kind),
+    ['action', 'leader'],
+  );
+});
+
+test.slow('a protocol without a story has labels too', async () => {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1, protocol: 'primary-backup' } });
+  await room.run({ isolate: 'node1' }, { advance: 2000 }, { heal: true }, { advance: 2000 });
+  const kinds = labelsOf(frozen(room)).map(({ kind }) => kind);
+  assert.ok(!room.model().protocol.hasStory && kinds.includes('leader') && kinds.includes('step_down'), kinds.join());
+});
+
 test('labels never overlap or leave the diagram, however close they are', () => {
   for (const spacing of [0, 3, 40, 150]) {
     const labels = Array.from({ length: 40 }, (_, seq) => ({
