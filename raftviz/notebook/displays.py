@@ -95,7 +95,9 @@ def _run(run: Run, lang: str) -> Table:
     failures = [("✗", str(failure)) for failure in run.failures]
     key = "notebook.run.failed" if failures else "notebook.run.ok"
     title = console_text(key, lang, title=run.lesson.title, count=len(failures))
-    return title, failures or _moments(run.simulation.story(), lang)
+    if failures:
+        return title, failures
+    return title, _moments((each for each in run.simulation.story() if not each.is_direction), lang)
 
 
 def _analysis(analysis: Analysis, lang: str) -> Table:

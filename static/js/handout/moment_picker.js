@@ -6,14 +6,16 @@ import { momentText, momentsAt } from '../lib/moments.js';
 import { MAX_MOMENTS, defaultMoments } from './sections.js';
 
 /**
- * Creates a checkbox for each of a run's moments.
+ * Creates a checkbox for each of a run's moments, except stage directions.
  * @param {import('../export/whole_run.js').FrozenRun} run
  * @param {() => void} changed
  * @returns {{root: HTMLElement, checked: () => import('../types.js').StoryMoment[]}}
  */
 export function createMomentPicker(run, changed) {
   const { model, journal } = run;
-  const moments = momentsAt({ ...model, seq: model.last }).filter(({ seq }) => seq >= journal.first);
+  const moments = momentsAt({ ...model, seq: model.last }).filter(
+    ({ seq, direction }) => seq >= journal.first && !direction,
+  );
   const defaults = new Set(defaultMoments(run, moments));
   const boxes = moments.map((moment) => html('input', { type: 'checkbox', checked: defaults.has(moment) }));
   const checked = () => moments.filter((_, i) => boxes[i].checked);

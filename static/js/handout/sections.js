@@ -26,9 +26,6 @@ import { violationAt } from '../store/violations.js';
 /** The most moments in a run's handout. */
 export const MAX_MOMENTS = 40;
 
-/** The kinds of moment that tell what came of an action. */
-const OUTCOMES = ['elected', 'commit', 'step_down', 'lost', 'replaced', 'read', 'redirect', 'violation'];
-
 /** How far the messages of a moment have flown in its figure, as a fraction of the shortest flight. */
 const FLOWN = 0.6;
 
@@ -44,7 +41,7 @@ export function defaultMoments({ model, journal }, moments) {
     const first = journal.event(findStep(run, seq, -1)?.start ?? 0);
     return first !== undefined && isAction(first);
   };
-  return moments.filter((moment) => OUTCOMES.includes(moment.kind) || isOfAction(moment)).slice(0, MAX_MOMENTS);
+  return moments.filter((moment) => moment.outcome || isOfAction(moment)).slice(0, MAX_MOMENTS);
 }
 
 /**

@@ -19,6 +19,16 @@ test.slow('a run starts with its actions and their outcomes checked', async () =
   );
 });
 
+test.slow('a handout does not offer stage directions', async () => {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  await room.run({ timeout: 'node1' }, { advance: 100 }, { heartbeat: 'node1' });
+  const { moments } = room.model();
+  assert.ok(moments.at(-1).direction);
+  const { root, checked } = createMomentPicker(frozen(room), () => {});
+  assert.equal(root.querySelectorAll('input').length, moments.length - 1);
+  assert.ok(checked().every(({ direction }) => !direction));
+});
+
 test.slow('no more moments can be checked than the limit', async () => {
   const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
   await room.run({ run_until: { leader: true } });
