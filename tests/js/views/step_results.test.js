@@ -17,20 +17,6 @@ const isDecision = ({ kind, node, data }) =>
   (kind === 'voted' && data.for !== node) ||
   (kind === 'promised' && data.by !== node);
 
-/** The moments that tell a kind of decision in their own words. */
-const IN_MOMENTS = {
-  role_changed: /campaign|elected|step_down/,
-  phase_changed: /campaign|elected/,
-  vote_changed: /campaign/,
-  index_changed: /commit/,
-  chosen: /commit/,
-  client_reply: /commit[\w.]*\.ok/,
-  snapshot_taken: /snapshot/,
-  snapshot_installed: /snapshot/,
-  log_appended: /members/,
-  configuration_changed: /members/,
-};
-
 /** The keys of the sentences that say only that a message arrived. */
 const ARRIVAL =
   /delivered(\.(answer|promise|acceptance|ack|history|epoch|vote|offer|\w+Reply\.(granted|refused|success)))?$/;
@@ -49,8 +35,7 @@ async function checkPresses(page, count) {
     const arrival = events.find(({ say }) => ARRIVAL.test(say[0]));
     const words = text.replace(t('step.again', { seq: page.last().seq, text: '' }), '');
     assert.notEqual(words, arrival && model.explain(arrival).text);
-    const isInMoment = ({ seq, kind }) =>
-      moment && (seq === moment.about || IN_MOMENTS[kind]?.test(JSON.stringify(moment.say)));
+    const isInMoment = ({ seq }) => seq === moment?.about || moment?.covers?.includes(seq);
     for (const event of events.filter((each) => isDecision(each) && !isInMoment(each))) {
       const isInSeries = event.data.entry && events.filter(({ say }) => say[0] === event.say[0]).length > 3;
       assert.ok(isInSeries || text.includes(model.explain(event).text), `${event.kind}: ${text}`);

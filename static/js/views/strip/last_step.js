@@ -37,16 +37,6 @@ const PROGRESS = [
   'yes_counted',
 ];
 
-/** The kinds of decision that the parts of a moment already tell, by the start of their keys. */
-const COVERED = {
-  campaign: ['role_changed', 'phase_changed', 'vote_changed'],
-  elected: ['role_changed', 'phase_changed'],
-  step_down: ['role_changed'],
-  commit: ['index_changed', 'chosen'],
-  snapshot: ['snapshot_taken', 'snapshot_installed'],
-  members: ['log_appended', 'configuration_changed'],
-};
-
 /** The most entries in a row that get a sentence each, if a node stores them all for the same reason. */
 const MAX_ENTRIES = 3;
 
@@ -59,6 +49,9 @@ const ofKind =
 /** @param {WireEvent} event @returns {boolean} Whether a node votes for itself or promises its own ballot. */
 const isOwnVote = ({ kind, node, data }) =>
   kind === 'promised' ? data.by === node : ['voted', 'pre_voted'].includes(kind) && data.for === node;
+
+/** @param {WireEvent} event */
+const isUnknownOutcome = ({ kind, data }) => kind === 'client_reply' && data.outcome === 'unknown';
 
 /** The decisions to ask Why? about, in order of preference. @type {Array<(event: WireEvent) => boolean>} */
 const TOPICS = [
@@ -132,13 +125,12 @@ function sentences(run, events) {
     else series.push([event]);
   }
   const textOf = (/** @type {WireEvent} */ each) => run.explain(each)?.text ?? '';
-  return joined(
-    series.flatMap((each) =>
-      each.length > MAX_ENTRIES
-        ? [textOf(each[0]), t('step.more', { count: each.length - 1, index: each[each.length - 1].data.index })]
-        : each.map(textOf),
-    ),
+  const texts = series.flatMap((each) =>
+    each.length > MAX_ENTRIES
+      ? [textOf(each[0]), t('step.more', { count: each.length - 1, index: each[each.length - 1].data.index })]
+      : each.map(textOf),
   );
+  return joined([...new Set(texts)]);
 }
 
 /** Names the recipients of lost messages only if one node sent them all. @param {WireEvent[]} dropped */
@@ -149,18 +141,23 @@ function describeLosses(dropped) {
 }
 
 /**
- * Describes the heartbeats that one press passed.
+ * Describes the heartbeats that one press passed. Of two leaders, perhaps only one has entries to resend.
  * @param {WireEvent[]} events
  * @param {string} leader
  * @returns {StepText}
  */
 function describeRound(events, leader) {
   const timers = events.filter(ofKind('timer_fired'));
-  const senders = [...new Set(timers.map(({ node }) => String(node)))];
-  const { seq, time } = timers[0] ?? events[events.length - 1];
-  const params = { nodes: nodeList(senders) || leader, count: senders.length, time: milliseconds(time) };
-  const resends = events.some(({ kind, data }) => kind === 'message_sent' && data.entries?.length > 0);
-  const first = t(timers.length === 0 ? 'step.round.rest' : resends ? 'step.round.resend' : 'step.round', params);
+  const { seq } = timers[0] ?? events[events.length - 1];
+  const resent = events.filter(({ kind, data }) => kind === 'message_sent' && data.entries?.length > 0);
+  const keyOf = (/** @type {WireEvent} */ { node }) =>
+    resent.some(({ data }) => data.from === node) ? 'step.round.resend' : 'step.round';
+  const rounds = [...new Set(timers.map(keyOf))].map((key) => {
+    const own = timers.filter((timer) => keyOf(timer) === key);
+    const senders = [...new Set(own.map(({ node }) => String(node)))];
+    return t(key, { nodes: nodeList(senders), count: senders.length, time: milliseconds(own[0].time) });
+  });
+  const first = rounds.length > 0 ? joined(rounds) : t('step.round.rest', { nodes: leader });
   const dropped = events.filter(ofKind('message_dropped'));
   if (dropped.length === 0) return { text: first, seq };
   return { text: t('step.two', { first, second: describeLosses(dropped) }), seq };
@@ -193,22 +190,15 @@ function describeStep(run, { events }, held) {
  * @param {string} text The moment's words.
  * @returns {string}
  */
-export function withDecisions(run, step, { about, say }, text) {
+export function withDecisions(run, step, { about, covers = [], loss }, text) {
   const decisions = decisionsOf(run, step.events);
   // A moment that only quotes a decision takes its place among the others.
   if (decisions.some((each) => run.explain(each)?.text === text)) return sentences(run, decisions);
-  const keys = JSON.stringify(say);
-  const covered = Object.entries(COVERED).flatMap(([name, kinds]) =>
-    keys.includes(`"story.moment.${name}`) ? kinds : [],
-  );
-  // One reply is the moment's "replies OK". If there are several, each names its client.
-  if (/"story\.moment\.commit[\w.]*\.ok/.test(keys) && decisions.filter(ofKind('client_reply')).length === 1)
-    covered.push('client_reply');
   const isTold = (/** @type {WireEvent} */ each) =>
     text.includes(run.explain(each)?.text ?? '') ||
-    (!run.explain(each)?.holdsBack &&
-      (each.seq === about || (covered.includes(each.kind) && each.node === run.event(about)?.node)));
-  const others = decisions.filter((each) => !isTold(each));
+    ([about, ...covers].includes(each.seq) && !run.explain(each)?.holdsBack);
+  // An unknown outcome's sentence says that the request may still commit, which is false of a lost entry.
+  const others = decisions.filter((each) => !isTold(each) && !(loss && isUnknownOutcome(each)));
   return others.length > 0 ? joined([text, sentences(run, others)]) : text;
 }
 
@@ -232,8 +222,13 @@ export function stepText(model) {
   const step = findStep(model, model.seq, -1);
   if (!step || step.start === 1) return null;
   const shown = step.events.filter(({ seq }) => seq <= model.seq);
-  if (shown.length < step.events.length)
-    return { text: sentences(model, shown.slice(-1)), seq: shown[shown.length - 1].seq };
+  if (shown.length < step.events.length) {
+    // The step's moment will tell an unknown outcome, and whether the entry is lost after all.
+    const { covers = [], loss } = model.event(step.end)?.moment ?? {};
+    const latest =
+      shown.findLast((each) => !isUnknownOutcome(each) || !(loss || covers.includes(each.seq))) ?? shown[0];
+    return { text: sentences(model, [latest]), seq: latest.seq };
+  }
   const { text, seq } = describePress(model, step);
   const previous = findStop(model, step.start - 1, -1);
   const isRepeat = previous !== null && describePress(model, previous).text === text;
