@@ -2,6 +2,7 @@
 
 import { entryLabel } from '../../lib/format.js';
 import { entryAt } from '../../lib/log.js';
+import { momentsAt } from '../../lib/moments.js';
 
 /** @import { Entry, Mark, Model, WireEvent } from '../../types.js' */
 
@@ -45,24 +46,28 @@ function isAbandoned({ event, seq, view }, request) {
 }
 
 /**
- * Returns the first of `writes` that no log holds any more, because another entry was committed at its index.
+ * Returns the first of `writes` whose loss the story has told, once another entry is committed at its index.
  * @param {Model} model
  * @param {Mark[]} writes The timeline marks of clients' writes.
  * @returns {LostWrite|null} Null also after a safety violation, when a committed write may have been lost.
  */
 export function findLostWrite(model, writes) {
   if (model.violation) return null;
-  const nodes = Object.values(model.view.nodes);
+  const loss = momentsAt(model).findLast((moment) => moment.loss && moment.seq >= model.first);
+  if (!loss) return null;
   for (const { from } of writes) {
     const request = model.event(from);
     const appended = request && entryFor(model, request);
-    if (!appended) continue;
+    if (!appended || from > loss.seq) continue;
     const { index } = appended;
     const entry = entryLabel(appended);
-    const copies = nodes.map((node) => entryAt(node, index));
-    const committed = copies.find((copy, i) => copy && nodes[i].commitIndex >= index);
-    const isHeld = copies.some((copy) => copy && entryLabel(copy) === entry);
-    if (committed && !isHeld && isAbandoned(model, request)) {
+    // A moment names its entries only in words. They are the ones that had left the logs by then.
+    const copies = Object.values(model.viewAt(loss.seq).nodes).map((node) => entryAt(node, index));
+    if (copies.some((copy) => copy && entryLabel(copy) === entry)) continue;
+    const committed = Object.values(model.view.nodes)
+      .map((node) => node.commitIndex >= index && entryAt(node, index))
+      .find(Boolean);
+    if (committed && entryLabel(committed) !== entry && isAbandoned(model, request)) {
       return { request: from, node: String(request.node), entry, replacement: entryLabel(committed) };
     }
   }
