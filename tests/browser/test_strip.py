@@ -34,18 +34,19 @@ MEASURE = """(contents) => {
     inner.top >= outer.top - 1.5 && inner.bottom <= outer.bottom + 1.5 && inner.right <= outer.right + 1;
   const isWhole = (part) =>
     find(part).scrollHeight <= find(part).clientHeight + 2 && isInside(box(part), box('.stage-foot'));
-  const parts = ['.caption-last button > span', '#suggestion > p', '#suggestion > button', '#legend'];
+  const parts = ['#suggestion > p', '#suggestion > button', '#legend'];
   const [heights, faults, losses] = [new Set(), [], []];
   for (const content of contents) {
     for (const [part, markup] of content) find(part).innerHTML = markup;
     heights.add(box('.stage-foot').height);
     losses.push(find('.caption-last strong').textContent);
     faults.push(...parts.filter((part) => box(part).width && !isWhole(part)).map((part) => find(part).textContent));
+    if (!isInside(box('.caption-last'), box('.stage-foot'))) faults.push('Last');
     if (box('.stage-foot').bottom > innerHeight) faults.push('window');
   }
   return { heights: [...heights], faults, hasLoss: losses.some(Boolean) };
 }"""
-"""Script that shows each markup, and lists the strip's heights and the texts that are cut off."""
+"""Script that shows each markup, and lists the strip's heights and the texts that do not fit."""
 
 
 def play_split_brain_and_crash(room: Room) -> None:
@@ -66,7 +67,7 @@ def play_split_brain_and_crash(room: Room) -> None:
 
 
 @pytest.mark.parametrize(("nodes", "language"), [(5, "zh"), (9, "en")])
-def test_strip_keeps_its_height_and_shows_every_moment_whole(
+def test_strip_keeps_its_height_at_every_moment(
     context: Callable[..., BrowserContext], server: Server, nodes: int, language: str
 ) -> None:
     room = Room(context().new_page())
@@ -88,6 +89,29 @@ def test_strip_keeps_its_height_and_shows_every_moment_whole(
             assert found["hasLoss"], size
 
 
+def test_moment_that_does_not_fit_starts_with_its_most_important_sentence(
+    open_room: Callable[..., Room],
+) -> None:
+    room = open_room("/sandbox?nodes=3&seed=2", viewport={"width": 1920, "height": 700})
+    room.do("advance: 1000")
+    leader = leader_of(room)
+    writes = (f"write: {{key: '{c * 14}', value: 1, client: '{c}', to: '{leader}'}}" for c in "xy")
+    room.do(f"isolate: '{leader}'", *writes, "advance: 800")
+    room.do("write: {key: 'z', value: 1}", "advance: 100", "heal: true", "advance: 300")
+    room.wait_until_idle()
+    moment = room.model("moments.find(({ loss }) => loss)")
+    natural, ranked = (
+        room.evaluate("(say) => raftviz.model().explain({ say }).text", moment[field])
+        for field in ("say", "ranked")
+    )
+    room.evaluate("(seq) => raftviz.seekSeq(seq)", moment["seq"])
+    expect(room.page.locator(".caption-last")).to_contain_text(natural)
+    room.resize(390, 664)
+    expect(room.page.locator(".caption-last")).to_contain_text(ranked)
+    room.page.locator("#caption-more").click()
+    expect(room.page.locator("#caption-more-menu [data-line=last]")).to_contain_text(natural)
+
+
 def test_phone_has_the_legend_in_the_strips_menu(open_room: Callable[..., Room]) -> None:
     room = open_room("/sandbox")
     room.resize(390, 664)
@@ -101,6 +125,7 @@ def test_phone_shows_the_strip_on_a_lessons_branch_and_beside_inspect(
 ) -> None:
     room = open_room("/lesson/partition?step=5")
     room.do("crash: 'node1'")
+    expect(room.page.locator(".caption-last")).to_contain_text("node1")
     for panel in ("#lesson", "#tabs"):
         if panel == "#tabs":
             room.page.keyboard.press("i")

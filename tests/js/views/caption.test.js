@@ -158,6 +158,23 @@ test('a step is told once the cursor has moved, and not live, in a challenge, on
   assert.equal(show({ ...STEPPED, origin: { ...room.model().origin, seq } }).last, t('caption.free'));
 });
 
+test('a line that is cut off starts with its most important sentence, and the menu keeps the order', async () => {
+  const { room, root, show } = await openCaption();
+  const { seq } = room.model();
+  const line = root.querySelector('.caption-last button > span');
+  Object.defineProperty(line, 'scrollHeight', { get: () => (line.textContent.includes('long') ? 100 : 0) });
+  const tell = (word) => {
+    const moments = [{ seq, about: seq, say: [`${word} news`], ranked: [`news ${word}`] }];
+    show({ moments, explain: ({ say }) => ({ text: say[0] }) });
+    return [line.lastChild.textContent, root.hasAttribute('data-cut')];
+  };
+  assert.deepEqual(tell('short'), ['short news', false]);
+  assert.deepEqual(tell('long'), ['news long', true]);
+  const menu = [...document.querySelectorAll('#caption-more-menu')].at(-1);
+  menu.dispatchEvent(Object.assign(new window.Event('beforetoggle'), { newState: 'open' }));
+  assert.ok(menu.querySelector('[data-line=last]').textContent.includes('long news'));
+});
+
 test('the menu has the legend and all of a long Last, which starts with its loss', async () => {
   const { room, root, show } = await openCaption();
   const { seq } = room.model();

@@ -22,6 +22,9 @@ const MAX_NORMAL_WIDTH = 140;
 /** The same for the projector. */
 const MAX_PROJECTED_WIDTH = 220;
 
+/** How far tall glyphs may reach beyond a line that is not cut off, px. */
+const OVERHANG = 4;
+
 /** The fields of a model on which the words depend. */
 const INPUTS = /** @type {const} */ ([
   'seq',
@@ -77,31 +80,47 @@ function nowPhrase({ classroom }, { say, headline, outlook, stale }) {
  */
 function createLine(name, ask) {
   const [label, loss, words] = [html('span', { class: 'caption-label' }), html('strong'), html('span')];
+  const clamped = html('span', {}, [label, loss, words]);
   const root = html('span', { class: `caption-${name}`, hidden: true }, [
-    html('button', { type: 'button' }, [html('span', {}, [label, loss, words])]),
+    html('button', { type: 'button' }, [clamped]),
   ]);
   const item = dropdownItem('', () => ask(root.dataset.ask ?? whyTopic('all')), t('tab.why'), { 'data-line': name });
+  /** The words in their natural order and, if there is one, in the order for a line that is cut off. */
+  let orders = /** @type {Array<Array<Element|string>>} */ ([[]]);
+  let shown = orders[0];
+  const overflows = () => clamped.scrollHeight > clamped.clientHeight + OVERHANG;
   return {
     root,
     item,
     /**
-     * @param {string} sentence
+     * @param {{text: string, ranked?: string}} sentence
      * @param {string[]} nodes
      * @param {boolean} isLabeled
      * @param {import('./last_line.js').Last|null} [lost] It comes first, so that a long sentence cannot displace it.
+     * @returns {boolean} Whether the words have changed.
      */
-    draw(sentence, nodes, isLabeled, lost = null) {
+    draw({ text: sentence, ranked }, nodes, isLabeled, lost = null) {
       text(label, sentence && isLabeled ? `${t(`caption.${name}`)} ` : '');
-      hide(item, !label.textContent);
+      hide(item, !sentence);
       text(loss, lost ? `${lost.text} ` : '');
       attr(loss, 'data-ask', lost && whyTopic('event', lost.seq));
       const whole = loss.textContent + sentence;
-      if (whole === root.title) return;
+      if (whole === root.title) return false;
       hide(root, !sentence);
       attr(root, 'title', whole);
       attr(root, 'data-long', widthOf(whole) > MAX_PROJECTED_WIDTH ? 'more' : widthOf(whole) > MAX_NORMAL_WIDTH);
-      words.replaceChildren(...withBoldNames(sentence, nodes));
+      orders = (ranked ? [sentence, ranked] : [sentence]).map((each) => withBoldNames(each, nodes));
       item.children[0].replaceChildren(html('b', { text: t(`caption.${name}`) }), ' ', whole);
+      return true;
+    },
+    /** Shows the first order that fits, or else the last one. @returns {boolean} Whether the line is cut off. */
+    fit() {
+      for (const order of orders) {
+        if (order !== shown) words.replaceChildren(...order);
+        shown = order;
+        if (!overflows()) return clamped.clientHeight > root.offsetHeight + OVERHANG;
+      }
+      return true;
     },
   };
 }
@@ -139,6 +158,15 @@ export function createCaption(root, dispatch) {
   const legend = createLegend(legendRoot);
   attachDropdown(more, name, () => [lastLine.item, nowLine.item, legendRoot]);
   root.append(joint, hint, sentences, more);
+  new ResizeObserver(fit).observe(root);
+
+  /** Fits both lines to the strip, and offers the arrow if either is cut off. "Now" gets what "Last" leaves. */
+  function fit() {
+    attr(root, 'data-cut', false);
+    const isCut = [lastLine.fit(), nowLine.fit()].includes(true);
+    attr(root, 'data-cut', isCut);
+    if (isCut) lastLine.fit(); // The arrow may take some of the width.
+  }
 
   /** Asks about the line that was clicked, or else about the caption's own topic. @param {Event} event */
   function askAboutTarget({ target }) {
@@ -167,18 +195,26 @@ export function createCaption(root, dispatch) {
     const hintText = t(openingHint(model));
     attr(root, 'data-now', hasNow);
     const now = situation && model.explain(/** @type {WireEvent} */ ({ say: nowPhrase(model, situation), kind: '' }));
-    nowLine.draw(now?.text ?? '', nodes, true);
     const lost = last && describeLosses(model, last);
-    lastLine.draw(last?.text || (hasSituation ? hintText : ''), nodes, hasNow && Boolean(last?.text), lost);
+    const changes = [
+      nowLine.draw(now ?? { text: '' }, nodes, true),
+      lastLine.draw(
+        last?.text ? last : { text: hasSituation ? hintText : '' },
+        nodes,
+        hasNow && Boolean(last?.text),
+        lost,
+      ),
+    ];
     const lastTopic = last && whyTopic('event', last.seq);
     attr(sentences, 'data-ask', hasSituation || !lastTopic ? whyTopic('all') : lastTopic);
     attr(lastLine.root, 'data-ask', lastTopic);
     hide(output, !last?.output);
     text(output, last?.output?.replaceAll('\n', ' ⏎ ') ?? '');
     hide(sentences, !hasSituation && !last?.text);
-    hide(more, !hasNow || Boolean(sentences.hidden));
+    hide(more, Boolean(sentences.hidden));
     hide(hint, !isFree || !sentences.hidden);
     text(hint, hint.hidden ? '' : hintText);
+    if (changes.includes(true)) fit();
   }
 
   return {
