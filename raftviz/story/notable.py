@@ -39,7 +39,7 @@ def is_direction(event: Event) -> bool:
 
 
 def is_notable(event: Event, lookup: Lookup) -> bool:
-    """Return whether an event is worth telling, as `isHeadline` does for the page's lists."""
+    """Return whether an event is worth telling."""
     if snapshot := event.data_if(ev.SNAPSHOT_TAKEN):
         return snapshot["why"] != "given"
     if members := event.data_if(ev.CONFIGURATION_CHANGED):

@@ -105,7 +105,7 @@ def test_long_experiment_keeps_its_text_large(open_room: Open) -> None:
             # A command acts at the cursor, so the run is the same only if playback has ended.
             room.wait_for(f"model.last !== {last}")
             room.wait_until_idle()
-    expect(room.page.locator(".recent-event").nth(9)).to_be_attached()
+    expect(room.page.locator(".caption-last")).to_be_visible()
     assert not [each for each in faults_of(room, "experiment") if "small text" in each]
 
 

@@ -167,18 +167,6 @@ def test_no_state_line_is_clipped(open_room: Open) -> None:
         expect(lines).to_be_in_viewport(ratio=1)
 
 
-def test_branch_of_a_lesson_lists_recent_events(open_room: Open) -> None:
-    room = open_room("/lesson/partition?step=4")
-    room.do("heal: true")
-    for value in range(4):
-        room.do(f"write: {{key: 'x', value: {value}}}", "advance: 60")
-    room.wait_until_idle()
-    recent = room.page.get_by_role("list", name="Recent events").get_by_role("button")
-    expect(recent).to_have_count(11)
-    recent.nth(6).click()
-    room.wait_for("model.seq < model.last")
-
-
 def test_phone_hides_nothing_about_a_one_way_partition(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=4", viewport=PHONE)
     label = room.page.locator("#stage .wall-label.on").bounding_box()

@@ -1,20 +1,14 @@
-// The server's story repeats the page's rules for notable events and for steps.
+// The server's story repeats the page's rules for steps.
 
 import assert from 'node:assert/strict';
 
 import { findStep } from '../../static/js/lib/steps.js';
-import { isHeadline } from '../../static/js/views/parts/narration.js';
 import { request } from './room_page.js';
 import { test } from './suite.js';
 
-test.slow('the page and the story agree on notable events and on steps', async () => {
-  for (const [name, { events, notable, starts }] of Object.entries(await request('stories'))) {
+test.slow('the page and the story agree on steps', async () => {
+  for (const [name, { events, starts }] of Object.entries(await request('stories'))) {
     const event = (seq) => events[seq - 1];
-
-    // The story has its own sentence for a changed rule's decision.
-    for (const each of events.filter(({ say, kind }) => say && kind !== 'rule_used')) {
-      assert.equal(isHeadline(each, event), notable.includes(each.seq), `${name}: ${each.kind} at ${each.seq}`);
-    }
 
     // Only the story gives each move of a duel its own step.
     const isDuelMove = (seq) => event(event(seq).cause)?.data.command?.duel !== undefined;

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from raftviz.server.wire.serialize import wire_event
-from raftviz.story.notable import is_notable
 from raftviz.story.steps import steps
 from tests.narrate.stories import STORIES, run
 
@@ -14,12 +13,11 @@ def record_stories() -> dict[str, object]:
 
 
 def _record(name: str) -> dict[str, object]:
-    """Return a run's events, and the numbers of those that are notable or that start a step."""
+    """Return a run's events, and the numbers of those that start a step."""
     log = run(name).event_log
     events = log[:]
     lookup = {event.seq: event for event in events}.__getitem__
     return {
         "events": [wire_event(event, lookup) for event in events],
-        "notable": [event.seq for event in events if is_notable(event, lookup)],
         "starts": [step[0].seq for step, _ in steps(log, 0, len(log))],
     }

@@ -1,6 +1,7 @@
 /** Divides the run of a proof into the steps at which its player stops to narrate. */
 
-import { isHeadline } from '../views/parts/narration.js';
+import { differsFromRaft } from '../lib/changed_rules.js';
+import { TIME_COMMANDS } from '../lib/steps.js';
 
 /** @import { WireEvent } from '../types.js' */
 
@@ -19,8 +20,36 @@ const DECISIONS = new Set(['voted', 'vote_counted', 'log_appended', 'promised', 
 /** What a short run narrates when a node decides nothing. */
 const MINOR_EFFECTS = new Set(['message_sent', 'index_changed']);
 
-/** The commands that only move messages, which the stage shows. */
-const DELIVERY_COMMANDS = ['settle', 'deliver', 'drop'];
+/** The kinds of event that are always major. */
+const MAJOR_KINDS = new Set([
+  'role_changed',
+  'crashed',
+  'restarted',
+  'paused',
+  'resumed',
+  'log_truncated',
+  'client_request',
+  'client_reply',
+  'invariant_violated',
+  'option_changed',
+  'transfer_changed',
+  'lease_changed',
+  'vote_cleared',
+  'ballot_replaced',
+  'snapshot_installed',
+  'snapshot_applied',
+  'learner_changed',
+  'node_added',
+  'clock_changed',
+  'cluster_forced',
+  'disk_copied',
+  'disk_restored',
+  'client_gave_up',
+  'checked',
+]);
+
+/** The commands that only start the run, advance time or move messages, which the stage shows. */
+const MINOR_COMMANDS = ['start', ...TIME_COMMANDS, 'deliver', 'drop'];
 
 /** Before this many final steps, a run stops only for major events, such as a crash or a new leader. */
 const DETAILED_STEPS = 12;
@@ -28,11 +57,17 @@ const DETAILED_STEPS = 12;
 /** The maximum number of sentences in a step. */
 const MAX_SENTENCES = 3;
 
-/** @param {WireEvent} event */
-const isMajor = (event) =>
-  (isHeadline(event) || (event.kind === 'client_request' && Boolean(event.say))) &&
-  event.kind !== 'term_changed' &&
-  !(event.kind === 'command' && DELIVERY_COMMANDS.some((name) => name in event.data.command));
+/** Returns whether even a long run stops for an event. A proof's events have no moments. @param {WireEvent} event */
+function isMajor(event) {
+  const { kind, data, say } = event;
+  if (!say) return false;
+  if (kind === 'command') return !MINOR_COMMANDS.some((name) => name in data.command);
+  if (kind === 'rule_used') return differsFromRaft(event);
+  if (kind === 'snapshot_taken') return data.why !== 'given';
+  if (kind === 'configuration_changed') return ['appended', 'truncated'].includes(data.why);
+  if (kind === 'index_changed') return data.what === 'commitIndex' && ['majority', 'chosen'].includes(data.why);
+  return MAJOR_KINDS.has(kind);
+}
 
 /** @param {WireEvent} event */
 const isDecision = ({ kind, data, say }) =>

@@ -20,7 +20,6 @@ import { createMoreChoices } from './parts/more_choices.js';
 import { comparisonText, createFailures, createMisconception, latestInStep } from './parts/narration.js';
 import { createOutcome } from './parts/outcome.js';
 import { createQuestion } from './parts/question.js';
-import { createRecentEvents } from './parts/recent_events.js';
 import { richText } from './parts/rich_text.js';
 import { createTermMarker } from './parts/term_marker.js';
 
@@ -82,7 +81,6 @@ export function createLesson(root, dispatch) {
   const recorded = 'recorded' in document.body.dataset;
   const progress = createProgress();
   const buttons = createLessonButtons(dispatch);
-  const recent = createRecentEvents(dispatch);
   const title = html('h2', { class: 'lesson-title' });
   const lessonText = html('div', { class: 'lesson-text' });
   const extra = html('div', { class: 'lesson-extra' });
@@ -239,8 +237,7 @@ export function createLesson(root, dispatch) {
     if (drawText(model, key, content)) {
       progress.update(from ? t(label, { step: from.index + 1 }) : '');
     }
-    drawExtra('', () => [recent.root]);
-    recent.update(model);
+    drawExtra('', () => []);
   }
 
   /** Focuses a part of the question without scrolling to it. @param {string} selector */

@@ -3,7 +3,6 @@ import { ruleUsesBefore } from '../../../static/js/lib/changed_rules.js';
 import { addMark } from '../../../static/js/store/marks.js';
 import { adjacentEvent } from '../../../static/js/store/queries.js';
 import { answerFor } from '../../../static/js/views/parts/answers.js';
-import { createHeadlines } from '../../../static/js/views/parts/narration.js';
 import { explainRejection } from '../../../static/js/views/parts/rejections.js';
 import { activeOptions } from '../../../static/js/views/parts/options.js';
 import { event } from '../recorded.js';
@@ -50,12 +49,11 @@ test('stepping skips a decision that agrees with Raft', () => {
   assert.equal(adjacentEvent(RUN, 1, 1), 3);
 });
 
-test('only the first of several differences in a row gets a mark and a caption', () => {
+test('only the first of several differences in a row gets a mark', () => {
   /** @type {import('../../../static/js/types.js').Mark[]} */
   const marks = [];
   for (const each of EVENTS) addMark(marks, each, each.seq * 1e9, new Set());
   assert.deepEqual(numbers(marks), [3]);
-  assert.deepEqual(numbers(createHeadlines()({ ...RUN, branch: 'main', seq: 6, marks })), [3]);
 });
 
 test("a cluster's description names its changed rules", () => {

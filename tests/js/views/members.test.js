@@ -6,7 +6,6 @@ import { createJournal } from '../../../static/js/store/journal.js';
 import { nodesAt } from '../../../static/js/store/queries.js';
 import { nodesWithLines } from '../../../static/js/views/parts/reveal_limit.js';
 import { currentConfiguration, membershipOf, voters } from '../../../static/js/views/parts/roles.js';
-import { isHeadline } from '../../../static/js/views/parts/narration.js';
 import { createLayoutCache, isNodeJoining } from '../../../static/js/views/stage/layout.js';
 import { sideCaptions } from '../../../static/js/views/stage/sides.js';
 import { event } from '../recorded.js';
@@ -164,7 +163,7 @@ test('a majority counts only voters and needs both halves of a joint configurati
   assert.deepEqual(named({ members: [], old: [] }), named(null), 'the voters are unknown');
 });
 
-test('narrates and marks a configuration change on its originating node, but not its replication', () => {
+test('marks a configuration change on its originating node, but not its replication', () => {
   const data = { index: 4, members: ['a', 'b'], old: [], why: 'appended' };
   const events = [
     event(1, { kind: 'command', changes: [[['nodes', 'a'], { ...fresh }]] }),
@@ -180,8 +179,6 @@ test('narrates and marks a configuration change on its originating node, but not
     }),
     event(6, { kind: 'configuration_changed', time: 9900, node: 'b', cause: 3, data: { ...data, why: 'truncated' } }),
   ];
-  const isHeadlineAt = (/** @type {number} */ seq) => isHeadline(events[seq - 1], (at) => events[at - 1]);
-  assert.deepEqual([2, 4, 5, 6].map(isHeadlineAt), [true, false, true, true]);
   const journal = createJournal();
   journal.append(events);
   assert.deepEqual(
