@@ -41,13 +41,20 @@ def unknown_outcomes(scene: Scene, node: str) -> tuple[Sentence, ...]:
     writes: list[str] = []
     for event, reply in scene.find(ev.CLIENT_REPLY, node):
         request = request_of(scene, event) if reply["outcome"] == "unknown" else None
-        if request and request["op"] == "set" and event.seq not in scene.covered:
+        if request and request["op"] not in ("read", "sync") and event.seq not in scene.covered:
             scene.covered.add(event.seq)
             scene.told.add(event.seq)
-            writes.append(format_write({"set": {request["key"]: request["value"]}}))
+            writes.append(format_write(_command_of(request)))
     if len(writes) > MAX_NAMED_ENTRIES or len({*writes}) < len(writes):
         return (scene.say("unknown.count", count=len(writes)),)
     return (scene.say("unknown", entries=writes),) if writes else ()
+
+
+def _command_of(write: ev.Operation) -> ev.EntryCommand:
+    key = write["key"]
+    if write["op"] == "cas":
+        return {"cas": {"key": key, "expected": write["expected"], "value": write["value"]}}
+    return {"delete": key} if write["op"] == "delete" else {"set": {key: write["value"]}}
 
 
 def requested(scene: Scene, event: Event, data: ev.ClientRequest) -> Beat | None:

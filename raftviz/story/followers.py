@@ -44,11 +44,16 @@ def _was_missed(scene: Scene, event: Event) -> bool:
         since = next(repairs, 1)
     if not scene.committed(since - 1).is_copy(index, entry["term"]):
         return False
-    if scene.protocol.has_acceptors and not _is_known_to_be_chosen(scene, index):
+    if any(each.node == node and scene.is_same(old, entry) for each, old in scene.removed):
         return False
-    had = (old for each, old in scene.removed if each.node == node)
-    is_stored = any(path[2:3] == ("log",) for path, _, _ in event.changes)
-    return is_stored and not any(scene.is_same(old, entry) for old in had)
+    if not scene.is_safe:  # Two entries may share an index and a term.
+        knowing = (each for each, state in scene.nodes.items() if state["commitIndex"] >= index)
+        if not any(scene.has_entry(each, entry) for each in knowing):
+            return False
+    if not scene.protocol.has_acceptors:
+        return True
+    is_new = any(path[2:3] == ("log",) for path, _, _ in event.changes)
+    return is_new and _is_known_to_be_chosen(scene, index)
 
 
 def _is_known_to_be_chosen(scene: Scene, index: int) -> bool:

@@ -18,6 +18,9 @@ RUNS = {
     "snapshot covers the index with another entry": ("raft", 677),
     "snapshot replaces the last copy": ("zab", 17),
     "applied slot is overwritten before the snapshot": ("multipaxos", 309),
+    "session skips a write that was not retried": ("multipaxos", 113),
+    "uncommitted entry shares a committed one's index and term": ("raft", 138),
+    "missed entry is compacted at once": ("raft", 234),
 }
 
 

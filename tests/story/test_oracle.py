@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from raftviz import Simulation
-from raftviz.i18n.narration import Sentence, catalog, chained
+from raftviz.i18n.narration import Sentence, catalog, chained, sentence
 from tests.story.oracle import check_story, findings
 from tests.story.oracle_clauses import CHECKS, PHRASES, PREFIX, short_name, split
 from tests.story.oracle_facts import record
@@ -69,8 +69,8 @@ def test_oracle_rejects_every_wrong_parameter(story):
     assert not list(check_story(moments, steps))
     for moment in moments:
         others = [each for each in moments if each is not moment]
-        for sentence in falsified(moment.sentence):
-            wrong = replace(moment, sentence=sentence)
+        for said in falsified(moment.sentence):
+            wrong = replace(moment, sentence=said)
             assert any(check_story([*others, wrong], steps)), wrong.text
 
 
@@ -127,7 +127,7 @@ def test_oracle_notices_a_missing_cause(protocol, stem, instead, omission):
             if not short_name(each.key).startswith(stem):
                 kept.append(each)
             elif instead:
-                kept.append(replace(each, key=PREFIX + instead))
+                kept.append(sentence(PREFIX + instead, **each.params))
         return kept and replace(moment, sentence=chained(f"{PREFIX}and", kept))
 
     sim, steps = record(lambda: returning(protocol))

@@ -127,6 +127,16 @@ def test_entry_is_not_lost_while_a_message_carries_it(protocol: str) -> None:
     assert (lost.kind, lost.loss.params) == ("lost", {"entries": ["x=1"]})
 
 
+@pytest.mark.parametrize(
+    "command", [{"delete": {"key": "x"}}, {"cas": {"key": "x", "expected": None, "value": 1}}]
+)
+def test_unknown_outcome_of_any_write_is_told_with_its_step_down(command: dict) -> None:
+    sim = elected(check_quorum=True)
+    cut_off_leader(sim)
+    (down,) = (moment for moment in after(sim, command, 700) if moment.kind == "step_down")
+    assert [key.partition(".")[0] for key in claims(down)] == ["step_down", "unknown"]
+
+
 def test_split_vote_is_the_reason_for_the_retry() -> None:
     sim = Simulation(3, 0, timers="auto")
     after(sim, {"run_until": {"leader": True}}, 100, {"crash": "leader"})
