@@ -28,19 +28,19 @@ def mark_bare(value: T, first: Event) -> T:
     start = payload["command"].get("start", {}) if first.kind == ev.COMMAND else {}
     word = _TERM_NAMES.get(start.get("protocol", "raft"))
     is_bare = _find_bare(_Given(start)) if word and "given" in start else {}
+    return cast("T", _mark(value, is_bare, word)) if is_bare else value
 
-    def mark(part: Any) -> Any:
-        if isinstance(part, list | tuple):
-            return [mark(each) for each in part]
-        if not isinstance(part, Mapping):
-            return part
-        if "noop" not in part:
-            return {name: mark(each) for name, each in part.items()}
-        index = part.get("index")
-        found = is_bare.get((index, part.get("term")), is_bare.get((index, None)))
-        return {**part, "bare": word} if found else part
 
-    return cast("T", mark(value)) if is_bare else value
+def _mark(part: Any, is_bare: Mapping[tuple[object, object], bool], word: str | None) -> Any:
+    if isinstance(part, list | tuple):
+        return [_mark(each, is_bare, word) for each in part]
+    if not isinstance(part, Mapping):
+        return part
+    if "noop" not in part:
+        return {name: _mark(each, is_bare, word) for name, each in part.items()}
+    index = part.get("index")
+    found = is_bare.get((index, part.get("term")), is_bare.get((index, None)))
+    return {**part, "bare": word} if found else part
 
 
 @dataclass(frozen=True)

@@ -53,7 +53,7 @@ def unknown_outcomes(scene: Scene, node: str) -> tuple[Sentence, ...]:
 def _command_of(write: ev.Operation) -> ev.EntryCommand:
     key = write["key"]
     if write["op"] == "cas":
-        return {"cas": {"key": key, "expected": write["expected"], "value": write["value"]}}
+        return {"cas": {"key": key, "expected": write.get("expected"), "value": write["value"]}}
     return {"delete": key} if write["op"] == "delete" else {"set": {key: write["value"]}}
 
 

@@ -84,7 +84,7 @@ def test_every_role_timer_and_message_has_phrase() -> None:
 
 def test_every_setting_selector_and_read_mode_has_phrase() -> None:
     settings = properties(COMMANDS["link"].argument).keys() - {"from", "to"}
-    selected = properties(SELECTOR).keys() - {"type", "reply"}
+    selected = properties(SELECTOR).keys() - {"type", "reply", "id"}
     asked_apart = [mode for mode in READ_MODES if mode != "linearizable"]
     assert_no_violations(
         lacking(

@@ -127,9 +127,7 @@ def test_entry_is_not_lost_while_a_message_carries_it(protocol: str) -> None:
     assert (lost.kind, lost.loss.params) == ("lost", {"entries": ["x=1"]})
 
 
-@pytest.mark.parametrize(
-    "command", [{"delete": {"key": "x"}}, {"cas": {"key": "x", "expected": None, "value": 1}}]
-)
+@pytest.mark.parametrize("command", [{"delete": {"key": "x"}}, {"cas": {"key": "x", "value": 1}}])
 def test_unknown_outcome_of_any_write_is_told_with_its_step_down(command: dict) -> None:
     sim = elected(check_quorum=True)
     cut_off_leader(sim)

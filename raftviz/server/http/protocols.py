@@ -17,6 +17,7 @@ _TERM_KEYS = (
     "act.inject",
     "guess.field",
     "legend.color",
+    "log.entry.bare",
     "setup.about",
     "setup.title",
     "sign.replaced",

@@ -57,6 +57,7 @@ def test_abandoned_simulation_counts_as_garbage(garbage: dict[str, int]) -> None
     assert garbage["abandoned"] > 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_question_and_its_proofs_leave_no_garbage(kind: str, garbage: dict[str, int]) -> None:
     assert garbage[kind] == 0
