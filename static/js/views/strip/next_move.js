@@ -28,7 +28,7 @@ import { requestText } from '../parts/request_text.js';
 import { leaderOf, membershipOf } from '../parts/roles.js';
 import { entryInFlight, latestAction, latestMark, writeBeforeCrash } from '../parts/sandbox_state.js';
 
-/** @import { Mark, Model, NodeView } from '../../types.js' */
+/** @import { Entry, Mark, Model, NodeView } from '../../types.js' */
 /** @import { Chosen } from '../../lib/chosen_value.js' */
 /** @import { Command } from '../parts/quick_commands.js' */
 
@@ -178,8 +178,10 @@ function partitionMoves(model) {
  * @param {NodeView} leader
  */
 const conflictsWith = (node, leader) =>
-  isLeading(node.state) ||
-  node.log.some((entry) => entry.index > node.commitIndex && entry.term < (entryAt(leader, entry.index)?.term ?? 0));
+  isLeading(node.state) || node.log.some((entry) => entry.index > node.commitIndex && isOutdated(entry, leader));
+
+/** @param {Entry} entry @param {NodeView} leader */
+const isOutdated = (entry, leader) => entry.term < (entryAt(leader, entry.index)?.term ?? 0);
 
 /** Lists what a connected cluster is still working on. @param {Model} model @returns {Candidates} */
 function outcomesToWatch(model) {
@@ -190,9 +192,13 @@ function outcomesToWatch(model) {
   const isRepairing =
     protocol.hasQuorums &&
     leader &&
-    model.nodes.some(
+    (model.nodes.some(
       (id) => id !== leader && !view.nodes[id].crashed && conflictsWith(view.nodes[id], view.nodes[leader]),
-    );
+    ) ||
+      // An entry is not lost until the last message that carries it has arrived.
+      Object.values(view.messages).some(({ entries }) =>
+        entries?.some((/** @type {Entry} */ each) => isOutdated(each, view.nodes[leader])),
+      ));
   const isDeciding =
     canBlock(model) && (Object.keys(view.messages).length > 0 || nodes.some(({ phase }) => phase === 'uncertain'));
   return [
