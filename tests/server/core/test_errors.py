@@ -88,6 +88,7 @@ def test_chinese_text_contains_no_untranslated_words(cause: str) -> None:
     ] == []
 
 
+@pytest.mark.essential
 @for_each("cause", CAUSES)
 def test_every_placeholder_is_filled(cause: str) -> None:
     serialized = serialized_once(cause)
