@@ -15,7 +15,7 @@ from raftviz.story.labels import find_labels
 from raftviz.story.losses import losses
 from raftviz.story.moment import Beat, StoryMoment
 from raftviz.story.notable import MINOR, headline, is_direction, narrate
-from raftviz.story.pace import pace_of
+from raftviz.story.pace import pace_of, reading_time
 from raftviz.story.scene import PREFIX, Scene
 
 Handlers = Mapping[str, Handler[Scene, Any, Beat | None]]
@@ -136,6 +136,7 @@ def to_moment(scene: Scene, beats: Sequence[Beat]) -> StoryMoment | None:
         tuple(sorted(_told_events(scene, told) - {main.about})),
         all(is_direction(scene.lookup(beat.about)) for beat in told),
         labels=tuple(find_labels(scene.step)),
+        reading=reading_time(scene, told, joined),
     )
 
 

@@ -94,6 +94,8 @@ def campaign(scene: Scene, event: Event, term: int, is_pre_vote: bool = False) -
     # The retry after a split vote matters too.
     tries = len(_earlier_attempts(scene, beat, attempt.stance))
     beat.is_repeat = attempt.stance == "rival" or tries > (attempt.stance == "open")
+    # Of the campaigns that say that elections keep failing, only the first is news.
+    beat.is_fleeting = occasion == "failing" and (attempt.stance, tries) != ("open", 2)
     beat.said = tuple(_sentences(scene, event, attempt, occasion, rivals))
     return beat
 
@@ -168,6 +170,8 @@ def _sentences(
     cause = [scene.say("campaign.unheard", leader=str(leader))] if is_deaf else []
     if occasion == "stuck":
         return [_keeps_trying(scene, node, attempt), *cause, *reason]
+    if attempt.stance == "rival" and occasion == "news" and not own:
+        return [scene.say("campaign.also", node=node, term=attempt.term), *cause]
     said = [scene.say("campaign.failing")] if occasion == "failing" else []
     said += [*reason, _asks(scene, event, attempt, bool(own)), *cause]
     if rivals and not scene.protocol.shared_rounds:

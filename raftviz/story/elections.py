@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import takewhile
+
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence
 from raftviz.narrate.context import triggering_input
@@ -73,9 +75,17 @@ def leader_known(scene: Scene, event: Event, data: ev.LeaderKnown) -> Beat | Non
     is_back = restart is not None and (before is None or before.about < restart.about)
     has_synchronized = any(d["why"] == "synchronised" for _, d in scene.find(ev.ROLE_CHANGED, node))
     is_new_leader = any(scene.earlier("elected"))
-    beat = Beat("rejoin", event.seq, (node, leader))
-    if (is_back or has_synchronized) and not is_new_leader:
-        beat.said = (scene.say("rejoin", node=node, leader=leader, term=scene.nodes[node]["term"]),)
+    others = set(scene.peers(leader)).intersection(scene.voters(leader))
+    is_early = has_synchronized and any(
+        scene.nodes[each]["leader"] != leader and not scene.nodes[each]["paused"] for each in others
+    )
+    beat = Beat("rejoin", event.seq, (node, leader), topic=is_early)
+    if (is_back or has_synchronized) and not is_new_leader and not is_early:
+        # The last follower to synchronize tells it for all of them.
+        early = [each.nodes for each in takewhile(lambda b: b.topic, scene.earlier("rejoin"))]
+        nodes = [each for each in scene.nodes if each == node or (each, leader) in early]
+        term = scene.nodes[node]["term"]
+        beat.said = (scene.say("rejoin", nodes=nodes, leader=leader, term=term),)
     return beat
 
 

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from itertools import takewhile
+from typing import NamedTuple
 
 from raftviz.engine.core.events import Event
 from raftviz.protocols import event_data as ev
@@ -14,24 +16,69 @@ _STORES = (ev.LOG_APPENDED, ev.ACCEPTED, ev.LEARNED)
 _REPAIRS = ("heal", "restart", "resume")
 
 
+class Gain(NamedTuple):
+    """The topic of a beat in which a node receives entries that it missed."""
+
+    entries: tuple[ev.Entry, ...]
+    is_last: bool
+    """Whether the leader has nobody left to repair. Only the last gain of a series is told."""
+
+
 def gains(scene: Scene) -> Iterator[Beat]:
     """Yield a beat for each node that receives committed entries which it lacked."""
     gained: dict[str, list[Event]] = defaultdict(list)
     for event in scene.step:
         if event.kind in _STORES and _was_missed(scene, event):
             gained[str(event.node)].append(event)
-    for node, events in gained.items():
-        entries = list({each.data["index"]: each.data["entry"] for each in events}.values())
-        said = [scene.say("received", node=node, entries=scene.labels(entries))]
-        if _logs_match(scene):
-            said.append(scene.say("received.all"))
-        scene.told.update(each.seq for each in events)
-        beat = Beat("caught_up", events[-1].seq, (node,), tuple(said), topic="received")
-        # In a burst of writes, messages overtake each other even without a fault.
-        commit = next(scene.earlier("commit"), None)
-        is_first = all(each.topic != "received" for each in scene.earlier("caught_up"))
-        beat.is_repeat = not is_first or (commit is not None and commit.topic.is_burst)
-        yield beat
+    found: list[Beat] = []
+    for position, (node, events) in enumerate(gained.items(), 1):
+        is_last = position == len(gained) and not _is_repairing(scene)
+        gain = Gain(tuple(each.data["entry"] for each in events), is_last)
+        found.append(Beat("caught_up", events[-1].seq, (node,), topic=gain))
+    if found and found[-1].topic.is_last:
+        scene.told.update(each.seq for events in gained.values() for each in events)
+        _tell_series(scene, found)
+    yield from found
+
+
+def _earlier_gains(scene: Scene, since: Sequence[str] = ()) -> Iterator[Beat]:
+    return (each for each in scene.earlier("caught_up", since) if isinstance(each.topic, Gain))
+
+
+def _is_repairing(scene: Scene) -> bool:
+    """Return whether a healthy node that the leader reaches still lacks a committed entry."""
+    leader = scene.followed_leader
+    if (
+        not leader
+        or not scene.is_safe
+        or any(link["loss"] for link in scene.view["links"].values())
+    ):
+        return False
+    last = scene.entry(leader, scene.nodes[leader]["commitIndex"])
+    peers = set(scene.peers(leader)).intersection(scene.voters(leader))
+    healthy = (
+        each for each in peers if not (scene.nodes[each]["paused"] or scene.nodes[each]["stalled"])
+    )
+    return last is not None and any(not scene.has_entry(each, last) for each in healthy)
+
+
+def _tell_series(scene: Scene, found: list[Beat]) -> None:
+    """Let the last of a step's gains tell all those that have not been told."""
+    untold = takewhile(lambda each: not each.topic.is_last, _earlier_gains(scene))
+    by_node: dict[str, dict[int, ev.Entry]] = defaultdict(dict)
+    for each in (*untold, *found):
+        by_node[each.nodes[0]] |= {entry["index"]: entry for entry in each.topic.entries}
+    nodes = [node for node in scene.nodes if node in by_node]
+    names = [scene.labels([own[index] for index in sorted(own)]) for own in by_node.values()]
+    claim = "received" if all(each == names[0] for each in names) else "received.various"
+    beat = found[-1]
+    beat.said = (scene.say(claim, nodes=nodes, entries=names[0]),)
+    beat.said += (scene.say("received.all"),) if _logs_match(scene) else ()
+    # In a burst of writes, messages overtake each other even without a fault.
+    commit = next(scene.earlier("commit"), None)
+    beat.is_fleeting = commit is not None and commit.topic.is_burst
+    is_first = not any(each.topic.is_last for each in _earlier_gains(scene, ("action",)))
+    beat.is_repeat = beat.is_fleeting or not is_first
 
 
 def _was_missed(scene: Scene, event: Event) -> bool:
@@ -107,11 +154,13 @@ def _complete_catch_up(scene: Scene, beat: Beat, leader: str) -> None:
     (node,), kinds = beat.nodes, ("caught_up", "learn")
     recent = (*scene.found, *scene.earlier(kinds, ()))
     gain = next((each for each in recent if each.kind in kinds and each.nodes == (node,)), None)
-    if not gain or gain.topic != "received":
+    if not gain or not isinstance(gain.topic, Gain) or not gain.topic.is_last:
         return
     # A ZAB follower commits its new entries a round trip after it receives them.
     if gain in scene.found:
         beat = gain
+    elif any(not each.topic.is_last for each in _earlier_gains(scene, ("action",))):
+        return  # The series has been told.
     else:
         beat.kind, beat.is_repeat = "caught_up", True
     for other in scene.found:  # The catch-up names the moment, although its rank is lower.

@@ -56,6 +56,8 @@ class StoryMoment:
     """Whether it only confirms a stage direction, such as a forced heartbeat."""
     labels: tuple[Label, ...] = ()
     """The new leaders, step-downs and commits of its step."""
+    reading: float | None = None
+    """The seconds for which narrated playback keeps it in view. A mere repeat has none."""
 
     @property
     def is_outcome(self) -> bool:
@@ -91,3 +93,5 @@ class Beat:
     """Whether it is one of a series, which playback does not slow down or hold for."""
     holds: bool = False
     """Whether playback holds for it, whatever the pace of its kind."""
+    is_fleeting: bool = False
+    """Whether it only continues a burst or an endless election, and needs no time to be read."""

@@ -1,4 +1,6 @@
-"""The pace of narrated playback: slow motion while a vote or an entry travels, and a hold on an outcome."""
+"""The pace of narrated playback: slow motion while a vote or an entry travels, a hold on an outcome,
+and the time to read each moment.
+"""
 
 from __future__ import annotations
 
@@ -15,10 +17,13 @@ SLOW_MOTION = Pace(rate=1 / 100, seconds=4.0)
 MIN_HOLD, MAX_HOLD = 1.5, 3.0
 _CHARACTERS_PER_SECOND = 25
 
+MIN_SENTENCE, MAX_SENTENCE, MAX_READING = 1.0, 4.0, 6.0
+_WORDS_PER_SECOND = 5
+
 
 def pace_of(scene: Scene, told: Sequence[Beat], sentence: Sentence) -> Pace | None:
     """Return the pace of the moment that tells some beats, or None if playback just continues."""
-    fresh = (beat for beat in told if not _is_repeat(scene, beat))
+    fresh = (beat for beat in told if not (beat.is_repeat or _is_endless(scene, beat)))
     paces = {"hold" if beat.holds else KINDS[beat.kind].pace for beat in fresh}
     if "hold" in paces:
         # A class has one pace in all its languages.
@@ -27,8 +32,18 @@ def pace_of(scene: Scene, told: Sequence[Beat], sentence: Sentence) -> Pace | No
     return SLOW_MOTION if "slow" in paces else None
 
 
-def _is_repeat(scene: Scene, beat: Beat) -> bool:
-    """Return whether a beat only continues what the user has already been shown."""
+def reading_time(scene: Scene, told: Sequence[Beat], sentence: Sentence) -> float | None:
+    """Return the seconds that a moment needs to be read, or None if it only repeats itself."""
+    is_fleeting = all(beat.is_fleeting or _is_endless(scene, beat) for beat in told)
+    if is_fleeting or not scene.protocol.has_story:
+        return None
+    lengths = (len(each.split()) for each in text(sentence, "en").split(". "))
+    times = (min(MAX_SENTENCE, max(MIN_SENTENCE, n / _WORDS_PER_SECOND)) for n in lengths)
+    return round(min(MAX_READING, sum(times)), 1)
+
+
+def _is_endless(scene: Scene, beat: Beat) -> bool:
+    """Return whether a beat's kind has recurred too often since the user's last action."""
     most = KINDS[beat.kind].max_paced
     # The step's own beats are remembered too.
-    return beat.is_repeat or (most is not None and len([*scene.earlier(beat.kind)]) > most)
+    return most is not None and len([*scene.earlier(beat.kind)]) > most

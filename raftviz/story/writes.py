@@ -97,7 +97,7 @@ def _commit(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:
     fresh = [entry for entry in entries if not before(entry["index"])]
     is_burst = _is_own_write(scene, node, last + 1)
     beat = Beat("commit", event.seq, (node,), topic=Commit(data["from"], last, is_burst))
-    beat.is_repeat = is_burst  # Only a burst's last commit holds.
+    beat.is_repeat = beat.is_fleeting = is_burst  # Only a burst's last commit holds.
     retries = retry_outcomes(scene, node, entries)
     if data["why"] == "new_leader":
         if fresh:

@@ -200,6 +200,7 @@
  * @property {number} about The event that *Why?* explains for it.
  * @property {true} [verdict] Present if it states a verdict, which waits while a question is open.
  * @property {Say} [loss] If entries were lost, a short sentence to keep beside later moments.
+ * @property {number} [reading] The seconds for which the speed Narrated keeps it in view. A mere repeat has none.
  * @property {{rate: number, seconds: number}} [pace] The slow motion after it at the speed Narrated. Rate 0 is a hold.
  * @property {Say} [ranked] The text with its most important sentence first, unless `say` starts with that.
  * @property {number[]} [covers] The events of its step that it tells, besides `about`.
@@ -302,6 +303,7 @@
  * @property {number} rate
  * @property {boolean} [narrated]
  * @property {{seq: number, left: number}} [hold] The event of the moment that is held, and the seconds that remain.
+ * @property {{seq: number, left: number}} [wait] The same for a moment that is still being read when the next is due.
  * @property {boolean} [resumed] Whether a reloaded room began to play by itself, at a constant rate.
  * @property {number} [reached] The actual rate if it is well below `rate`.
  * @property {string} [why] The reason for an automatic stop.

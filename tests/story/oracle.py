@@ -14,7 +14,7 @@ from raftviz.i18n.narration import Sentence, text
 from raftviz.narrate import describe_command, describe_event
 from raftviz.story import StoryMoment
 from tests.story import oracle_nodes  # noqa: F401 (It registers its checks.)
-from tests.story.oracle_causes import missing_causes
+from tests.story.oracle_causes import missing_causes, untold_catch_ups
 from tests.story.oracle_clauses import CHECKS, Clause, named, split
 from tests.story.oracle_entries import COMMITS, open_entries, told_commits
 from tests.story.oracle_facts import Entry, Step, leaders, record
@@ -66,6 +66,8 @@ def check_story(
             for kind, truth in omissions:
                 yield Finding(kind, step.seq, moment.text if moment else "", truth)
             _count_commits(step, clauses, untold)
+    for step, truth in untold_catch_ups(steps, told):
+        yield Finding("untold catch-up", step.seq, "", truth)
     for moment in by_seq.values():
         yield Finding("moment inside a step", moment.seq, moment.text, "")
     for step, node, entry in untold.values():

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
 from raftviz.i18n.narration import Sentence
 from tests.story.oracle_clauses import Clause, listed, named
 from tests.story.oracle_entries import told_commits
-from tests.story.oracle_facts import Entry, Step
+from tests.story.oracle_facts import TIME_COMMANDS, Entry, Step
 from tests.story.oracle_nodes import campaigns, tally
 
 LOOK_BACK = 3000
@@ -16,7 +16,7 @@ LOOK_BACK = 3000
 
 ASKS = (
     "campaign",
-    *(f"campaign.{each}" for each in ("retry", "plain", "after_pre_vote", "untold")),
+    *(f"campaign.{each}" for each in ("retry", "also", "plain", "after_pre_vote", "untold")),
 )
 Omissions = Iterator[tuple[str, str]]
 
@@ -24,7 +24,6 @@ Omissions = Iterator[tuple[str, str]]
 def missing_causes(step: Step, clauses: list[Clause], told: list[Clause]) -> Omissions:
     """Yield what a step's `clauses` leave out. `told` has all clauses so far, including these."""
     if step.number:
-        yield from _catch_ups(step, clauses)
         yield from _step_downs(step, clauses)
         yield from _winners(step, clauses, told)
         yield from _retries(step, clauses)
@@ -36,16 +35,37 @@ def _recent(step: Step) -> Iterator[Step]:
     return takewhile(lambda each: each.all_events[0].seq > step.seq - LOOK_BACK, step.earlier())
 
 
-def _catch_ups(step: Step, clauses: list[Clause]) -> Omissions:
-    for node in step.after["nodes"]:
-        gained, since = step.gained(node), step.number
-        if gained and step.run.sim.protocol != "raft" and node not in step.run.sim.quorums.voters:
-            # Such a node is sent only committed entries, so it misses one only during a fault.
-            since = next((each.number for each in _recent(step) if _is_repair(each)), 0)
-        missed = [e for e in gained if step.run.committed.get(step.run.identity(e), since) < since]
-        is_told = any(each.name == "received" and each.node == node for each in clauses)
-        if missed and not is_told and not any(step.so_far("invariant_violated")):
-            yield "untold catch-up", f"{node} gains {missed}"
+def untold_catch_ups(steps: Sequence[Step], told: list[Clause]) -> Iterator[tuple[Step, str]]:
+    """Yield each gain of missed entries that is still untold when the cluster has come to rest."""
+    received = [each for each in told if each.name.startswith("received") and each.nodes_named]
+    for step in steps[1:]:
+        for node in step.after["nodes"]:
+            if not (missed := _missed(step, node)) or not (rest := _rest_after(step)):
+                continue
+            if not any(node in c.nodes and step.seq <= c.step.seq <= rest.seq for c in received):
+                yield step, f"{node} gains {missed}"
+
+
+def _missed(step: Step, node: str) -> list[Entry]:
+    gained, since = step.gained(node), step.number
+    if not gained or any(step.so_far("invariant_violated")):
+        return []
+    if step.run.sim.protocol != "raft" and node not in step.run.sim.quorums.voters:
+        # Such a node is sent only committed entries, so it misses one only during a fault.
+        since = next((each.number for each in _recent(step) if _is_repair(each)), 0)
+    return [e for e in gained if step.run.committed.get(step.run.identity(e), since) < since]
+
+
+def _rest_after(step: Step) -> Step | None:
+    """Return a later step by which any repair is over, unless the user acts before then."""
+    is_slow = any("network" in each.data["command"] for each in step.so_far("command"))
+    end = step.all_events[-1].time + (1_500_000 if is_slow else 250_000)
+    for later in step.run.steps[step.number + 1 :]:
+        if any(TIME_COMMANDS.isdisjoint(each.data["command"]) for each in later.find("command")):
+            return None
+        if later.all_events[-1].time > end:
+            return later
+    return None
 
 
 def _is_repair(step: Step) -> bool:

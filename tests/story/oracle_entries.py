@@ -193,13 +193,18 @@ def counted(c):
     yield c.count == len(heard & voters), f"it counts {heard}"
 
 
-@checks("received")
+@checks("received", "received.various")
 def received(c):
-    gained = c.step.gained(c.node)
-    missed = [each for each in gained if next(c.step.earlier()).was_committed(each)]
-    is_counted = isinstance(c.entries[0], Sentence) and "count" in c.entries[0].params
-    fits = c.entries[0].params["count"] <= len(missed) if is_counted else named(c.entries, missed)
-    yield fits, f"it gains {gained}, and had missed {missed}"
+    yield any(c.step.gained(node) for node in c.nodes), "none of them gains an entry now"
+    for node in c.nodes:
+        steps = [each for each in (c.step, *c.step.earlier()) if node in each.after["nodes"]]
+        gains = ((s, entry) for s in steps if s.number for entry in s.gained(node))
+        missed = [entry for s, entry in gains if next(s.earlier()).was_committed(entry)]
+        yield missed, f"{node} missed nothing"
+        if c.name == "received":
+            first = c.entries[0]
+            count = first.params.get("count") if isinstance(first, Sentence) else None
+            yield count <= len(missed) if count else named(c.entries, missed), f"it missed {missed}"
 
 
 @checks("received.all")

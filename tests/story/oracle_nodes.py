@@ -45,7 +45,7 @@ def times_out(c):
     yield c.step.find("timer_fired", c.node), "no timer fired"
 
 
-@checks("campaign", "campaign.retry", "campaign.plain", "campaign.after_pre_vote")
+@checks("campaign", "campaign.retry", "campaign.also", "campaign.plain", "campaign.after_pre_vote")
 def campaign(c):
     yield campaigns(c.step, c.node), "it does not campaign"
     if c.step.run.sim.protocol != "zab":
@@ -101,6 +101,12 @@ def competes(c):
     for state in map(c.step.node, c.nodes):
         yield state["state"] == own["state"] and not state["crashed"], "it is not a candidate"
         yield c.step.run.is_paxos or state["term"] == own["term"], "it has another term"
+
+
+@checks("campaign.also")
+def has_rival(c):
+    states = (state for node, state in c.step.after["nodes"].items() if node != c.node)
+    yield any(each["state"] == c.step.node(c.node)["state"] for each in states), "it is alone"
 
 
 @checks("campaign.unheard")
@@ -338,10 +344,11 @@ def step_down(c):
 
 @checks("rejoin")
 def rejoin(c):
-    state = c.step.node(c.node)
-    yield c.step.find("message_delivered", c.node, from_=c.leader), "it hears nothing from it"
-    yield state["leader"] == c.leader and state["state"] != "leader", "it does not follow it"
-    yield c.sentence.params.get("term", state["term"]) == state["term"], "wrong term"
+    heard = (c.step.find("message_delivered", node, from_=c.leader) for node in c.nodes)
+    yield any(heard), "none of them hears from it now"
+    for state in map(c.step.node, c.nodes):
+        yield state["leader"] == c.leader and state["state"] != "leader", "it does not follow it"
+        yield c.sentence.params.get("term", state["term"]) == state["term"], "wrong term"
 
 
 @checks("caught_up")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from raftviz import Simulation
-from raftviz.story.pace import MAX_HOLD, MIN_HOLD
+from raftviz.story.pace import MAX_HOLD, MAX_READING, MIN_HOLD, MIN_SENTENCE
 from tests.story.runs import PROTOCOLS, claims, crash, elected, partition, write
 
 
@@ -73,7 +73,7 @@ def test_leaders_that_keep_changing_are_held_only_at_first():
     assert held(sim).count("step_down") <= 3
 
 
-def test_only_the_first_node_that_catches_up_is_held():
+def test_nodes_that_catch_up_together_are_held_once():
     sim = elected()
     away = [node for node in sim.node_ids if node != sim.leader][:2]
     for node in away:
@@ -83,7 +83,6 @@ def test_only_the_first_node_that_catches_up_is_held():
         sim.do({"restart": node})
     start = len(sim.event_log)
     sim.do({"advance": 300})
-    assert sum(m.kind == "caught_up" for m in sim.story()) == 2
     assert held(sim, start) == ["caught_up"]
 
 
@@ -102,4 +101,28 @@ def test_protocol_without_a_story_has_no_pace():
     for command in ({"crash": "node2"}, {"restart": "node2"}):
         sim.do(command)
     assert sim.story()
-    assert not any(m.pace for m in sim.story())
+    assert not any(m.pace or m.reading for m in sim.story())
+
+
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_reading_time_grows_with_the_text_within_its_bounds(protocol):
+    story = sorted(partition(protocol).story(), key=lambda moment: len(moment.text.split()))
+    assert all(MIN_SENTENCE <= moment.reading <= MAX_READING for moment in story)
+    assert story[0].reading < 2 < 4 < story[-1].reading
+
+
+def test_repeats_of_a_burst_or_of_endless_elections_have_no_reading_time():
+    sim = elected()
+    for value in range(6):
+        write(sim, "x", value, 3)
+    sim.do({"advance": 300})
+    *repeats, last = (m.reading for m in sim.story() if m.kind == "commit")
+    assert last and repeats and not any(repeats)
+
+    sim = Simulation(5, 7, timers="auto", timing={"heartbeat": 400})
+    sim.do({"advance": 5000})
+    assert [bool(m.reading) for m in sim.story() if m.kind == "elected"][2:5] == [
+        True,
+        False,
+        False,
+    ]

@@ -34,7 +34,7 @@ def test_partition_is_told_as_its_transcript() -> None:
     story = partition().story()
     healing = ["heal", "step_down", "append", "lost", "commit", "learn"]
     assert kinds(story) == [*CONTEST, *WRITE, "cut", "append", *ELECTION, *healing]
-    assert claims(story[1])["campaign.rival"] == {"nodes": ["node3"]}
+    assert claims(story[1]) == {"campaign.also": {"node": "node2", "term": 1}}
     assert claims(story[2]) == {"elected": {"node": "node3", "count": 3, "size": 5, "term": 1}}
     assert claims(story[4])["commit.ok"] == {
         "peers": ["node4", "node5"],
@@ -53,7 +53,7 @@ def test_partition_is_told_as_its_transcript() -> None:
         "replace": {"nodes": ["node1", "node3"], "entries": ["y=2"], "entry": "z=3"},
         "lost": {"entries": ["y=2"]},
     }
-    assert [n for n, moment in enumerate(story) if moment.verdict] == [1, 6, 7, 9, 10, 11, 13]
+    assert [n for n, moment in enumerate(story) if moment.verdict] == [6, 7, 9, 10, 11, 13]
 
 
 def test_crash_is_told_as_its_transcript() -> None:
@@ -64,7 +64,7 @@ def test_crash_is_told_as_its_transcript() -> None:
         "unknown.same": {},
     }
     assert claims(story[7])["inherited"] == {"entries": ["x=1"], "term": 2}
-    assert claims(story[9])["rejoin"] == {"node": "node3", "leader": "node5", "term": 2}
+    assert claims(story[9])["rejoin"] == {"nodes": ["node3"], "leader": "node5", "term": 2}
     assert claims(story[11])["commit.also"] == {"entries": ["x=1"]}
 
 
@@ -116,6 +116,18 @@ def test_loss_does_not_hide_a_catch_up() -> None:
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_series_of_repairs_is_told_once_at_its_last_member(protocol: str) -> None:
+    sim = elected(protocol)
+    away = [node for node in sim.node_ids if node != sim.leader][:2]
+    after(sim, *({"crash": node} for node in away), BURST[0], 100)
+    story = after(sim, *({"restart": node} for node in away), 400)
+    told = [(key, facts) for moment in story for key, facts in claims(moment).items()]
+    assert [facts["nodes"] for key, facts in told if key == "received"] == [away]
+    if protocol == "zab":
+        assert [facts["nodes"] for key, facts in told if key == "rejoin.zab"] == [away]
+
+
+@pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_entry_is_not_lost_while_a_message_carries_it(protocol: str) -> None:
     sim = elected(protocol, 3)
     write(sim, "x", 1, 0)
@@ -139,7 +151,7 @@ def test_split_vote_is_the_reason_for_the_retry() -> None:
     sim = Simulation(3, 0, timers="auto")
     after(sim, {"run_until": {"leader": True}}, 100, {"crash": "leader"})
     _, rival, retry, _ = after(sim, {"run_until": {"elected": True}})
-    assert claims(rival)["campaign.rival"] == {"nodes": ["node3"]}
+    assert claims(rival) == {"campaign.also": {"node": "node1", "term": 2}}
     assert claims(retry)["retry.split"] == {"nodes": ["node1", "node3"], "term": 2}
 
 

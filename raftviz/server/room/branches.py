@@ -112,6 +112,8 @@ class Branch:
     """Number of events from which the stored snapshot, if any, should be replaced."""
     paced: StoryMoment | None = field(default=None, init=False)
     """The latest moment with a pace among the events that this branch has collected itself."""
+    told: StoryMoment | None = field(default=None, init=False)
+    """The latest moment among those events."""
     _teller: RangeTeller = field(init=False, repr=False)
 
     def __post_init__(self) -> None:
@@ -178,6 +180,7 @@ class Branch:
             first, end, size = len(self.encoded), len(events), 0
             moments = self.moments.tell(self._teller, first, end)
             self.paced = next((each for each in reversed(moments) if each.pace), self.paced)
+            self.told = moments[-1] if moments else self.told
             for text in encode_events(self.simulation, first, end, moments):
                 size += len(text)
                 if size > max_bytes:

@@ -41,6 +41,7 @@ class Playback:
         "_held_until",
         "_hold",
         "_hurry_until",
+        "_is_wait",
         "_last_sample",
         "_paced_rate",
         "_real",
@@ -71,6 +72,8 @@ class Playback:
         self._slow_until_us = 0
         self._held_until = 0.0
         self._hold: HoldState | None = None
+        self._is_wait = False
+        """Whether `_hold` is a wait for the reader, which is not part of a moment's pace."""
 
     def start(self, now: float, virtual_us: int, rate: float | None = None) -> None:
         """Start playing from `virtual_us`, or change the rate if already playing."""
@@ -85,7 +88,7 @@ class Playback:
 
     @property
     def is_held(self) -> bool:
-        """Whether a hold has paused virtual time."""
+        """Whether a hold or a wait has paused virtual time."""
         return self._hold is not None
 
     def set_pace(
@@ -105,8 +108,14 @@ class Playback:
             self._change_pace(now, virtual_us, 0)
             self._held_until = now + pace.seconds
             self._hold = {"seq": moment.seq, "left": pace.seconds}
-        elif self._paced_rate is not None:
+        elif self._paced_rate is not None or self._hold:
             self._change_pace(now, virtual_us, None)
+
+    def wait(self, now: float, virtual_us: int, seq: int, until: float) -> None:
+        """Pause virtual time until the real time `until`, while the moment at event `seq` is read."""
+        self._change_pace(now, virtual_us, self._paced_rate)
+        self._held_until, self._is_wait = until, True
+        self._hold = {"seq": seq, "left": round(until - now, 2)}
 
     def expire_pace(self, now: float, virtual_us: int) -> None:
         """Count down a hold, and return to `rate` once a hold or slow motion is over."""
@@ -114,15 +123,18 @@ class Playback:
             self._hold = {**self._hold, "left": round(self._held_until - now, 2)}
         elif self._hold or (self._paced_rate and virtual_us >= self._slow_until_us):
             # This tick advances by a whole interval, or the pages' cursors would stall once more.
-            self._change_pace(now - SLOW_TICK, virtual_us, None)
+            is_slow = self._is_wait and virtual_us < self._slow_until_us
+            self._change_pace(now - SLOW_TICK, virtual_us, self._paced_rate if is_slow else None)
 
     def _change_pace(self, now: float, virtual_us: int, rate: float | None) -> None:
         self._paced_rate, self._hold, self.actual_rate = rate, None, None
-        self._last_sample = now, virtual_us
+        self._last_sample, self._is_wait = (now, virtual_us), False
         self.anchor(now, virtual_us)
 
     @property
     def _current_rate(self) -> float:
+        if self._hold:
+            return 0
         return self.rate if self._paced_rate is None else self._paced_rate
 
     def anchor(self, now: float, virtual_us: int) -> None:
@@ -174,7 +186,7 @@ class Playback:
         if self.on and self.narrated:
             state["narrated"] = True
         if self.on and self._hold:
-            state["hold"] = self._hold
+            state["wait" if self._is_wait else "hold"] = self._hold
         if self.on and self.resumed:
             state["resumed"] = True
         return state

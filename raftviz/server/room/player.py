@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import math
 from collections.abc import Callable, Collection
 
 from raftviz.errors import Error, Part
@@ -11,9 +12,10 @@ from raftviz.server.core.logs import room_extra
 from raftviz.server.room.branches import Branch, Branches
 from raftviz.server.room.diagnosis import explain_idle
 from raftviz.server.room.outbox import Outbox
-from raftviz.server.room.playback import Playback
+from raftviz.server.room.playback import SLOW_TICK, Playback
 from raftviz.server.room.programs import faults
 from raftviz.server.room.quota import RoomQuota
+from raftviz.server.room.reading import Reading
 from raftviz.server.wire.broadcasts import StopReason
 from raftviz.server.wire.responses import PlaybackResponse
 from raftviz.simulation import Simulation
@@ -57,6 +59,8 @@ class RoomPlayer:
         """Whether the run shown side by side with this one still has pending work."""
         self._paced: StoryMoment | None = None
         """The moment that last set the pace."""
+        self._told: StoryMoment | None = None
+        self._reading: Reading | None = None
 
     def start(
         self,
@@ -73,6 +77,8 @@ class RoomPlayer:
         """
         self._quota.check_available()
         self._variant_pending = beside
+        if self._playback.on:  # This is *Skip*. A command during a pause keeps its reading time.
+            self._reading = None
         self._playback.narrated, self._playback.resumed = narrated, resumed
         active = self._branches.active
         if self._is_idle(active):
@@ -85,6 +91,7 @@ class RoomPlayer:
                 self.switch_to(branch, now)
             self._playback.start(now, self._branches.active.simulation.now_us, rate)
             self._set_pace(now, holds=False)
+            self._told = self._branches.active.told
             self._unwatched_since = None
             self._outbox.queue_playback()
         return {"ok": True, "playing": self._playback.to_json()}
@@ -101,6 +108,7 @@ class RoomPlayer:
         self._outbox.flush()
         removed = self._branches.activate(branch)
         self._outbox.queue_branch(branch, removed)
+        self._told, self._reading = branch.told, None
         if self._playback.on:
             self._playback.anchor(now, branch.simulation.now_us)
             self._set_pace(now, holds=False)
@@ -109,8 +117,9 @@ class RoomPlayer:
         """Sync the playback clock if a command `jumped` in time, and stop on a safety violation.
 
         Syncing drops the time since the last tick, so frequent commands would slow playback. A command
-        ends a hold, and its own moment may begin another.
+        ends a hold or a wait, and its own moment may begin another.
         """
+        self._begin_reading(branch, now)
         if self._playback.on:
             self._set_pace(now, holds=branch.paced is not self._paced)
             if jumped:
@@ -137,9 +146,27 @@ class RoomPlayer:
         self._paced = branch.paced
         self._playback.set_pace(now, branch.simulation.now_us, self._paced, holds)
 
+    def _begin_reading(self, branch: Branch, now: float) -> None:
+        """End the current reading time, and begin that of the latest moment if it is new."""
+        moment = branch.told if branch.told is not self._told else None
+        self._told = branch.told
+        seconds = moment and moment.reading
+        self._reading = Reading(moment.seq, now + seconds) if moment and seconds else None
+
+    def _wait_at(self, now: float, simulation: Simulation) -> float:
+        """Return the virtual time at which playback must wait for the reader, or infinity."""
+        playback, reading = self._playback, self._reading
+        if not reading or not playback.narrated or playback.is_held:
+            return math.inf
+        if now + SLOW_TICK > reading.until:
+            return math.inf
+        stop = reading.stop_us(simulation, now, playback.rate)
+        return math.inf if stop is None else stop
+
     def _stop(self, why: StopReason | None) -> None:
         """Stop playback, then queue a final frame and the reason for stopping."""
         self._playback.stop()
+        self._reading = None
         self._outbox.flush()
         say = explain_idle(self._branches.active.simulation) if why == "quiet" else None
         self._outbox.queue_playback(why, say)
@@ -153,7 +180,8 @@ class RoomPlayer:
         branch = self._branches.active
         simulation = branch.simulation
         self._playback.expire_pace(now, simulation.now_us)
-        target = self._playback.target(now)
+        wait_at = self._wait_at(now, simulation)
+        target = int(min(self._playback.target(now), wait_at))
         self._outbox.time_passed |= not self._playback.is_held
         start_seq = branch.last
         why: StopReason | None = None
@@ -164,9 +192,11 @@ class RoomPlayer:
             violations_before, faults_before = len(simulation.violations), len(faults(simulation))
             simulation.run_to(min(target, self._slice_end(simulation)), EVENTS_PER_SLICE)
             self._quota.collect(branch)
-            if self._playback.narrated and branch.paced is not self._paced:
-                self._set_pace(now, holds=True)
-                target = simulation.now_us
+            if self._playback.narrated and branch.told is not self._told:
+                self._begin_reading(branch, now)
+                target, wait_at = simulation.now_us, math.inf
+                if branch.paced is not self._paced:
+                    self._set_pace(now, holds=True)
             if len(simulation.violations) > violations_before:
                 why = "violation"
             elif len(faults(simulation)) > faults_before:
@@ -180,6 +210,8 @@ class RoomPlayer:
                 break
         if simulation.now_us < target:
             self._playback.fall_behind(now, simulation.now_us)
+        elif self._reading and simulation.now_us >= wait_at:
+            self._playback.wait(now, simulation.now_us, self._reading.seq, self._reading.until)
         self._playback.schedule_tick(now)
         self._playback.measure_rate(now, simulation.now_us)
         if why is not None:

@@ -32,6 +32,8 @@ class PlaybackState(TypedDict):
     reached: NotRequired[float]
     narrated: NotRequired[bool]
     hold: NotRequired[HoldState]
+    wait: NotRequired[HoldState]
+    """Time stands just before the next moment, because the one at `seq` is still being read."""
     resumed: NotRequired[bool]
     """Whether a reloaded room began to play by itself. It does not know if it was `narrated`."""
     why: NotRequired[StopReason]

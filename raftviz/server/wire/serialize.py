@@ -58,6 +58,7 @@ class WireMoment(TypedDict):
     verdict: NotRequired[Literal[True]]
     loss: NotRequired[Say]
     pace: NotRequired[WirePace]
+    reading: NotRequired[float]
     ranked: NotRequired[Say]
     covers: NotRequired[list[int]]
     outcome: NotRequired[Literal[True]]
@@ -156,6 +157,8 @@ def wire_moment(moment: StoryMoment) -> WireMoment:
         payload["loss"] = wire(moment.loss)
     if moment.pace is not None:
         payload["pace"] = {"rate": moment.pace.rate, "seconds": moment.pace.seconds}
+    if moment.reading is not None:
+        payload["reading"] = moment.reading
     if moment.ranked is not None:
         payload["ranked"] = wire(moment.ranked)
     if moment.covers:

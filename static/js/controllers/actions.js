@@ -321,7 +321,8 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
 
   /** Follows the live run. If the page already does, this ends the hold that it shows. */
   function playLive() {
-    if (store.playing().hold && player.following() && store.role() === 'presenter') requestPlay();
+    const { hold, wait } = store.playing();
+    if ((hold ?? wait) && player.following() && store.role() === 'presenter') requestPlay();
     player.live(now());
   }
 

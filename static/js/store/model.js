@@ -257,13 +257,14 @@ function timeFields(store, player, lessonPlayer, timeWindows, { view, session, p
 }
 
 /**
- * Returns the fields of a model that describe the pace. The server holds a live run, and the player a replay.
+ * Returns the fields of a model that describe the pace. The server holds a live run, and the player a replay. A wait
+ * for the reader looks like a hold.
  * @param {Store} store
  * @param {Player} player
  * @returns {Pick<Model, 'rate'|'narrated'|'hold'|'holdTime'|'isFastForward'>}
  */
 function paceFields(store, player) {
-  const { on, hold } = store.playing();
+  const { on, wait, hold = wait } = store.playing();
   const leg = player.leg();
   const isHeld = on && hold && player.following() && player.seq() >= hold.seq;
   const { moments } = player.journal().story;

@@ -16,6 +16,7 @@ import { countUpTo } from './bisect.js';
  * @property {number} p The presentation time at its end.
  * @property {number} ms Its duration in wall time.
  * @property {StoryMoment} [hold] The moment at which the cursor waits.
+ * @property {boolean} [isWait] Whether the cursor has left that moment, and waits just before the next.
  * @property {boolean} [isFastForward]
  */
 
@@ -25,8 +26,11 @@ const FAST_FORWARD_TIME = 800;
 /** How long before the next change a fast-forward ends, µs. That shows the timer or the message that causes it. */
 const LEAD_IN = 20_000;
 
-/** With reduced motion, the longest wait between two moments, ms of wall time. */
+/** With reduced motion, the longest wait between two moments unless reading takes longer, ms of wall time. */
 const MAX_WAIT = 3000;
+
+/** A wait for the reader that is shorter than this would only flicker, ms. */
+const MIN_READING_WAIT = 100;
 
 /** @param {number} distance µs @param {number} rate @returns {number} The wall time that it takes, ms. */
 const durationOf = (distance, rate) => distance / 1000 / rate;
@@ -97,21 +101,35 @@ export function fastForwardLegs(journal, protocol, { p0, p1 }, rate) {
  * @returns {Generator<Leg>}
  */
 export function* narratedLegs(journal, protocol, { p0, p1 }, rate) {
+  const { moments } = journal.story;
   for (let at = p0; at < p1;) {
     const seq = journal.seqAt(at);
-    const next = journal.story.moments[momentsUpTo(journal, seq)];
+    const [shown, next] = [moments[momentsUpTo(journal, seq) - 1], moments[momentsUpTo(journal, seq)]];
     const p = Math.min(p1, next ? journal.pOf(next.seq) : p1);
     const slow = slowMotionAt(journal, seq, at);
     const slowed = Math.min(slow.left, journal.timeAt(p) - journal.timeAt(at));
-    if (slowed > 0) yield { p: at + slowed, ms: durationOf(slowed, slow.rate) };
-    yield* fastForwardLegs(journal, protocol, { p0: at + slowed, p1: p }, rate);
+    const legs = fastForwardLegs(journal, protocol, { p0: at + slowed, p1: p }, rate);
+    if (slowed > 0) legs.unshift({ p: at + slowed, ms: durationOf(slowed, slow.rate) });
     // The steps of one instant appear together, and the last pace among them counts.
-    const reached = journal.story.moments.slice(momentsUpTo(journal, seq), momentsUpTo(journal, journal.seqAt(p)));
+    const reached = moments.slice(momentsUpTo(journal, seq), momentsUpTo(journal, journal.seqAt(p)));
+    // A replay that starts between two moments, as after Skip, does not wait.
+    const unread = shown && journal.pOf(shown.seq) === at ? unreadAfterHold(shown) - totalTime(legs) : 0;
+    if (reached.at(-1)?.reading && unread >= MIN_READING_WAIT) {
+      const before = Math.max(at, p - 1);
+      yield* legs.map((leg) => ({ ...leg, p: Math.min(leg.p, before) }));
+      yield* [
+        { p: before, ms: unread, hold: shown, isWait: true },
+        { p, ms: 0 },
+      ];
+    } else yield* legs;
     const paced = reached.findLast(({ pace }) => pace);
     if (paced?.pace?.rate === 0) yield { p, ms: paced.pace.seconds * 1000, hold: paced };
     at = p;
   }
 }
+
+/** @param {StoryMoment} moment @returns {number} Its reading time that is left after its hold, if any, ms. */
+const unreadAfterHold = ({ reading = 0, pace }) => (reading - (pace?.rate === 0 ? pace.seconds : 0)) * 1000;
 
 /**
  * Replaces the motion of a narrated replay with jumps. Each moment stays about as long as it would have.
@@ -125,7 +143,7 @@ export function* jumpingLegs(journal, legs, p0) {
   /** The wait at the latest moment. The first jump does not wait. @type {Leg} */
   let wait = { p: p0, ms: 0 };
   for (const { p, ms } of legs) {
-    if (wait.hold) wait.ms = Math.min(MAX_WAIT, wait.ms + ms);
+    if (wait.hold) wait.ms = Math.min(Math.max(MAX_WAIT, (wait.hold.reading ?? 0) * 1000), wait.ms + ms);
     const count = momentsUpTo(journal, journal.seqAt(p));
     if (count === shown) continue;
     shown = count;
@@ -153,7 +171,7 @@ export function createLegClock(p, legs, now) {
     at(wall) {
       for (; leg && wall - since >= leg.ms; leg = remaining.next().value) {
         [from, since] = [leg.p, since + leg.ms];
-        lastHold = leg.hold?.seq ?? lastHold;
+        if (leg.hold && !leg.isWait) lastHold = leg.hold.seq;
       }
       return leg ? from + ((leg.p - from) * Math.max(0, wall - since)) / (leg.ms || 1) : Infinity;
     },

@@ -229,3 +229,47 @@ test.slow('with reduced motion, a replay jumps from moment to moment', async (co
     moments.map(({ seq }) => seq),
   );
 });
+
+/** Plays until the commit of a write has given way to the next moment, and returns how long it stayed. */
+async function timeCommit(room, page, each = () => {}) {
+  await room.until(() => latestMoment(page.model()).kind === 'commit');
+  const { reading } = latestMoment(page.model());
+  const stayed = await room.until(() => (each(), latestMoment(page.model()).kind === 'learn'));
+  return { stayed, reading: reading * 1000 };
+}
+
+for (const protocol of ['raft', 'multipaxos', 'zab']) {
+  test.slow(`a commit in ${protocol} can be read, live and in a replay`, async (context) => {
+    const room = await start(context);
+    const page = await room.elect({ protocol, nodes: 5 });
+    await room.wait(4000);
+    const from = page.model().seq;
+    page.dispatch(WRITE);
+    const live = await timeCommit(room, page);
+    for (const action of [{ type: 'pause' }, { type: 'seekSeq', seq: from }, { type: 'play' }]) {
+      page.dispatch(action);
+      await room.wait(500);
+    }
+    for (const { stayed, reading } of [live, await timeCommit(room, page)])
+      assert.ok(stayed > reading - 300 && stayed < reading + 1500, `${stayed} of ${reading} ms`);
+  });
+}
+
+test.slow('a wait looks like a hold to a viewer too, and Skip ends it, live and in a replay', async (context) => {
+  const room = await start(context);
+  const page = await room.elect({ protocol: 'zab', nodes: 5 });
+  const viewer = room.open({ room: page.model().room });
+  await room.wait(4000);
+  const from = page.model().seq;
+  page.dispatch(WRITE);
+  const isWaiting = (each) => each.model().hold?.kind === 'commit' && each.model().seq > each.model().hold.seq;
+  for (const pages of [[page, viewer], [page]]) {
+    await room.until(() => pages.every(isWaiting));
+    skipButton(page).click();
+    await room.until(() => latestMoment(page.model()).kind === 'learn', 600);
+    for (const action of [{ type: 'pause' }, { type: 'seekSeq', seq: from }, { type: 'play' }]) {
+      page.dispatch(action);
+      await room.wait(500);
+    }
+  }
+});

@@ -1,0 +1,50 @@
+"""The reading time of a live run's latest moment, which keeps the next one from replacing it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from raftviz.server.core.telling import RangeTeller
+from raftviz.simulation import Simulation
+from raftviz.story import StoryMoment
+
+_SLICE_US = 25_000
+_MAX_EVENTS = 2_000
+"""How far ahead the next moment is looked for."""
+
+
+@dataclass(slots=True)
+class Reading:
+    """The moment at event `seq`, which stays in view until the real time `until`."""
+
+    seq: int
+    until: float
+    _has_looked: bool = False
+    _stop_us: int | None = None
+
+    def stop_us(self, simulation: Simulation, now: float, rate: float) -> int | None:
+        """Return the virtual time just before the next moment, if playback may have to wait there.
+
+        The result holds until the next command, which ends the reading.
+        """
+        if not self._has_looked:
+            self._has_looked = True
+            moment = _next_moment(simulation, round((self.until - now) * rate * 1_000_000))
+            self._stop_us = moment.time - 1 if moment and moment.reading else None
+        return self._stop_us
+
+
+def _next_moment(simulation: Simulation, within_us: int) -> StoryMoment | None:
+    """Look ahead in a copy, so that a command during the wait applies to the state on screen."""
+    future = simulation.fork()
+    teller, log = RangeTeller(future), future.event_log
+    end, last = future.now_us + within_us, len(log) + _MAX_EVENTS
+    try:
+        while future.now_us < end and len(log) < last and not future.nothing_pending:
+            first = len(log)
+            future.run_to(min(end, future.now_us + _SLICE_US), _MAX_EVENTS)
+            if moments := teller.read(first, len(log)):
+                return moments[0]
+        return None
+    finally:
+        future.release()

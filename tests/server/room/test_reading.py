@@ -1,0 +1,95 @@
+"""At the speed Narrated, a live run waits until its latest moment has been read."""
+
+from __future__ import annotations
+
+from itertools import pairwise
+
+import pytest
+
+from raftviz.server.room.playback import SLOW_TICK
+from raftviz.server.wire.requests import Pause, Play
+from tests.campaigns import campaign
+from tests.server.room_helpers import sandbox
+
+NARRATED = Play(1 / 20, narrated=True)
+WRITE = {"write": {"key": "x", "value": 1}}
+
+
+def state(harness):
+    return harness.room.playback.to_json()
+
+
+def waiting():
+    """Return a room that waits on a commit, just before its followers learn of it."""
+    harness = sandbox()
+    harness.do({"advance": 500})
+    harness.request(NARRATED)
+    harness.do(WRITE)
+    harness.play_until(
+        lambda: harness.room.active.told.kind == "commit" and "wait" in state(harness)
+    )
+    return harness, harness.room.active.simulation
+
+
+def test_wait_stops_time_just_before_the_next_moment():
+    harness, simulation = waiting()
+    commit, stopped = harness.room.active.told, simulation.now_us
+    assert harness.sent("frame")[-1]["playing"]["wait"]["seq"] == commit.seq
+    assert "hold" not in state(harness)
+    harness.play_until(lambda: simulation.now_us > stopped)
+    assert (harness.room.active.told.kind, harness.room.active.told.time) == ("learn", stopped + 1)
+    assert "wait" not in state(harness)
+
+
+@pytest.mark.parametrize("action", ["skip", "pause", "command"])
+def test_action_ends_a_wait_at_once(action):
+    harness, simulation = waiting()
+    commit, stopped = harness.room.active.told, simulation.now_us
+    if action == "command":
+        harness.do({"crash": simulation.leader})
+    else:
+        for request in (Pause(), NARRATED) if action == "pause" else (NARRATED,):
+            harness.request(request)
+    assert state(harness).get("wait", {}).get("seq") != commit.seq
+    harness.update(after=0.2)
+    assert harness.room.active.told is not commit
+    assert simulation.now_us > stopped or action == "command"
+
+
+def test_constant_speed_never_waits():
+    harness = sandbox()
+    harness.do({"advance": 500})
+    harness.request(Play(1 / 20))
+    harness.do(WRITE)
+    harness.play_until(lambda: harness.room.active.told.kind == "learn")
+    assert not any("wait" in frame["playing"] for frame in harness.sent("frame"))
+
+
+def play_until_rest(harness):
+    """Return each moment with the real time at which it was told, starting with the latest."""
+    branch = harness.room.active
+    shown = [(harness.now, branch.told)] if branch.told else []
+    while not shown or branch.simulation.now_us < shown[-1][1].time + 350_000:
+        harness.update(after=SLOW_TICK)
+        if branch.told and (not shown or branch.told is not shown[-1][1]):
+            shown.append((harness.now, branch.told))
+    return shown
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
+@pytest.mark.parametrize("seed", campaign(range(20), fast=3))
+def test_every_moment_stays_for_its_reading_time(protocol, seed):
+    harness = sandbox(protocol=protocol, nodes=5, seed=seed)
+    harness.request(NARRATED)
+    seen = []
+    for command in (None, {"split": [2, 3]}, WRITE, {"heal": True}):
+        if command:
+            harness.do(command)
+        shown = play_until_rest(harness)
+        seen += [moment for _, moment in shown]
+        for (start, moment), (end, following) in pairwise(shown):
+            if moment.reading and following.reading:
+                assert end - start > moment.reading - 3 * SLOW_TICK, moment.text
+    assert seen == harness.room.active.simulation.story(), "no moment is passed over"
+    assert not any("reached" in frame["playing"] for frame in harness.sent("frame"))
