@@ -80,6 +80,7 @@ _WITH_STORY: Handlers = dict(
 )
 _REPLIES: Handlers = dict([on(ev.CLIENT_REPLY, clients.replied)])
 
+_REMOVALS = ("lost", "replaced")
 _POSITIONS: Mapping[str, int] = {ev.INVARIANT_VIOLATED: -1, ev.RULE_USED: 1}
 """The kinds of event that are told first or last, instead of in their order."""
 
@@ -104,7 +105,15 @@ def find_beats(scene: Scene) -> list[Beat]:
         rest = [event for event in rest if event.kind not in MINOR]
     if beat := headline(rest, scene.lookup):
         beats.append(beat)
-    return sorted(beats, key=lambda beat: (beat.about, beat.kind in ("lost", "replaced")))
+    return sorted(beats, key=lambda beat: _order(beat, beats))
+
+
+def _order(beat: Beat, beats: Sequence[Beat]) -> tuple[int, int]:
+    """Order beats by their events, but put a loss after its cause, and a catch-up after both."""
+    if beat.kind == "caught_up":
+        causes = (each.about for each in beats if each.kind in ("elected", *_REMOVALS))
+        return max([beat.about, *causes]), 2
+    return beat.about, beat.kind in _REMOVALS
 
 
 def to_moment(scene: Scene, beats: Sequence[Beat]) -> StoryMoment | None:

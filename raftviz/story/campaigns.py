@@ -232,10 +232,13 @@ def _explain_failure(scene: Scene, failed: Beat) -> Sentence:
     roles = (each for each in scene.earlier("role", ()) if each.about > failed.about)
     if any(each.nodes == failed.nodes and each.topic == "higher_ballot" for each in roles):
         return scene.say("retry.outbid", candidate=candidate, term=attempt.term)
+    backers, refusers = _votes(scene, failed)
+    refusing = [node for node in scene.nodes if node in refusers]
+    if refusers and not scene.needs_majority(candidate):
+        return scene.say("retry.refused.plain", nodes=refusing, candidate=candidate)
     if scene.needs_majority(candidate):
         voters = scene.voters(candidate)
         linked = {candidate, *scene.peers(candidate)}.intersection(voters)
-        backers, refusers = _votes(scene, failed)
         undecided = linked.difference(refusers, *backers.values())
         splitters = [node for node in voters if node in backers]
         best, needed = max(map(len, backers.values()), default=0), majority(len(voters))
@@ -244,8 +247,7 @@ def _explain_failure(scene: Scene, failed: Beat) -> Sentence:
         ):
             return scene.say("retry.split", nodes=splitters, term=attempt.term)
         if refusers and len(linked - refusers) < needed:
-            nodes = [node for node in scene.nodes if node in refusers]
-            return scene.say("retry.refused", nodes=nodes, candidate=candidate)
+            return scene.say("retry.refused", nodes=refusing, candidate=candidate)
         if len(linked) < needed:
             return scene.say("retry.unlinked", candidate=candidate)
     if any(each["why"] == "looks" for _, each in scene.find(ev.PHASE_CHANGED, candidate)):

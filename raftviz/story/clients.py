@@ -89,7 +89,9 @@ def replied(scene: Scene, event: Event, data: ev.ClientReply) -> Beat:
     is_immediate = triggering_input(event, scene.lookup).kind == ev.CLIENT_REQUEST
     if request and request["op"] != "sync" and is_immediate and not scene.find(ev.APPLIED, node):
         # Only a client's session lets a node answer a write that it does not apply.
-        beat.said = (scene.say("duplicate.ok", node=node),)
+        beat.said = (
+            scene.say("duplicate.ok", node=node, entry=format_write(_command_of(request))),
+        )
     # A client that retries may be turned away by one node after another.
     beat.topic = (data["client"], data["serial"]) if beat.kind == "redirect" else beat.said
     return beat if data["outcome"] == "ok" else scene.once(beat)

@@ -124,13 +124,16 @@ def _untold_campaign(scene: Scene, node: str, term: int) -> list[Sentence]:
 
 def _inherited(scene: Scene, node: str, term: int) -> list[Sentence]:
     """Tell which uncommitted entries a new leader takes over from earlier ones."""
+    gaps = []
     if scene.protocol.has_acceptors:
         proposals = (*scene.find(ev.ACCEPTED, node), *scene.find(ev.PROPOSED, node))
         left = [data["entry"] for _, data in proposals if data["why"] == "reported"]
+        gaps = [data["index"] for _, data in proposals if data["why"] == "gap"]
     else:
         left = [entry for entry in scene.uncommitted(node) if entry["term"] < term]
     claim = "inherited" if scene.is_faithful else "inherited.plain"
-    return [scene.say(claim, entries=scene.labels(left), term=term)] if left else []
+    said = [scene.say(claim, entries=scene.labels(left), term=term)] if left else []
+    return [*said, scene.say("gaps", count=len(gaps))] if gaps else said
 
 
 def _step_down(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat:
@@ -142,8 +145,10 @@ def _step_down(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat:
         claim = "step_down.removed"
     elif not message:
         claim = "step_down.plain"
-    elif why in ("higher_term", "higher_ballot", "newer_epoch") and scene.is_faithful:
-        claim = "step_down"
+    elif why in ("higher_term", "higher_ballot", "newer_epoch"):
+        # A bug or a changed rule may have made the node ignore the term that it saw.
+        is_true = scene.is_faithful or (why == "higher_term" and message["term"] == data["term"])
+        claim = "step_down" if is_true else "step_down.message"
     else:
         claim = "step_down.message"
     said = scene.say(claim, node=node, term=data["term"], sender=message["from"] if message else "")

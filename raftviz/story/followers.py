@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
 from itertools import takewhile
 from typing import NamedTuple
 
@@ -20,39 +19,57 @@ class Gain(NamedTuple):
     """The topic of a beat in which a node receives entries that it missed."""
 
     entries: tuple[ev.Entry, ...]
-    is_last: bool
+    is_last: bool = False
     """Whether the leader has nobody left to repair. Only the last gain of a series is told."""
 
 
-def gains(scene: Scene) -> Iterator[Beat]:
-    """Yield a beat for each node that receives committed entries which it lacked."""
+def gains(scene: Scene) -> list[Beat]:
+    """Return a beat for each node that receives committed entries which it lacked."""
     gained: dict[str, list[Event]] = defaultdict(list)
     for event in scene.step:
         if event.kind in _STORES and _was_missed(scene, event):
             gained[str(event.node)].append(event)
-    found: list[Beat] = []
-    for position, (node, events) in enumerate(gained.items(), 1):
-        is_last = position == len(gained) and not _is_repairing(scene)
-        gain = Gain(tuple(each.data["entry"] for each in events), is_last)
+    found = []
+    for node, events in gained.items():
+        gain = Gain(tuple(each.data["entry"] for each in events))
         found.append(Beat("caught_up", events[-1].seq, (node,), topic=gain))
-    if found and found[-1].topic.is_last:
-        scene.told.update(each.seq for events in gained.values() for each in events)
-        _tell_series(scene, found)
-    yield from found
+    series = found or _late_ending(scene)
+    if not series or _is_repairing(scene) or _awaits_commit(scene, series[-1]):
+        return found
+    series[-1].topic = series[-1].topic._replace(is_last=True)
+    scene.told.update(each.seq for events in gained.values() for each in events)
+    _tell_series(scene, series)
+    return series
 
 
-def _earlier_gains(scene: Scene, since: Sequence[str] = ()) -> Iterator[Beat]:
-    return (each for each in scene.earlier("caught_up", since) if isinstance(each.topic, Gain))
+def _untold_gains(scene: Scene) -> list[Beat]:
+    return [*takewhile(lambda each: not each.topic.is_last, scene.earlier("caught_up", ()))]
+
+
+def _late_ending(scene: Scene) -> list[Beat]:
+    """Return a beat without entries if a node commits those that it received in an earlier step."""
+    changes = [event for event in scene.step if event.kind == ev.INDEX_CHANGED]
+    untold = {each.nodes[0] for each in _untold_gains(scene)} if changes else ()
+    for event in changes:
+        if event.node in untold and event.data["what"] == "commitIndex":
+            return [Beat("caught_up", event.seq, (event.node,), topic=Gain(()))]
+    return []
+
+
+def _awaits_commit(scene: Scene, beat: Beat) -> bool:
+    """Return whether a node's leader has yet to tell it that its new entries are committed."""
+    (node,), leader = beat.nodes, scene.followed_leader
+    if not leader or not scene.is_safe or node not in scene.peers(leader):
+        return False
+    last = max((entry["index"] for entry in beat.topic.entries), default=0)
+    return bool(scene.nodes[node]["commitIndex"] < last <= scene.nodes[leader]["commitIndex"])
 
 
 def _is_repairing(scene: Scene) -> bool:
     """Return whether a healthy node that the leader reaches still lacks a committed entry."""
     leader = scene.followed_leader
-    if (
-        not leader
-        or not scene.is_safe
-        or any(link["loss"] for link in scene.view["links"].values())
-    ):
+    is_lossy = any(link["loss"] for link in scene.view["links"].values())
+    if not leader or not scene.is_safe or is_lossy:
         return False
     last = scene.entry(leader, scene.nodes[leader]["commitIndex"])
     peers = set(scene.peers(leader)).intersection(scene.voters(leader))
@@ -64,7 +81,7 @@ def _is_repairing(scene: Scene) -> bool:
 
 def _tell_series(scene: Scene, found: list[Beat]) -> None:
     """Let the last of a step's gains tell all those that have not been told."""
-    untold = takewhile(lambda each: not each.topic.is_last, _earlier_gains(scene))
+    untold = _untold_gains(scene)
     by_node: dict[str, dict[int, ev.Entry]] = defaultdict(dict)
     for each in (*untold, *found):
         by_node[each.nodes[0]] |= {entry["index"]: entry for entry in each.topic.entries}
@@ -77,7 +94,7 @@ def _tell_series(scene: Scene, found: list[Beat]) -> None:
     # In a burst of writes, messages overtake each other even without a fault.
     commit = next(scene.earlier("commit"), None)
     beat.is_fleeting = commit is not None and commit.topic.is_burst
-    is_first = not any(each.topic.is_last for each in _earlier_gains(scene, ("action",)))
+    is_first = all(each in untold or not each.topic.entries for each in scene.earlier("caught_up"))
     beat.is_repeat = beat.is_fleeting or not is_first
 
 
@@ -124,7 +141,7 @@ def _logs_match(scene: Scene) -> bool:
 
 
 def learned(scene: Scene, event: Event, index: int) -> Beat | None:
-    """Tell when the last reachable follower learns of a commit, or one completes its catch-up."""
+    """Tell when the last reachable follower learns of a commit."""
     node = str(event.node)
     leader = scene.nodes[node]["leader"]
     if not scene.is_faithful or leader == node or leader not in scene.leaders:
@@ -139,36 +156,22 @@ def learned(scene: Scene, event: Event, index: int) -> Beat | None:
     beat = Beat("learn", event.seq, (node,), topic=(index, is_last))
     commit = next(scene.earlier("commit", ()), None)
     if commit and commit.topic.last == index:
-        earlier = scene.earlier(("learn", "caught_up"), ())
+        earlier = scene.earlier("learn", ())
         if all(each.topic != (index, True) for each in earlier):
             return _tell_learning(scene, beat, leader, informed if is_last else [])
         if node not in awaited and any(scene.earlier("commit")):
             return _tell_learning(scene, beat, leader, [node])  # Its link works only one way.
     if scene.last_index(node) == index and not any(scene.earlier("elected")):
-        _complete_catch_up(scene, beat, leader)
+        _merge_rejoin(scene, node)
     return beat
 
 
-def _complete_catch_up(scene: Scene, beat: Beat, leader: str) -> None:
-    """Tell that a node is up to date again, if it has just received the entries that it missed."""
-    (node,), kinds = beat.nodes, ("caught_up", "learn")
-    recent = (*scene.found, *scene.earlier(kinds, ()))
-    gain = next((each for each in recent if each.kind in kinds and each.nodes == (node,)), None)
-    if not gain or not isinstance(gain.topic, Gain) or not gain.topic.is_last:
-        return
-    # A ZAB follower commits its new entries a round trip after it receives them.
-    if gain in scene.found:
-        beat = gain
-    elif any(not each.topic.is_last for each in _earlier_gains(scene, ("action",))):
-        return  # The series has been told.
-    else:
-        beat.kind, beat.is_repeat = "caught_up", True
-    for other in scene.found:  # The catch-up names the moment, although its rank is lower.
-        if other.kind == "rejoin" and other.nodes[0] == node:
-            beat.said, other.said = (*other.said, *beat.said), ()
-            scene.told.add(other.about)
-    index = scene.last_index(node)
-    beat.said = beat.said or (scene.say("caught_up", node=node, leader=leader, index=index),)
+def _merge_rejoin(scene: Scene, node: str) -> None:
+    """Let a complete catch-up name the moment in which its node also finds the leader."""
+    own = {each.kind: each for each in scene.found if each.said and each.nodes[:1] == (node,)}
+    if (gain := own.get("caught_up")) and (rejoin := own.get("rejoin")):
+        gain.said, rejoin.said = (*rejoin.said, *gain.said), ()
+        scene.told.add(rejoin.about)
 
 
 def _tell_learning(scene: Scene, beat: Beat, leader: str, informed: list[str]) -> Beat:

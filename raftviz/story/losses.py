@@ -108,9 +108,11 @@ def _loss(
     ]
     names = _names(scene, entries)
     if new:
-        act = scene.say("replace", nodes=nodes, entries=names, entry=scene.label(new))
+        found = (scene.entry(node, entry["index"]) for entry in entries)
+        instead = [entry for entry in found if entry]
+        act = scene.say("replace", nodes=nodes, entries=names, entry=scene.labels(instead))
         stores = (*scene.find(ev.LOG_APPENDED, node), *scene.find(ev.ACCEPTED, node))
-        scene.told.update(each.seq for each, data in stores if data["entry"] == new)
+        scene.told.update(each.seq for each, data in stores if data["entry"] in instead)
     else:
         act = scene.say(
             "delete" if event.kind == ev.LOG_TRUNCATED else "drop", nodes=nodes, entries=names
@@ -134,7 +136,10 @@ def _with_verdict(scene: Scene, beat: Beat, entries: list[ev.Entry], names: list
     if any("noop" in entry or "configuration" in entry for entry in entries):
         # Their names cannot start a sentence.
         subject = "entry.count" if number else "entry.at"
-        names = [scene.say(subject, count=len(entries), index=entries[0]["index"])]
+        first = entries[0]
+        if not number and scene.label(first) != scene.say("entry.noop") and "noop" in first:
+            subject = "entry.of"  # It was given only as a term.
+        names = [scene.say(subject, count=len(entries), index=first["index"], term=first["term"])]
     beat.said += (scene.say(claim + number, entries=names),)
     beat.loss = scene.say("loss" + number, entries=names)
     return beat

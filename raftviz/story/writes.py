@@ -114,7 +114,10 @@ def _commit(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:
     else:
         said = [_confirmed(scene, node, own, is_ok)]
         if older := [entry for entry in fresh if entry["term"] != entries[-1]["term"]]:
-            said.append(scene.say("commit.also", node=node, entries=scene.labels(older)))
+            names = scene.labels(older)
+            if len(older) == 1 and names == scene.labels(own):  # A retry has the same command.
+                names = [scene.say("entry.old", entry=names[0], term=older[0]["term"])]
+            said.append(scene.say("commit.also", node=node, entries=names))
     beat.said = (*said, *retries)
     return beat
 

@@ -15,7 +15,7 @@ SUFFIXES = {"multipaxos": ".paxos", "zab": ".zab"}
 PHRASES = {
     "and",
     "entry.bare",
-    *(f"entry.{each}" for each in ("noop", "members", "joint", "count", "old", "at")),
+    *(f"entry.{each}" for each in ("noop", "members", "joint", "count", "old", "at", "of")),
 }
 """The keys that only join sentences or name entries."""
 
@@ -113,6 +113,8 @@ def _is_named(phrase: Any, entry: Entry) -> bool:
     name, configuration = short_name(phrase.key), entry.get("configuration")
     if name == "entry.old":
         return phrase.params["term"] == entry["term"] and _is_named(phrase.params["entry"], entry)
+    if name == "entry.of":
+        return all(entry[field] == value for field, value in phrase.params.items())
     if name == "entry.at":
         return phrase.params["index"] == entry["index"]
     if name == "entry.bare":

@@ -195,7 +195,8 @@ def counted(c):
 
 @checks("received", "received.various")
 def received(c):
-    yield any(c.step.gained(node) for node in c.nodes), "none of them gains an entry now"
+    committing = {node for node, _ in c.step.commits}
+    yield any(c.step.gained(n) or n in committing for n in c.nodes), "none of them advances now"
     for node in c.nodes:
         steps = [each for each in (c.step, *c.step.earlier()) if node in each.after["nodes"]]
         gains = ((s, entry) for s in steps if s.number for entry in s.gained(node))
@@ -318,7 +319,7 @@ def attempts(step: Step, label: str) -> list:
 
 @checks("duplicate", "duplicate.ok", "duplicate.ran", "duplicate.none")
 def retry(c):
-    (label,) = map(write_label, _answered(c.step, c.node, "ok")) if ".ok" in c.name else [c.entry]
+    label = c.entry
     yield len(attempts(c.step, label)) > 1, "it was not retried"
     count = runs(c.step, c.recall("node"), label)
     yield count > 1 if c.name == "duplicate.ran" else count == 1, f"it ran {count} times"

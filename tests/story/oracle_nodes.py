@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import takewhile
 
 from tests.story.oracle_clauses import checks, listed, named
-from tests.story.oracle_facts import Step, leaders, log, snapshot_index
+from tests.story.oracle_facts import Step, leaders, log
 
 NOT_STANDARD = "a bug, a changed rule or custom quorums may void this reason"
 SUPPORT = {
@@ -132,6 +132,7 @@ RETRIES = tuple(
         "few",
         "few.pre_vote",
         "refused",
+        "refused.plain",
         "minority",
         "unlinked",
         "outbid",
@@ -153,7 +154,7 @@ def has_not_won(c):
             n for n in linked if c.step.is_cut(n, c.candidate) or c.step.is_cut(c.candidate, n)
         }
         yield not c.step.is_majority(c.candidate, linked), "it reaches a majority"
-    elif c.name == "retry.refused":
+    elif c.name.startswith("retry.refused"):
         fields = {"for_": c.candidate, "granted": False}
         found = {e.node for s in since for k in ("voted", "pre_voted") for e in s.find(k, **fields)}
         yield set(c.nodes) <= found, f"only {found} refused"
@@ -351,24 +352,11 @@ def rejoin(c):
         yield c.sentence.params.get("term", state["term"]) == state["term"], "wrong term"
 
 
-@checks("caught_up")
-def caught_up(c):
-    step, state = c.step, c.step.node(c.node)
-    entries = [each for each in log(step.after, c.leader) if each["index"] <= c.index]
-    lacks = [
-        each
-        for each in entries
-        if c.node not in step.holders(each) and each["index"] > snapshot_index(state)
-    ]
-    yield not lacks, f"it lacks {lacks}"
-    last = max([snapshot_index(state), *(each["index"] for each in log(step.after, c.node))])
-    yield c.index <= last, f"its log ends at {last}"
-    yield any(step.so_far("role_changed", c.leader, to="leader")), "that node never led"
-    earlier = (each for each in step.earlier() if each.number)
-    gains = (
-        (s, entry) for s in earlier if c.node in s.after["nodes"] for entry in s.gained(c.node)
-    )
-    yield any(next(s.earlier()).was_committed(entry) for s, entry in gains), "it missed nothing"
+@checks("gaps")
+def gaps(c):
+    node = c.recall("node")
+    filled = [*c.step.find("accepted", node, why="gap"), *c.step.find("proposed", node, why="gap")]
+    yield c.count == len(filled), f"it fills {len(filled)}"
 
 
 @checks("snapshot", "snapshot.installed")

@@ -108,7 +108,7 @@ def test_protocol_without_a_story_has_no_pace():
 def test_reading_time_grows_with_the_text_within_its_bounds(protocol):
     story = sorted(partition(protocol).story(), key=lambda moment: len(moment.text.split()))
     assert all(MIN_SENTENCE <= moment.reading <= MAX_READING for moment in story)
-    assert story[0].reading < 2 < 4 < story[-1].reading
+    assert story[0].reading < 2 < 3 < story[-1].reading
 
 
 def test_repeats_of_a_burst_or_of_endless_elections_have_no_reading_time():

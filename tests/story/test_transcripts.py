@@ -50,7 +50,7 @@ def test_partition_is_told_as_its_transcript() -> None:
     assert claims(story[11])["step_down"] == {"node": "node3", "term": 2, "sender": "node5"}
     assert claims(story[11])["unknown"] == {"entries": ["y=2"]}
     assert claims(story[13]) == {
-        "replace": {"nodes": ["node1", "node3"], "entries": ["y=2"], "entry": "z=3"},
+        "replace": {"nodes": ["node1", "node3"], "entries": ["y=2"], "entry": ["z=3"]},
         "lost": {"entries": ["y=2"]},
     }
     assert [n for n, moment in enumerate(story) if moment.verdict] == [6, 7, 9, 10, 11, 13]
@@ -179,13 +179,25 @@ def test_endless_duel_is_told_in_every_second_but_not_at_every_attempt(protocol:
 
 
 def test_most_important_sentence_can_come_first() -> None:
-    sim = elected("multipaxos", 3)
-    behind = next(each for each in sim.node_ids if each != sim.leader)
-    after(sim, {"isolate": behind}, BURST[0], 60, {"heal": True}, {"timeout": behind})
-    moment = after(sim, {"run_until": {"leader": behind}})[-1]
+    sim = Simulation(3)
+    after(sim, {"timeout": "node1"}, {"settle": True}, {"isolate": "node1"})
+    write(sim, "y", 2, 0, to="node1")
+    after(sim, {"timeout": "node2"}, {"settle": True}, {"heal": True})
+    write(sim, "z", 3, 0, to="node2")
+    (moment,) = (each for each in after(sim, {"settle": True}) if each.loss)
     told, ranked = [*claims(moment)], [*claims(replace(moment, sentence=moment.ranked))]
-    assert (told[0], ranked[0]) == ("received", "elected.paxos")
+    assert (told[0], ranked[0]) == ("step_down", "replace")
     assert sorted(told) == sorted(ranked)
+
+
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_catch_up_is_told_once_and_after_its_election(protocol: str) -> None:
+    sim = elected(protocol, 3)
+    away = next(each for each in sim.node_ids if each != sim.leader)
+    story = after(sim, {"isolate": away}, BURST[0], 400, {"heal": True}, 700)
+    told = [key.partition(".")[0] for moment in story for key in claims(moment)]
+    assert told[-2:] == ["received", "received"], "the entries, and that all logs match"
+    assert told.count("received") == 2
 
 
 def test_stage_directions_are_marked_but_faults_are_not() -> None:

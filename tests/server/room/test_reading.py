@@ -21,7 +21,7 @@ def state(harness):
 
 def waiting():
     """Return a room that waits on a commit, just before its followers learn of it."""
-    harness = sandbox()
+    harness = sandbox(protocol="zab", nodes=5)
     harness.do({"advance": 500})
     harness.request(NARRATED)
     harness.do(WRITE)
