@@ -42,9 +42,10 @@ def test_story_has_each_moment_once_and_in_order(
     source = "partition" if command == "run" else str(saved)
     assert main([command, source, "--format", "story", *options]) == 0
     printed = capsys.readouterr().out
-    assert printed.count(" ms  ") == len(simulation.story())
+    story = [moment for moment in simulation.story() if not moment.is_direction]
+    assert printed.count(" ms  ") == len(story) < len(simulation.story())
     rest = "".join(printed.split())
-    for moment in simulation.story():
+    for moment in story:
         _, found, rest = rest.partition("".join(moment.localize(lang).split()))
         assert found, moment.text
 

@@ -30,7 +30,7 @@ CONSUMERS = [
     *(path for name in ("checks", "narrate", "trace") for path in (PACKAGE / name).rglob("*.py")),
     *protocol_files("checks", "narration"),
 ]
-OTHER_KEYS = {
+OTHER_KEYS = {"bare", 
     "start", "election_timeout", "i", "j", "m", "msource", "mdest", "oldMembers", "learners", "transferTo",
     "trace", *cluster_options.DEFAULTS,
 }  # fmt: skip
