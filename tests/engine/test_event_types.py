@@ -30,9 +30,9 @@ CONSUMERS = [
     *(path for name in ("checks", "narrate", "trace") for path in (PACKAGE / name).rglob("*.py")),
     *protocol_files("checks", "narration"),
 ]
-OTHER_KEYS = {"bare", 
+OTHER_KEYS = {
     "start", "election_timeout", "i", "j", "m", "msource", "mdest", "oldMembers", "learners", "transferTo",
-    "trace", *cluster_options.DEFAULTS,
+    "bare", "trace", *cluster_options.DEFAULTS,
 }  # fmt: skip
 """Optional keys of dicts that are not event data, such as raft.tla records."""
 
