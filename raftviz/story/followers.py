@@ -108,7 +108,8 @@ def _was_missed(scene: Scene, event: Event) -> bool:
         since = next(repairs, 1)
     if not scene.committed(since - 1).is_copy(index, entry["term"]):
         return False
-    if any(each.node == node and scene.is_same(old, entry) for each, old in scene.removed):
+    had = (old for each, old in scene.removed if each.node == node and each.seq <= event.seq)
+    if any(scene.is_same(old, entry) for old in had):
         return False
     if not scene.is_safe:  # Two entries may share an index and a term.
         knowing = (each for each, state in scene.nodes.items() if state["commitIndex"] >= index)
