@@ -32,7 +32,8 @@ function createPage(welcome, options) {
       cursors.take(store.journal());
     },
   };
-  const context = { store, player, lessonPlayer, uiState, room, now: () => 0, changed() {} };
+  const dispatch = (action) => createDispatch(classroom.handlers)(action);
+  const context = { store, player, lessonPlayer, uiState, room, now: () => 0, changed() {}, dispatch };
   const actions = withLessonActions(context, createHandlers(context, { leaveCompare() {} }));
   const classroom = withClassActions(
     { ...context, ...options, showDialog() {}, later: (call) => timers.push(call) },
@@ -44,7 +45,7 @@ function createPage(welcome, options) {
   classroom.opened(welcome, false, Boolean(options.urlHasMoment), null);
   return {
     ...{ id: welcome.self, role: welcome.role, player, lessonPlayer, uiState, classroom, outbox, model },
-    dispatch: (type, fields) => createDispatch(classroom.handlers)({ type, ...fields }),
+    dispatch: (type, fields) => dispatch({ type, ...fields }),
     /** Returns the step and the activity, such as "2 vote". */
     screen: () => `${lessonPlayer.step()} ${classActivity(uiState.classroom, 'projector')}`,
     draw() {

@@ -8,7 +8,8 @@ import { consequences } from './consequences.js';
 import { fetchAndSeek } from './earlier_events.js';
 import { nextRate } from '../lib/format.js';
 import { jumpKindsOf, markKindsOf } from '../lib/jump_kinds.js';
-import { hasLeaders, hasSilentLeader, supportsAction, protocolNamed } from '../lib/protocol.js';
+import { toldMoments } from '../lib/moments.js';
+import { canNarrate, hasLeaders, hasSilentLeader, supportsAction, protocolNamed } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
 import { RequestError } from '../net/protocol.js';
 import { explainNoMoment, advanceCommand } from './next_moment.js';
@@ -16,6 +17,7 @@ import { shownAnswers } from '../store/classroom.js';
 import { MAX_EVENT_TIME } from '../store/lesson_player.js';
 import { isPresenting } from '../lib/presenting.js';
 import { respondsByItself } from '../store/lesson_texts.js';
+import { createModel } from '../store/model.js';
 import { adjacentEvent, nextMark, nodesAt, previousMark } from '../store/queries.js';
 import { gestureText } from '../ui/gesture_text.js';
 import { rememberSpeed } from './speed.js';
@@ -475,6 +477,28 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     else jump(() => void fetchAndSeek({ store, player, uiState, room, changed }, seq));
   }
 
+  const currentModel = () => createModel(store, player, lessonPlayer, uiState, () => null);
+
+  /** Returns whether "Last" shows a moment of a story that playback or a jump has reached, rather than a step. */
+  function showsMoment() {
+    const session = store.session();
+    if (!session || !canNarrate(session) || store.lesson() || uiState.steppedFrom !== null) return false;
+    return toldMoments(currentModel()).length > 0;
+  }
+
+  /** Seeks to the moment before the one that "Last" shows, or else to the start of the run or the experiment. */
+  async function toPreviousMoment() {
+    const context = { store, player, uiState, room, changed };
+    const [{ seq }] = toldMoments(currentModel()).slice(-1);
+    if (seq < player.journal().first) {
+      await fetchAndSeek(context, seq); // The page does not know yet which moment comes before this one.
+      if (player.seq() !== seq) return;
+    }
+    const model = currentModel();
+    await fetchAndSeek(context, toldMoments(model).at(-2)?.seq ?? model.origin.seq);
+    changed();
+  }
+
   /** @param {number} value @param {boolean} [narrated] */
   function setRate(value, narrated = false) {
     const isNew = value !== player.rate() || narrated !== Boolean(player.speed().narrated);
@@ -554,6 +578,10 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     },
     stepBack: () => stepOnce(-1),
     wholeStep({ direction, held }) {
+      if (direction < 0 && showsMoment()) {
+        jump(() => void toPreviousMoment());
+        return;
+      }
       const from = player.seq();
       stepper.press(direction, held);
       uiState.steppedFrom = from;

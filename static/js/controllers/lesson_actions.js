@@ -7,7 +7,7 @@ import { errorReporter } from '../lib/error_text.js';
 import { createAnswerKeys } from './answer_keys.js';
 import { createScreenActions } from './screen_actions.js';
 import { fetchOrExplain } from '../lib/fetch_or_explain.js';
-import { protocolNamed } from '../lib/protocol.js';
+import { canNarrate, protocolNamed } from '../lib/protocol.js';
 import { isSite, lessonRunUrl, urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { shownAnswers } from '../store/classroom.js';
@@ -15,6 +15,7 @@ import { wallNow } from '../store/clock.js';
 import { isPresenting } from '../lib/presenting.js';
 import { nextTurn } from '../store/prediction.js';
 import { newRound, pendingGuess, withTurn } from '../store/prediction_round.js';
+import { lastScriptedEvent } from '../store/undo_groups.js';
 
 /** @typedef {import('../lib/dispatch.js').RunAction|import('../lib/dispatch.js').ClassAction} OtherAction */
 /** @typedef {Omit<import('../lib/dispatch.js').Handlers, OtherAction>} Handlers */
@@ -161,6 +162,18 @@ export function withLessonActions(
     handlers.next(action);
   }
 
+  /**
+   * Goes to the lesson's previous step, or acts as Step back outside the lesson's own run. From an experiment's start,
+   * or in one without a story, it returns to the lesson.
+   * @type {Handlers['back']}
+   */
+  function back(action) {
+    const session = store.session();
+    const isUnderWay = !store.lesson() && player.seq() > lastScriptedEvent(store.branches(), store.active());
+    if (!session?.lesson || (isUnderWay && canNarrate(session))) dispatch({ type: 'wholeStep', direction: -1 });
+    else handlers.back(action);
+  }
+
   /** @type {Handlers['guess']} */
   function guess({ guess: made }) {
     lessonPlayer.rejoin();
@@ -242,8 +255,7 @@ export function withLessonActions(
     step,
     wholeStep,
     next,
-    back: (action) =>
-      store.session()?.lesson ? handlers.back(action) : dispatch({ type: 'wholeStep', direction: -1 }),
+    back,
     replay: () => lessonPlayer.replay(now()),
     slides: ({ start }) => withSlideshow(start ? 'start' : 'slides'),
     notes: () => withSlideshow('notes'),

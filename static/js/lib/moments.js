@@ -16,6 +16,20 @@ const isShown = ({ seq, screen }, moment) =>
 export const momentsAt = (model) => model.moments.filter((moment) => isShown(model, moment));
 
 /**
+ * Returns whether a moment is about a command that the page sent by itself, in a challenge or a guided experiment.
+ * @param {Model} model
+ * @param {StoryMoment} moment
+ */
+function isUnasked({ event, session, screen }, { about }) {
+  const command = event(about)?.data.command ?? {};
+  return 'settle' in command ? session.challenge || screen.responds : 'heartbeat' in command && screen.responds;
+}
+
+/** Returns those of `momentsAt` that "Last" tells, without a lesson's or a challenge's own. @param {Model} model */
+export const toldMoments = (model) =>
+  momentsAt(model).filter((moment) => moment.seq > model.origin.seq && !isUnasked(model, moment));
+
+/**
  * Returns the last of `momentsAt`; null if there is none.
  * @param {Story} model
  * @returns {StoryMoment|null}

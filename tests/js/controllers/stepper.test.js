@@ -207,10 +207,35 @@ test('Shift and an arrow move by one event and tell it, and the next press finis
   assert.deepEqual(await page.step(), [second]);
 });
 
+test('Step back goes to the previous moment after a jump, and undoes each step forward from there', async () => {
+  const page = await idleSandbox();
+  await page.run(WRITE, { advance: 200 });
+  const [earlier, previous] = page.model().moments.slice(-3);
+  for (const moment of [previous, earlier]) {
+    page.key('ArrowLeft');
+    assert.deepEqual([(await page.rest()).seq, page.last().moment], [moment.seq, moment]);
+  }
+  const [first] = await page.step(2);
+  for (const { seq } of [first, earlier]) {
+    page.key('PageUp');
+    assert.equal((await page.rest()).seq, seq);
+  }
+});
+
+test('without a story, Step back takes one step after a jump too', async () => {
+  const page = await openSandbox({ protocol: 'paxos', seed: 7 });
+  await page.run({ propose: { node: 'node1', value: 'a' } });
+  const [previous, last] = (await page.step(3)).slice(-2);
+  page.dispatch({ type: 'seekSeq', seq: last.seq });
+  page.key('ArrowLeft');
+  assert.deepEqual(await page.rest(), previous);
+});
+
 test('a viewer steps to the end of the run, and sends nothing', async () => {
   const page = await idleSandbox();
   await page.run({ step: 2 });
   page.store.setRole('viewer');
+  page.key('ArrowLeft', { shiftKey: true });
   page.key('ArrowLeft');
   assert.deepEqual(cursors(await page.step(2)), [page.model().last, page.model().last]);
   assert.deepEqual([page.sent, Boolean(page.uiState.notice)], [[], true]);

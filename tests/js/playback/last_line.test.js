@@ -27,12 +27,12 @@ test.slow('only stepping replaces the latest moment', async (context) => {
 
   const [forward, back] = [1, -1].map((direction) => ({ type: 'wholeStep', direction }));
   assert.ok(await showsMoment(null, { type: 'rate', value: 1 }, { type: 'pause' }));
-  for (const [step, ...others] of [
-    [forward, { type: 'play' }, { type: 'pause' }],
-    [back, { type: 'toEnd' }],
-    [{ type: 'stepBack' }, { type: 'seekSeq', seq: page.model().seq }],
+  for (const [steps, ...others] of [
+    [[forward], { type: 'play' }, { type: 'pause' }],
+    [[forward, forward, back], { type: 'toEnd' }],
+    [[{ type: 'stepBack' }], { type: 'seekSeq', seq: page.model().seq }],
   ]) {
-    assert.ok(!(await showsMoment(step)), step.type);
+    assert.ok(!(await showsMoment(...steps)), steps.at(-1).type);
     assert.ok(await showsMoment(...others), others[0].type);
   }
 });

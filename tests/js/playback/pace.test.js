@@ -95,6 +95,7 @@ for (const protocol of ['raft', 'multipaxos', 'zab']) {
     await recordRun(room, page);
     const { seq: end } = page.model();
     const press = async (action) => (page.dispatch(action), await room.wait(1000), page.model());
+    await press({ type: 'stepBack' }); // Otherwise Step back would go to the previous moment.
     const back = await press({ type: 'wholeStep', direction: -1 });
     assert.ok(back.timeAt(back.pOf(end)) - back.time > 400_000);
     const last = () => page.root.querySelector('.caption-last').title;

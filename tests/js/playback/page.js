@@ -52,11 +52,11 @@ function mountViews(dispatch) {
  * Opens a page.
  * @param {Awaited<ReturnType<typeof import('./network.js').createNetwork>>} network
  * @param {string} name
- * @param {{sandbox?: object, room?: string, token?: string, position?: object}} address A new sandbox or an open room,
- *   with the position that the page saved before a reload.
+ * @param {{sandbox?: object, lesson?: string, room?: string, token?: string, position?: object}} address A new sandbox,
+ *   a lesson or an open room, with the position that the page saved before a reload.
  * @param {{speed?: object|null, reducesMotion?: boolean}} [settings] Without a speed, the page chooses its own.
  */
-export function openPage(network, name, { sandbox, position = null, ...address }, settings = {}) {
+export function openPage(network, name, { sandbox, lesson: lessonId, position = null, ...address }, settings = {}) {
   const { speed = position, reducesMotion = false } = settings;
   const store = createStore();
   const uiState = createUiState();
@@ -74,13 +74,13 @@ export function openPage(network, name, { sandbox, position = null, ...address }
   const changed = () => void (dirty = true);
   const context = { store, player, lessonPlayer, uiState, now: network.now, changed };
   const followed = {
-    asked: { kind: sandbox ? 'sandbox' : 'room' },
+    asked: { kind: sandbox ? 'sandbox' : lessonId ? 'lesson' : 'room' },
     event: () => null,
     speed,
     cursors: createCursors(player, lessonPlayer, store),
     autosave: { scheduleSave: noop },
     entered: () => position,
-    welcome: () => address.room || dispatch({ type: 'begin' }),
+    welcome: () => address.room || lessonId || dispatch({ type: 'begin' }),
     reason: () => '',
   };
   const link = network.createLink(name, (type, body) => {
@@ -88,7 +88,7 @@ export function openPage(network, name, { sandbox, position = null, ...address }
     return requests.at(-1);
   });
   let { token } = address;
-  const fresh = sandbox && { sandbox };
+  const fresh = sandbox ? { sandbox } : lessonId && { lesson: lessonId };
   const { room, createActions, advance } = wireRoom(context, link, { ...address, fresh }, followed, (follow) => ({
     opened(answer, again) {
       token ??= answer.token;
@@ -127,7 +127,7 @@ export function openPage(network, name, { sandbox, position = null, ...address }
       link.stop();
       const seq = player.inPast() ? player.seq() : store.journal().last();
       const saved = { room: uiState.room, branch: store.active(), seq, step: -1, answers: {}, ...player.speed() };
-      return { sandbox, room: uiState.room, token, position: saved };
+      return { sandbox, lesson: lessonId, room: uiState.room, token, position: saved };
     },
   };
 }

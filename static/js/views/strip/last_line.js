@@ -2,7 +2,7 @@
 
 import { t } from '../../lib/i18n.js';
 import { describeCrossing } from '../../lib/idle_stretch.js';
-import { lostMoments, momentsAt, momentText } from '../../lib/moments.js';
+import { lostMoments, momentText, toldMoments } from '../../lib/moments.js';
 import { withOutput } from '../../lib/program.js';
 import { findStep } from '../../lib/steps.js';
 import { stepText, withDecisions } from './last_step.js';
@@ -17,16 +17,6 @@ import { stepText, withDecisions } from './last_step.js';
  * @property {string} [output] What a lab program printed.
  * @property {StoryMoment} [moment]
  */
-
-/**
- * Returns whether a moment is about a command that the page sent by itself, in a challenge or a guided experiment.
- * @param {Model} model
- * @param {StoryMoment} moment
- */
-function isUnasked({ event, session, screen }, { about }) {
-  const command = event(about)?.data.command ?? {};
-  return 'settle' in command ? session.challenge || screen.responds : 'heartbeat' in command && screen.responds;
-}
 
 /** Adds what a lab program printed, which is quoted beside its input. @param {Model} model @param {Last} last */
 function addOutput(model, last) {
@@ -81,7 +71,7 @@ export function createLastLine() {
   let stop = null;
   return (model) => {
     const { playing, branch, seq, origin, session, steppedFrom } = model;
-    const moment = momentsAt(model).findLast((each) => each.seq > origin.seq && !isUnasked(model, each));
+    const moment = toldMoments(model).at(-1);
     // A challenge has no steps: it shows the outcome of each move.
     const isStepping = steppedFrom !== null && !model.live && !session.challenge;
     if (!isStepping || stop?.branch !== branch || stop.seq > seq) stop = null;

@@ -1,0 +1,57 @@
+// Several pages of one server, on a fake clock.
+
+import assert from 'node:assert/strict';
+
+import { useHappyDom } from '../happy_dom.js';
+import { createNetwork } from './network.js';
+import { openPage } from './page.js';
+
+/** Returns the words of "Last" on a page. */
+export const lastOn = ({ root }) => root.querySelector('.caption-last').title;
+
+/** Starts a server for one test. */
+export async function startPages(context) {
+  useHappyDom();
+  const network = await createNetwork();
+  context.after(network.close);
+  const pages = new Set();
+  let count = 0;
+
+  /** Lets time pass until `condition` holds, and returns how much was needed, ms. */
+  async function until(condition, limit = 30_000) {
+    const started = network.now();
+    do {
+      assert.ok(network.now() - started <= limit, `timed out: ${condition}`);
+      await network.advance();
+      for (const page of pages) page.draw();
+    } while (![...pages].every((page) => page.model()) || !condition());
+    return network.now() - started;
+  }
+
+  function wait(ms = 400) {
+    const end = network.now() + ms;
+    return until(() => network.now() >= end, Infinity);
+  }
+
+  /** Opens a page, whose `act` dispatches an action and waits for every page to respond. */
+  async function open(address) {
+    const page = openPage(network, `page${(count += 1)}`, address);
+    page.act = (type, fields) => (page.dispatch({ type, ...fields }), wait());
+    pages.add(page);
+    await wait();
+    return page;
+  }
+
+  return {
+    until,
+    wait,
+    open,
+    reload: (page) => (pages.delete(page), open(page.close())),
+    /** Starts a class, and returns a student's page and a remote. */
+    async teach(page) {
+      await page.act('teach', { on: true });
+      const { room } = page.model();
+      return [await open({ room }), await open({ room, token: page.token() })];
+    },
+  };
+}
