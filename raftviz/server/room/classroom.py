@@ -69,6 +69,9 @@ UPDATE_SECONDS = 0.25
 LESSON_RATE = 1 / 50
 """The playback rate of a position until the teacher's page sends one."""
 
+NARRATED_SPEED: Position = {"rate": 1 / 20, "narrated": True}
+"""The speed of an experiment that a student starts, until the teacher's page sends one."""
+
 PLAIN_VIEW = {"selection": None, "why": None, "inspect": False, "compare": None}
 """The details of a position at which the class has just arrived."""
 
@@ -238,9 +241,12 @@ class Classroom:
         moved = (before["step"], before["ended"]) != (after["step"], after["ended"])
         if moved or press.button == "go" or view.get("branch") != branch.id:
             seq = steps[after["step"] or 0]["end"] if steps and branch.lesson else None
+            # A lesson does not take over the speed of an experiment.
+            keeps_speed = view.get("branch") == branch.id or not branch.lesson
             view = {
                 **PLAIN_VIEW,
-                "rate": view.get("rate", LESSON_RATE),
+                "rate": LESSON_RATE,
+                **{key: view[key] for key in ("rate", "narrated") if keeps_speed and key in view},
                 "branch": branch.id,
                 "seq": seq,
                 "override": view.get("override"),
@@ -261,11 +267,15 @@ class Classroom:
         elif version == self.progress.version:
             self._set_view(place)
 
-    def record_act(self, acted: StudentCommand) -> None:
-        """Record a student's command, and move the class to the branch that it may have started."""
+    def record_act(self, acted: StudentCommand, starts_story: bool) -> None:
+        """Record a student's command, and move the class to the branch that it may have started.
+
+        `starts_story` says whether the command leaves a lesson whose protocol has a story.
+        """
         self.acted = acted
         if self.position and self.position.get("branch") != acted["branch"]:
-            self.position = {**self.position, "branch": acted["branch"], "seq": None}
+            speed = NARRATED_SPEED if starts_story else {}
+            self.position = {**self.position, **speed, "branch": acted["branch"], "seq": None}
 
     def _set_view(self, view: Mapping[str, object]) -> None:
         """Set the position to the current progress, with the details in `view`."""

@@ -533,6 +533,7 @@ class Room:
             self.attempt.check_move(command, branch, at)
         require_offered(branch.simulation, command)
         self.quota.check_available()
+        starts_story = branch.lesson and current.description.has_story
         forks = branch.lesson or at < branch.last
         with interruptible(True):  # The simulation rolls back a command that is interrupted.
             if forks:
@@ -557,7 +558,7 @@ class Room:
         if request.by_student:
             position = self.classroom.position
             self.classroom.record_act(
-                {"branch": branch.id, "seq": events[0].seq, "command": command}
+                {"branch": branch.id, "seq": events[0].seq, "command": command}, starts_story
             )
             if self.classroom.position and self.classroom.position is not position:
                 self._outbox.queue_position(self.classroom.position)

@@ -150,6 +150,7 @@ class Position(TypedDict, total=False):
     dismissed: object
     revealed: object
     rate: object
+    narrated: object
     selection: object
     why: object
     inspect: object

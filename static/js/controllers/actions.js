@@ -21,7 +21,7 @@ import { createModel } from '../store/model.js';
 import { adjacentEvent, nextMark, nodesAt, previousMark } from '../store/queries.js';
 import { gestureText } from '../ui/gesture_text.js';
 import { rememberSpeed } from './speed.js';
-import { createStepper } from './stepper.js';
+import { createStepper, finishAnimation } from './stepper.js';
 import { createUndo } from './undo.js';
 import { createWhyActions } from './why_actions.js';
 
@@ -223,7 +223,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
   function skipWaitBefore({ branch, first }) {
     if (store.active() !== branch || player.seq() !== first - 1) return;
     player.seekSeq(first);
-    player.moveTo(player.journal().last(), now(), { maxDuration });
+    player.moveTo(player.journal().last(), now(), { maxDuration, narrates: true });
   }
 
   /** Returns whether the cluster is between requests. Playback stops there by itself, so a command must restart it. */
@@ -314,9 +314,8 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     stepper.cancel();
     if (store.lesson()) lessonPlayer.play(now());
     else if (store.playing().on) playLive();
+    else if (player.leg()?.hold) player.skipHold(now());
     else if (player.seq() < player.journal().last()) playRecorded();
-    else if (player.leg())
-      player.finish(); // The last moment of a replay is being held.
     else if (isExported()) replay();
     else requestPlay();
   }
@@ -573,7 +572,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
       else play();
     },
     step() {
-      if (player.moving() && !player.following()) player.finish();
+      finishAnimation(player);
       stepOnce(1);
     },
     stepBack: () => stepOnce(-1),

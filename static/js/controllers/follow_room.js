@@ -7,9 +7,10 @@ import { isDeparture } from '../lib/departures.js';
 import { fetchAndSeek } from './earlier_events.js';
 import { language, t } from '../lib/i18n.js';
 import { answersToRestore } from '../lib/lesson_progress.js';
-import { hasSilentLeader, isExpectedViolation, protocolNamed } from '../lib/protocol.js';
+import { canNarrate, hasSilentLeader, isExpectedViolation, protocolNamed } from '../lib/protocol.js';
+import { respondsByItself } from '../store/lesson_texts.js';
 import { violationAt } from '../store/violations.js';
-import { sandboxSpeed } from './speed.js';
+import { LESSON_RATE, sandboxSpeed } from './speed.js';
 import { goToEvent, goToStep, isOutsideStep } from './start_position.js';
 
 /** @import { SavedPosition } from '../net/reload_memory.js' */
@@ -76,6 +77,34 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     const isSandbox = asked.kind === 'sandbox' || (asked.kind === 'room' && session.kind === 'sandbox');
     if (isSandbox && !page.speed) setSpeed(sandboxSpeed(session));
   }
+
+  /** The speed to return to from an experiment; null in the lesson's own run. @type {Speed|null} */
+  let lessonSpeed = null;
+
+  /** Gives an experiment the speed of a new sandbox, and the lesson its own speed again afterward. */
+  function switchSpeed() {
+    const session = store.session();
+    const isExperiment = session?.lesson && !store.lesson() && canNarrate(session);
+    if (isExperiment && !lessonSpeed) {
+      lessonSpeed = player.speed();
+      setSpeed(sandboxSpeed(session));
+    } else if (!isExperiment && lessonSpeed) {
+      if (store.lesson()) setSpeed(lessonSpeed);
+      lessonSpeed = null;
+    }
+  }
+
+  /** Sets the speed of a lesson's room. A saved one applies only to its own branch. @param {SavedPosition|null} saved */
+  function restoreSpeed(saved) {
+    lessonSpeed = null;
+    if (saved) setSpeed({ rate: LESSON_RATE });
+    switchSpeed();
+    if (saved?.rate && saved.branch === store.active()) setSpeed({ rate: saved.rate, narrated: saved.narrated });
+  }
+
+  /** Returns whether new events are an experiment's response to an action, which the story paces. */
+  const isResponding = () =>
+    respondsByItself(store.session()?.lesson, uiState) && uiState.steppedFrom === null && !store.playing().on;
 
   /** Returns whether this page must remind a reloaded room of its pace, which is not stored. @param {Playing} playing */
   const knowsLostPace = ({ resumed }) => Boolean(resumed && player.speed().narrated) && store.role() === 'presenter';
@@ -209,6 +238,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
       seekToUrlEvent(response);
     }
     if (!wasPreviewed) chooseSpeed(response.session);
+    if (response.session.lesson) restoreSpeed(before);
     if (response.playing.on && !(page.speed && knowsLostPace(response.playing))) setSpeed(response.playing);
     onPlaybackChange(response.playing);
     page.welcome(response, Boolean(same));
@@ -283,7 +313,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     },
     grew(oldLast) {
       if (!store.lesson() && !followReload()) {
-        if (player.journal() === store.journal()) player.onGrowth(oldLast, now(), page.maxDuration());
+        if (player.journal() === store.journal()) player.onGrowth(oldLast, now(), page.maxDuration(), isResponding());
         else catchUp(isInSync(oldLast));
         store.journal().evictOldest(player.seq());
       }
@@ -291,6 +321,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
       onEvents();
     },
     switched() {
+      switchSpeed();
       if (!fetchingEarlier || !cursors.isOnActive()) cursors.take(store.journal());
       if (store.playing().on && !store.lesson() && player.atHead()) player.live(now());
       onEvents();

@@ -44,6 +44,14 @@ function findPressEnd(run, seq, direction) {
 }
 
 /**
+ * Completes the animation that a step interrupts. In a live or a narrated run, the step starts from the picture instead.
+ * @param {import('../store/player.js').Player} player
+ */
+export function finishAnimation(player) {
+  if (!player.following() && player.replaysFrom() === null) player.finish();
+}
+
+/**
  * Creates the queue of presses. Each one waits for the server's responses to those before it.
  * @param {Pick<import('./actions.js').Context, 'store'|'player'|'now'|'changed'>} context
  * @param {object} playback
@@ -121,7 +129,7 @@ export function createStepper({ store, player, now, changed }, { stop, rejectIfR
         if (!held) presses.push(direction);
         return;
       }
-      if (player.moving() && !player.following()) player.finish();
+      finishAnimation(player);
       stop();
       presses = [direction];
       void work(presses);

@@ -51,8 +51,10 @@ const MIN_DRAIN_DISTANCE = 50_000;
  *   the pause left it.
  * @property {() => void} halt Stops at the current position.
  * @property {() => void} finish Jumps to the target of the current movement.
- * @property {(oldLast: number, now: number, maxDuration?: number) => void} onGrowth Notifies the player that the
- *   journal has grown past `oldLast`. If the cursor was at the end, plays the new events within `maxDuration` ms.
+ * @property {(now: number) => void} skipHold Continues the current movement without the rest of its hold.
+ * @property {(oldLast: number, now: number, maxDuration?: number, narrates?: boolean) => void} onGrowth Notifies the
+ *   player that the journal has grown past `oldLast`. If the cursor was at the end, plays the new events within
+ *   `maxDuration` ms, or at the story's pace if `narrates` is set and the speed is Narrated.
  * @property {(now: number) => boolean} tick Advances the cursor by one frame, and returns whether anything changed.
  * @property {() => Rest} rest Returns where the cursor stopped, and how far the messages dropped there have faded.
  * @property {() => void} settle Hides all messages that ended before the current position.
@@ -100,7 +102,13 @@ export function createPlayer(
   let mode = 'still';
   /**
    * The movement from event `from` to event `seq`. It has one of the two kinds of clock.
-   * @type {MoveOptions & {from: number, seq: number, clock?: RateClock, legs?: ReturnType<typeof createLegClock>}|null}
+   * @type {MoveOptions & {
+   *   from: number,
+   *   seq: number,
+   *   start: {p: number, now: number},
+   *   clock?: RateClock,
+   *   legs?: ReturnType<typeof createLegClock>,
+   * }|null}
    */
   let move = null;
   let lastTick = 0;
@@ -212,15 +220,14 @@ export function createPlayer(
 
   /**
    * Returns the legs of a paced movement; null if it has a constant rate.
-   * @param {number} end
+   * @param {{p0: number, p1: number}} span
    * @param {MoveOptions} options
    * @returns {Iterable<Leg>|null}
    */
-  function planLegs(end, { narrates, skipsIdle, maxDuration = Infinity }) {
-    const span = { p0: p, p1: end };
+  function planLegs(span, { narrates, skipsIdle, maxDuration = Infinity }) {
     if (narrates && narrated) {
       const legs = narratedLegs(journal, protocol(), span, rate);
-      return prefersReducedMotion() ? jumpingLegs(journal, legs, p) : legs;
+      return prefersReducedMotion() ? jumpingLegs(journal, legs, span.p0) : legs;
     }
     if (!skipsIdle || prefersReducedMotion()) return null;
     const legs = fastForwardLegs(journal, protocol(), span, rate);
@@ -235,8 +242,8 @@ export function createPlayer(
     endFade();
     const distance = timeOfEvent(target) - p;
     const isAhead = target >= seq && distance > 0;
-    const legs = isAhead && planLegs(timeOfEvent(target), options);
-    move = { ...options, from: seq, seq: target };
+    const legs = isAhead && planLegs({ p0: p, p1: timeOfEvent(target) }, options);
+    move = { ...options, from: seq, seq: target, start: { p, now } };
     mode = 'moving';
     if (legs) move.legs = createLegClock(p, legs, now);
     else if (!isAhead || prefersReducedMotion()) finish();
@@ -254,6 +261,13 @@ export function createPlayer(
     const { seq: target, clock, legs, ...options } = move;
     if (legs || (narrated && options.narrates)) moveTo(target, now, options);
     else clock?.setRate(value, now);
+  }
+
+  /** @type {Player['skipHold']} */
+  function skipHold(now) {
+    if (!move) return;
+    const { seq: target, legs, ...options } = move;
+    moveTo(target, now, options);
   }
 
   const isNarrating = () => Boolean(move?.narrates && move.legs && narrated);
@@ -297,15 +311,19 @@ export function createPlayer(
   const isFar = () => journal.end() - (pausedAt ?? p) > MIN_DRAIN_DISTANCE;
 
   /** @type {Player['onGrowth']} */
-  function onGrowth(oldLast, now, maxDuration) {
+  function onGrowth(oldLast, now, maxDuration, narrates = false) {
     if (paused && mode !== 'draining' && isFar()) return;
-    if (move?.seq === oldLast && isNarrating()) {
+    if (move?.seq === oldLast && isNarrating() && narrates) {
+      // Planning again from the same start keeps the current hold, and the time for which a moment has been shown.
+      const legs = planLegs({ p0: move.start.p, p1: journal.end() }, move) ?? [];
+      move = { ...move, seq: journal.last(), legs: createLegClock(move.start.p, legs, move.start.now) };
+    } else if (move?.seq === oldLast && isNarrating()) {
       const { arrived } = move; // A new plan would cut the current hold short.
       move.arrived = () => moveTo(journal.last(), lastTick, { narrates: true, replay: true, arrived });
     } else if (mode === 'moving' && move && move.seq === oldLast) {
-      moveTo(journal.last(), now, { arrived: move.arrived, maxDuration: maxDuration ?? move.maxDuration });
+      moveTo(journal.last(), now, { arrived: move.arrived, maxDuration: maxDuration ?? move.maxDuration, narrates });
     } else if (mode === 'still' && seq === oldLast) {
-      moveTo(journal.last(), now, { maxDuration });
+      moveTo(journal.last(), now, { maxDuration, narrates });
     }
   }
 
@@ -382,6 +400,7 @@ export function createPlayer(
     release,
     halt,
     finish,
+    skipHold,
     onGrowth,
     tick,
     rest: () => rest,

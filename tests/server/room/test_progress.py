@@ -10,7 +10,7 @@ import pytest
 from raftviz import lessons
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits
-from raftviz.server.room.classroom import Classroom
+from raftviz.server.room.classroom import LESSON_RATE, Classroom
 from raftviz.server.room.polls import Question, Questions, step_poll
 from raftviz.server.room.report import class_csv, class_report
 from raftviz.server.room.room import StartLesson
@@ -23,6 +23,7 @@ from raftviz.server.wire.requests import (
     Press,
     Reply,
     Show,
+    SwitchBranch,
     Teach,
     Unassign,
 )
@@ -66,6 +67,22 @@ def test_quick_presses_count_once_each_and_a_stale_one_not_at_all():
     applied = [teacher.request(Press("forward", 1, *each))["applied"] for each in presses]
     assert applied == [True, False, True, False, False]
     assert teacher.progress["step"] == 6
+
+
+def test_students_experiment_is_narrated_until_the_class_returns_to_the_lesson():
+    teacher = Teacher(step=4)
+
+    def speed():
+        position = teacher.classroom.position
+        return position["rate"], position.get("narrated")
+
+    teacher.request(Do({"crash": "node1"}, by_student=True))
+    assert speed() == (1 / 20, True)
+    teacher.press("forward")
+    assert speed() == (1 / 20, True)
+    teacher.request(SwitchBranch("main"))
+    teacher.press("forward")
+    assert speed() == (LESSON_RATE, None)
 
 
 def test_double_click_neither_reveals_nor_skips_an_unseen_question():
