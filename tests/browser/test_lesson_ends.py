@@ -102,7 +102,7 @@ def test_summary_is_accessible_and_links_to_the_sandbox_and_back(open_room: Open
     expect(room.page.get_by_text("Timers fire only when you trigger them")).to_be_visible()
     room.do_to_node("node1", "Crash")
     expect(room.node("node1", "crashed")).to_be_visible()
-    crash = story.get_by_role("list", name="Recent events").get_by_text("node1 crashes")
+    crash = room.page.locator(".caption-last").get_by_text("crashes")
     expect(crash).to_be_visible()
     expect(heading).to_be_visible()
     room.page.keyboard.press("Control+z")
