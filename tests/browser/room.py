@@ -267,9 +267,11 @@ class Room:
         self.settle()
 
     def arrange(self, name: str) -> None:
-        """Switch to "Ring" or "Rows", and wait until the stage shows it."""
-        self.press(name)
+        """Switch to "Ring" or "Rows" if necessary, and wait until the stage shows it."""
+        self.settle()
         picture = self.page.locator("#stage .stage-picture")
+        if picture.get_attribute("data-arrangement") != name.lower():
+            self.press(name)
         expect(picture).to_have_attribute("data-arrangement", name.lower())
 
     def tools(self) -> Locator:

@@ -3,13 +3,11 @@
  * cards, and Inspect.
  */
 
-import { attr, hide, html } from '../lib/dom.js';
+import { attr, createButton, hide, html, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { protocolText } from '../lib/protocol.js';
 import { icon, iconButton } from './parts/icons.js';
 import { createPlayButton, createSpeedButton } from './parts/playback.js';
-
-const ARRANGEMENTS = /** @type {const} */ (['ring', 'rows']);
 
 /** A narrower stage always uses rows, px. Matches views/stage/layout.js. */
 const MIN_RING_WIDTH = 560;
@@ -55,9 +53,9 @@ export function createTransport(root, dispatch) {
   }
   const speed = createSpeedButton('speed-button', dispatch);
   const tryIt = button('plain try-button wide-only', t('transport.try'), t('transport.try.hint'), { type: 'tryIt' });
-  const arrangements = ARRANGEMENTS.map((arrangement) =>
-    button('', t(`arrange.${arrangement}`), t(`arrange.${arrangement}.hint`), { type: 'arrange', arrangement }),
-  );
+  /** The arrangement that is not shown. @type {import('../store/lesson_screen.js').Arrangement} */
+  let other = 'rows';
+  const arrange = createButton('', () => dispatch({ type: 'arrange', arrangement: other }), { class: 'arrange' });
   const inspect = button(
     'inspect-button wide-only',
     t('inspect.title'),
@@ -73,27 +71,23 @@ export function createTransport(root, dispatch) {
   ]);
   root.prepend(replay, playback);
   const viewTools = /** @type {HTMLElement} */ (document.getElementById('view-tools'));
-  viewTools.append(
-    speed.element,
-    tryIt,
-    html('div', { class: 'segments arrange', role: 'group', 'aria-label': t('arrange.title') }, arrangements),
-    inspect,
-  );
+  viewTools.append(speed.element, tryIt, arrange, inspect);
   const recorded = 'recorded' in document.body.dataset;
 
   const stage = /** @type {HTMLElement} */ (document.getElementById('stage'));
-  // The stage is measured only after the first frame, in which the buttons would add a row to a phone's bar.
+  // The stage is measured only after the first frame, in which the button would add a row to a phone's bar.
   let isNarrow = window.innerWidth < MIN_RING_WIDTH;
   let wanted = 'ring';
+  /** @type {import('../types.js').Model['protocol']|undefined} */
+  let protocol;
 
-  /** Shows the stage's actual arrangement. It differs from the wanted one if the cards do not fit. */
+  /** Offers the arrangement that the stage does not show. That is the wanted one if its cards do not fit. */
   function drawArrangement() {
     const picture = stage.querySelector('.node')?.closest('[data-arrangement]');
-    const shown = picture?.getAttribute('data-arrangement') ?? wanted;
-    ARRANGEMENTS.forEach((each, i) => {
-      attr(arrangements[i], 'aria-pressed', String(each === shown));
-      attr(arrangements[i], 'disabled', each !== shown && (each === wanted || isNarrow));
-    });
+    other = (picture?.getAttribute('data-arrangement') ?? wanted) === 'ring' ? 'rows' : 'ring';
+    text(arrange, t(`arrange.${other}`));
+    attr(arrange, 'title', protocol && protocolText(protocol, `arrange.${other}.hint`));
+    attr(arrange, 'disabled', other === wanted || isNarrow);
   }
   new MutationObserver(drawArrangement).observe(stage, { subtree: true, attributeFilter: ['data-arrangement'] });
   new ResizeObserver(([entry]) => {
@@ -119,12 +113,10 @@ export function createTransport(root, dispatch) {
       attr(replay, 'disabled', model.scrub.p1 <= model.scrub.p0);
       attr(tryIt, 'aria-pressed', String(model.trying));
       attr(inspect, 'aria-expanded', String(model.inspect));
-      if (previous?.protocol !== model.protocol)
-        ARRANGEMENTS.forEach((each, i) =>
-          attr(arrangements[i], 'title', protocolText(model.protocol, `arrange.${each}.hint`)),
-        );
-      if (wanted === model.screen.arrangement && previous?.session === model.session) return;
+      const isSame = previous?.session === model.session && protocol === model.protocol;
+      if (isSame && wanted === model.screen.arrangement) return;
       wanted = model.screen.arrangement;
+      protocol = model.protocol;
       drawArrangement();
     },
   };

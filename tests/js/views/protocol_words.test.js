@@ -25,7 +25,7 @@ for (const protocol of ['raft', 'primary-backup', '2pc']) {
     await room.tool('Actions…');
     const actions = texts('option', control('Action')).join();
     createHelp(() => {}).show(room.model().protocol);
-    const hints = all('.arrange button').map((each) => each.title);
+    const hints = all('.arrange').map((each) => each.title);
     for (const shown of [actions, texts('.help td').join(), hints.join()]) {
       assert.ok(shown);
       assert.equal(/\b(election|logs?)\b/.test(shown), isRaft, shown);
