@@ -142,12 +142,14 @@ export function createCaption(root, dispatch) {
   const hint = html('p', { class: 'caption-hint', hidden: true });
   const [nowLine, lastLine] = [createLine('now', ask), createLine('last', ask)];
   const output = html('samp', { class: 'caption-output', hidden: true });
+  const lastWhy = html('span', { class: 'caption-why why-last', text: t('tab.why') });
   const sentences = html('div', { class: 'caption-event', hidden: true, onclick: askAboutTarget }, [
     html('span', { class: 'caption-lines' }, [
       html('span', { class: 'caption-text' }, [lastLine.root, ' ', nowLine.root]),
       output,
     ]),
     html('span', { class: 'caption-why', text: t('tab.why') }),
+    lastWhy,
   ]);
   const name = t('caption.more');
   const more = html('button', { id: 'caption-more', class: 'plain', type: 'button', 'aria-label': name, title: name }, [
@@ -208,6 +210,8 @@ export function createCaption(root, dispatch) {
     const lastTopic = last && whyTopic('event', last.seq);
     attr(sentences, 'data-ask', hasSituation || !lastTopic ? whyTopic('all') : lastTopic);
     attr(lastLine.root, 'data-ask', lastTopic);
+    attr(lastWhy, 'data-ask', lastTopic);
+    hide(lastWhy, !hasSituation || !last?.text); // Without a situation, the other label is about "Last".
     hide(output, !last?.output);
     text(output, last?.output?.replaceAll('\n', ' ⏎ ') ?? '');
     hide(sentences, !hasSituation && !last?.text);

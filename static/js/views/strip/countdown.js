@@ -2,7 +2,6 @@
 
 import { createButton, hide, html, style } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { icon } from '../parts/icons.js';
 
 /**
  * Creates the countdown.
@@ -12,10 +11,7 @@ import { icon } from '../parts/icons.js';
  */
 export function createCountdown(root, dispatch) {
   // It is about to vanish, so it never takes the focus. From the keyboard, Pause and Play end a hold.
-  const button = createButton([html('span', { text: t('hold.skip') }), icon('end')], () => dispatch({ type: 'play' }), {
-    tabindex: -1,
-    'aria-label': t('hold.skip'),
-  });
+  const button = createButton(t('hold.skip'), () => dispatch({ type: 'play' }), { tabindex: -1 });
   button.addEventListener('mousedown', (event) => event.preventDefault());
   return {
     update(model, previous) {
