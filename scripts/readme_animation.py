@@ -57,7 +57,8 @@ class Frame(NamedTuple):
 def play_split_brain(page: Page) -> list[Frame]:
     """Follow a new sandbox's suggestions, and record them from the split to the lost write."""
     frames: list[Frame] = []
-    button = page.get_by_role("group", name="Suggestion").get_by_role("button").first
+    suggestion = page.get_by_role("group", name="Suggestion")
+    tools = page.get_by_role("toolbar", name="Tools")
 
     def record() -> None:
         start = time.monotonic()
@@ -65,26 +66,27 @@ def play_split_brain(page: Page) -> list[Frame]:
         page.wait_for_timeout(1000 * max(0, start + FRAME_SECONDS - time.monotonic()))
         frames.append(Frame(png, time.monotonic() - start))
 
-    def record_until(label: str, other_than: str = "") -> str:
+    def record_until(move: str) -> None:
         end = time.monotonic() + TIMEOUT_SECONDS
-        while not (shown := button.inner_text()).startswith(label) or shown == other_than:
+        while suggestion.get_attribute("data-move") != move or not suggestion.inner_text():
             if time.monotonic() > end:
-                raise TimeoutError(f"the sandbox never suggested {label!r}")
+                raise TimeoutError(f"the sandbox never suggested {move!r}")
             record()
         for _ in range(round(READING_SECONDS / FRAME_SECONDS)):
             record()
-        return shown
 
-    page.locator("#stage").get_by_text("Leader", exact=True).wait_for()
-    record_until("Send a write")
-    button.click()
-    button.get_by_text("Split the network").wait_for()
-    frames.clear()
-    pressed = ""
-    for label in ("Split the network", "Write to", "Write to", "Heal the network"):
-        pressed = record_until(label, other_than=pressed)
+    for move, button in (
+        ("write", tools.locator("[data-tool=write]")),
+        ("partition", tools.locator("[data-tool=partition]")),
+        ("stranded", suggestion.get_by_role("button")),
+        ("quorum", tools.locator("[data-tool=write]")),
+        ("heal", tools.locator("[data-tool=heal]")),
+    ):
+        record_until(move)
+        if move == "partition":
+            del frames[: -round(READING_SECONDS / FRAME_SECONDS)]
         button.click()
-    record_until("Continue")
+    record_until("lost")
     return [*frames[:-1], frames[-1]._replace(seconds=ENDING_SECONDS)]
 
 

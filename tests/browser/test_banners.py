@@ -28,7 +28,7 @@ def test_banner_covers_no_header_control(open_room: Open) -> None:
 def test_finished_transaction_shows_no_banner(open_room: Open) -> None:
     room = open_room("/sandbox?protocol=2pc&nodes=3")
     room.speed(6)
-    room.page.locator("#suggestion button").first.click()
+    room.press("Write x=1")
     room.wait_for("raftviz.store.playing().why === 'quiet'")
     assert room.model("notice") is None
 

@@ -34,6 +34,10 @@ def test_hold_marks_its_node_and_offers_a_button_that_covers_no_card(open_room, 
     for each in room.page.locator(".node:visible, .client:visible").all():
         other = each.bounding_box()
         assert other["y"] + other["height"] <= box["y"] or other["x"] + other["width"] <= box["x"]
+    room.resize(390, 664)
+    expect(skip).to_have_text("Skip", use_inner_text=True)
+    box, arrow = skip.bounding_box(), room.page.locator("#caption-more").bounding_box()
+    assert arrow["y"] + arrow["height"] <= box["y"]
     held = room.model("seq")
     skip.click()
     room.wait_for(f"model.seq > {held}")

@@ -167,11 +167,16 @@ def test_command_in_the_past_forks_and_keeps_the_old_branch(open_room: Open) -> 
 def test_suggested_partition_pauses_before_a_zab_leader_steps_down(open_room: Open) -> None:
     room = open_room("/sandbox?protocol=zab&nodes=3&seed=1")
     room.page.evaluate("raftviz.dispatch({type: 'rate', value: 5})")
-    room.press("Send a write")
-    room.press("Split the network")
+    room.press("Play")
+    expect(room.page.locator("#suggestion")).to_contain_text("Press Write")
+    room.press("Write x=1")
+    room.press("Split and pause")
     room.wait_for("!model.playing && model.marks.some(mark => mark.kind === 'cut')")
-    room.page.locator("#suggestion[data-move='stranded'] button").first.click()
-    expect(room.page.locator("#suggestion[data-move='quorum']")).to_be_visible()
+    expect(room.page.locator("#suggestion[data-move='stranded']")).to_contain_text("Press Write")
+    room.press("Write y=2")
+    expect(room.page.locator("#suggestion")).to_contain_text("Press the play button")
+    room.press("Play")
+    expect(room.page.locator("#suggestion[data-move='quorum']")).to_contain_text("Press Write")
     assert room.model("events.some((each) => each.data.request?.key === 'y')")
 
 
@@ -185,11 +190,12 @@ def test_paxos_starts_over_once_a_value_is_chosen(open_room: Open) -> None:
     assert room.model("view.options.bugs") == ["own-value-first"]
     assert room.model("branches.length") == 2
 
-    room.press("Send a proposal")
+    room.press("Propose x=1")
     room.press("Replay as a duel")
     room.wait_for("model.branches.length === 3 && model.events.some(e => e.data.command?.duel)")
     assert room.model("error") is None
 
+    room.page.locator("#caption-more").click()
     room.press("Hide suggestions")
     open_room("/sandbox?nodes=3", page=room.page)
     expect(room.page.locator("#suggestion")).to_be_hidden()

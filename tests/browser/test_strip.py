@@ -188,6 +188,7 @@ def test_strip_without_a_suggestion_keeps_its_text_off_the_edge(
     open_room: Callable[..., Room],
 ) -> None:
     room = elected(open_room)
+    room.page.locator("#caption-more").click()
     room.press("Hide suggestions")
     for size in ((1366, 650), (390, 664)):
         room.resize(*size)
@@ -202,3 +203,31 @@ def test_phones_question_about_an_old_entry_does_not_run_into_now(
     room.do("split: [2, 3]", write, "advance: 600", "heal: true", "advance: 200")
     expect(room.page.locator("#suggestion")).to_have_attribute("data-move", "resolve")
     assert edges(room, "#suggestion > p")["top"] >= edges(room, ".caption-now")["bottom"] + 2
+
+
+CONTROLS = """() => [...document.querySelectorAll('a[href], button, input, select, [role=slider]')]
+  .filter((each) => each.checkVisibility({ visibilityProperty: true }))
+  .filter((each) => !each.closest('#stage, .site-nav, .skip, [href="/"]'))
+  .map((each) => each.ariaLabel ?? each.textContent)"""
+"""Script that names the controls, apart from the cluster and the site's navigation."""
+
+
+def test_new_sandbox_has_22_controls_on_a_laptop(open_room: Callable[..., Room]) -> None:
+    room = open_room("/sandbox?seed=1", viewport={"width": 1366, "height": 650})
+    room.do("advance: 1000")
+    expect(room.page.locator("#suggestion")).to_contain_text("Press Write")
+    controls = room.evaluate(CONTROLS)
+    assert len(controls) == 22, controls
+
+
+def test_arrow_lies_between_the_two_whys(open_room: Callable[..., Room]) -> None:
+    room = elected(open_room)
+    for size in ((1366, 650), (390, 664), (844, 390)):
+        room.resize(*size)
+        last, arrow, now = (
+            edges(room, each) for each in (".why-last", "#caption-more", ".caption-why")
+        )
+        assert last["bottom"] <= arrow["top"] <= arrow["bottom"] <= now["top"], size
+        assert arrow["height"] >= 24, size
+    room.page.locator(".why-last").click()
+    assert room.model("question.kind") == "event"

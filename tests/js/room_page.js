@@ -71,6 +71,13 @@ export async function button(name, root = document) {
   assert.fail(`no button "${name}" among ${texts('button', root)}`);
 }
 
+/** Presses the suggestion's own button, or the one in the bottom bar that it points to. */
+export function followSuggestion() {
+  const [, name] = texts('#suggestion b')[0].match(/Press (.+) below/) ?? [];
+  const tool = all('.tools button').find((each) => each.firstChild.textContent === name);
+  (tool ?? all('#suggestion button')[0]).click();
+}
+
 /** Returns the control of the open form whose label starts with `name`. */
 export const control = (name) =>
   all('label')

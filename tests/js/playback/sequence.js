@@ -105,7 +105,7 @@ const CHOICES = [
   button('Crash leader', 4, '[data-tool=crash-leader]'),
   button('Heal', 2, '[data-tool=heal]'),
   button('Undo', 1, '[data-tool=undo]'),
-  button('Suggestion', 2, '#suggestion:not([data-empty]) button:not(.icon)'),
+  button('Suggestion', 2, '#suggestion button'),
   button('Why?', 2, '.caption-event'),
   PLAY,
   STEP,

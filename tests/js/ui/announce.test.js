@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { t } from '../../../static/js/lib/i18n.js';
 import { momentText } from '../../../static/js/lib/moments.js';
 import { createAnnouncer, MAX_LINES, shownSuggestion } from '../../../static/js/ui/announce.js';
+import { dismissItems } from '../../../static/js/views/strip/suggestion.js';
 import { stepText } from '../../../static/js/views/strip/last_step.js';
 import { createPhrases } from '../../../static/js/ui/phrases.js';
 import { createStatus } from '../../../static/js/views/status.js';
@@ -171,7 +172,7 @@ test('leaves errors and notices to the alert that shows them, so that they are r
 test('does not announce a suggestion that was dismissed', async () => {
   await listen();
   assert.notEqual(shownSuggestion(), '');
-  document.querySelector('#suggestion button.icon').click();
+  dismissItems()[0].click();
   assert.equal(shownSuggestion(), '');
 });
 

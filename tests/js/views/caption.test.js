@@ -193,3 +193,16 @@ test('the menu has the legend and all of a long Last, which starts with its loss
   assert.ok(menu.querySelector('[data-line=last]').textContent.includes(`${loss} ${sentence}`));
   assert.ok(menu.querySelector('.legend').textContent);
 });
+
+test.slow('Last has its own Why?, which asks about its moment', async () => {
+  const { room, root, show, asked } = await openCaption();
+  const labels = () => [...root.querySelectorAll('.caption-why:not([hidden])')];
+  show();
+  for (const label of labels()) label.click();
+  assert.deepEqual(asked, [['all'], ['event', latestMoment(room.model()).about]]);
+  show({ situation: null });
+  assert.equal(labels().length, 1, 'without Now, one label is enough');
+  room.seek(0);
+  show();
+  assert.equal(labels().length, 1, 'nothing has happened yet');
+});

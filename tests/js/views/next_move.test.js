@@ -4,7 +4,7 @@ import { createChosenValue } from '../../../static/js/lib/chosen_value.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { moveTexts, nextMove } from '../../../static/js/views/strip/next_move.js';
 import { ENDING_GUARD_TIME } from '../../../static/js/views/strip/suggestion.js';
-import { all, openRoom, texts } from '../room_page.js';
+import { all, followSuggestion as click, openRoom, texts } from '../room_page.js';
 import { test } from '../suite.js';
 
 /** Returns the suggested move for the state that a room displays. */
@@ -25,7 +25,6 @@ const TOURS = {
 };
 
 const shownMove = () => document.getElementById('suggestion').dataset.move;
-const click = () => all('#suggestion button')[0].click();
 
 /** Lets time pass while the suggestion is to watch. */
 async function watch(room) {
@@ -76,20 +75,19 @@ test.slow(
   },
 );
 
-test.slow(
-  'a second click sends nothing until the first move shows, even if a leader is elected meanwhile',
-  async () => {
-    const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
-    await room.run({ run_until: { leader: true } });
-    const { p } = room.model();
-    room.seek(0);
-    click();
-    room.seek(p);
-    click();
-    await room.run();
-    assert.equal(room.model().events.filter(({ data }) => data.command?.write).length, 1);
-  },
-);
+test.slow('a second click sends nothing until the first move shows, even if the run goes on meanwhile', async () => {
+  const room = await openRoom({ sandbox: { nodes: 5, seed: 1 } });
+  await room.run({ advance: 1000 }, { split: [2, 3] }, { advance: 1000 });
+  const { p } = room.model();
+  await room.run({ advance: 100 });
+  assert.equal(shownMove(), 'stranded');
+  room.seek(p);
+  click();
+  room.seek(Infinity);
+  click();
+  await room.run();
+  assert.equal(room.model().events.filter(({ data }) => data.command?.write).length, 1);
+});
 
 test.slow('two-phase commit blocks every participant at the second click', async () => {
   for (const nodes of [3, 5]) {

@@ -13,6 +13,7 @@ import { currentConfiguration } from '../parts/roles.js';
 import { createLastLine, describeLosses } from './last_line.js';
 import { widthOf } from './last_step.js';
 import { createLegend } from './legend.js';
+import { dismissItems } from './suggestion.js';
 
 /** @import { Model, WireEvent } from '../../types.js' */
 
@@ -158,7 +159,7 @@ export function createCaption(root, dispatch) {
   // A narrow strip has no room for the legend.
   const legendRoot = html('div', { class: 'legend' });
   const legend = createLegend(legendRoot);
-  attachDropdown(more, name, () => [lastLine.item, nowLine.item, legendRoot]);
+  attachDropdown(more, name, () => [lastLine.item, nowLine.item, ...dismissItems(), legendRoot]);
   root.append(joint, hint, sentences, more);
   new ResizeObserver(fit).observe(root);
 

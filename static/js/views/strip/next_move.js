@@ -18,6 +18,7 @@ import {
   idleClient,
   nextWrite,
   requestCount,
+  restartCommands,
   runningNodes,
   splitCommand,
   splitSizes,
@@ -358,14 +359,59 @@ export function nextMove(model, chosen, dismissed = 0) {
 }
 
 /**
- * Returns a move's question and the label of its button.
+ * Returns whether the story has more to tell before `move`: an election, a reply or a commit is on its way.
  * @param {Move} move
- * @param {Pick<Model, 'protocol'|'playing'>} model
+ * @param {Model} model
  */
-export function moveTexts(move, { protocol, playing }) {
+export function isUnfolding(move, model) {
+  if (move.watches) return true;
+  if (!hasOutlook(model) || !isWorthWatching(model)) return false;
+  const leader = model.situation?.leader;
+  return Boolean(!leader || watchRival(model) || watchReply(model, leader) || watchFollowers(model, leader));
+}
+
+/**
+ * Returns the label of the bottom bar's button that makes a move; null if none does.
+ * @param {Move} move
+ * @param {Model} model
+ */
+function toolLabel({ name, node, pauses }, model) {
+  switch (name) {
+    case 'write':
+    case 'resolve':
+      return t('tool.write');
+    case 'stranded':
+    case 'quorum':
+      return node === leaderOf(model) ? t('tool.write') : null;
+    case 'propose':
+    case 'heal':
+      return t(`tool.${name}`);
+    case 'final':
+      return t('tool.start_over');
+    case 'partition':
+      return pauses ? null : t('tool.partition');
+    case 'crash':
+      return protocolText(model.protocol, 'trouble.crash');
+    case 'restart':
+    case 'unblock':
+      return restartCommands(model).length === 1 && healCommands(model).length === 0 ? t('verb.restart') : null;
+    default:
+      return null;
+  }
+}
+
+/**
+ * Returns a move's question, and either a pointer to a button in the bottom bar or the label for a button of its own.
+ * @param {Move} move
+ * @param {Model} model
+ * @returns {{question: string, pointer?: string, label?: string}}
+ */
+export function moveTexts(move, model) {
   const { name, node = '', params } = move;
-  const question = protocolText(protocol, `suggest.${name}`, { node, ...params });
-  if (move.watches) return { question, label: t(playing ? 'suggest.playing' : 'suggest.play') };
-  const key = name === 'crash' ? 'trouble.crash.node' : `suggest.${name}.do`;
-  return { question, label: t(/** @type {import('../../lib/i18n.js').TranslationKey} */ (key), { node }) };
+  const question = protocolText(model.protocol, `suggest.${name}`, { node, ...params });
+  if (move.watches) return { question, pointer: t('suggest.play') };
+  const button = toolLabel(move, model);
+  if (button) return { question, pointer: t('suggest.press', { button }) };
+  const key = /** @type {import('../../lib/i18n.js').TranslationKey} */ (`suggest.${name}.do`);
+  return { question, label: t(key, { node }) };
 }

@@ -1,13 +1,15 @@
-/** The strip's suggestion: a question, and the move that answers it. */
+/** The strip's suggestion: a question, and the move that answers it. It waits until the story rests. */
 
 import { createChosenValue } from '../../lib/chosen_value.js';
 import { attr, createButton, firstClickOnly, hide, html, text } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { latestMoment } from '../../lib/moments.js';
 import { showsRules } from '../../lib/rule_editing.js';
 import { readStored, tabStorage, writeStored } from '../../lib/storage.js';
-import { iconButton } from '../parts/icons.js';
-import { moveTexts, nextMove } from './next_move.js';
+import { dropdownItem } from '../parts/dropdown.js';
+import { isUnfolding, moveTexts, nextMove } from './next_move.js';
 import { requestCount } from '../parts/quick_commands.js';
+import { latestAction } from '../parts/sandbox_state.js';
 
 /** @import { Model } from '../../types.js' */
 
@@ -18,7 +20,7 @@ export const NO_SUGGESTIONS_KEY = 'raftviz:no-suggestions';
 export const ENDING_GUARD_TIME = 1000;
 
 /** The fields of a model on which the suggestion depends. */
-const INPUTS = /** @type {const} */ (['view', 'playing', 'live', 'situation']);
+const INPUTS = /** @type {const} */ (['view', 'playing', 'live', 'situation', 'hold', 'steppedFrom']);
 
 /** Returns whether the user is running a single sandbox with the whole cluster in view. @param {Model} model */
 const isExploring = ({ session, role, nodes, compare, guess, observer }) =>
@@ -27,6 +29,17 @@ const isExploring = ({ session, role, nodes, compare, guess, observer }) =>
   !(session.lesson || session.challenge || session.program || compare || guess || observer) &&
   !('recorded' in document.body.dataset);
 
+/** Lists the menu item that hides the suggestions in this tab, if the strip has any. */
+export function dismissItems() {
+  const root = document.getElementById('suggestion');
+  if (!root || root.hidden) return [];
+  function dismiss() {
+    writeStored(NO_SUGGESTIONS_KEY, 'yes', tabStorage);
+    for (const name of ['data-dismissed', 'hidden']) root?.toggleAttribute(name, true);
+  }
+  return [dropdownItem(t('suggest.dismiss'), dismiss)];
+}
+
 /**
  * Creates the strip's suggestion. The announcer reads its `data-announce` after the moments that led to it.
  * @param {HTMLElement} root
@@ -34,7 +47,7 @@ const isExploring = ({ session, role, nodes, compare, guess, observer }) =>
  * @returns {import('../../types.js').ViewPart}
  */
 export function createSuggestion(root, dispatch) {
-  let isDismissed = readStored(NO_SUGGESTIONS_KEY, tabStorage) !== null;
+  attr(root, 'data-dismissed', readStored(NO_SUGGESTIONS_KEY, tabStorage) !== null);
   /** @type {import('./next_move.js').Move|null} */
   let move = null;
   /** Whether the move has been sent. The displayed state lags behind, and a second crash, say, would be rejected. */
@@ -44,22 +57,25 @@ export function createSuggestion(root, dispatch) {
   let isEndingGuarded = false;
   /** The request of the lost write whose ending the user has moved on from. */
   let dismissedEnding = 0;
+  /** The event of the latest moment. @type {number|undefined} */
+  let momentSeq;
+  /** Runs during that moment's reading time. @type {ReturnType<typeof setTimeout>|undefined} */
+  let readingTimer;
   /** @type {Model} */
   let shown;
   const chosenValue = createChosenValue();
 
-  const question = html('p');
+  const [question, pointer] = [html('span'), html('b')];
+  const words = html('p', {}, [question, pointer]);
   const button = createButton('', firstClickOnly(makeMove));
-  const close = iconButton(t('suggest.dismiss'), 'close', dismiss, { class: 'icon plain' });
   attr(root, 'role', 'group');
   attr(root, 'aria-label', t('suggest.title'));
-  root.append(question, button, close);
+  attr(root, 'tabindex', -1);
+  root.append(words, button);
 
   function makeMove() {
     if (!move || isSent) return;
-    if (move.watches) {
-      if (!shown.playing) dispatch({ type: 'play' });
-    } else if (move.request) {
+    if (move.request) {
       if (isEndingGuarded) return;
       dismissedEnding = move.request;
       draw(shown);
@@ -74,42 +90,61 @@ export function createSuggestion(root, dispatch) {
     setTimeout(() => (isEndingGuarded = false), ENDING_GUARD_TIME);
   }
 
+  /** Starts the reading time of a moment that playback has just reached. @param {Model} model */
+  function timeReading(model) {
+    const { seq, reading } = latestMoment(model) ?? {};
+    if (seq === momentSeq) return;
+    momentSeq = seq;
+    clearTimeout(readingTimer);
+    readingTimer = model.playing && reading ? setTimeout(endReading, reading * 1000) : undefined;
+  }
+
+  function endReading() {
+    readingTimer = undefined;
+    draw(shown);
+  }
+
+  /**
+   * Returns whether the story rests, so that a move may be suggested. So does a run that the user has paused after an
+   * action, unless they are stepping through it.
+   * @param {import('./next_move.js').Move} next
+   * @param {Model} model
+   */
+  function rests(next, model) {
+    if (model.playing) return !model.hold && !readingTimer && !isUnfolding(next, model);
+    return !isUnfolding(next, model) || (model.steppedFrom === null && latestAction(model) !== undefined);
+  }
+
   /** @param {Model} model */
   function draw(model) {
     const { oneDecision, owned } = model.protocol;
     shown = model;
     move = nextMove(model, oneDecision ? chosenValue(model) : null, dismissedEnding);
+    timeReading(model);
+    const texts = move && rests(move, model) ? moveTexts(move, model) : null;
     const key = [model.branch, move?.name, move?.node, requestCount(model)].join();
     if (key !== moveKey) {
       moveKey = key;
       isSent = false;
       if (move?.request) guardEnding();
     }
-    // Without a move, the space is kept, so that the stage does not resize.
-    attr(root, 'data-empty', move === null);
-    if (!move) {
-      attr(root, 'data-announce', null);
-      return;
-    }
-    const texts = moveTexts(move, model);
-    attr(root, 'data-announce', texts.question);
-    attr(root, 'data-move', move.name);
-    text(question, texts.question);
-    attr(question, 'title', oneDecision && owned ? `${texts.question}\n${t('suggest.ballots')}` : texts.question);
-    text(button, texts.label);
-    // Unlike `disabled`, this keeps the keyboard focus for the next move.
-    attr(button, 'aria-disabled', move.watches && model.playing ? 'true' : null);
-  }
-
-  function dismiss() {
-    isDismissed = true;
-    writeStored(NO_SUGGESTIONS_KEY, 'yes', tabStorage);
-    hide(root, true);
+    // The next Tab then reaches the next move's button, or else the bottom bar.
+    if (!texts?.label && document.activeElement === button) root.focus({ preventScroll: true });
+    // An empty suggestion keeps its space, so that the stage does not resize.
+    attr(root, 'data-empty', !texts);
+    attr(root, 'data-move', move?.name);
+    text(question, texts?.question ?? '');
+    text(pointer, texts?.pointer ? ` ${texts.pointer}` : '');
+    attr(root, 'data-announce', words.textContent || null);
+    attr(words, 'title', oneDecision && owned ? `${words.textContent}\n${t('suggest.ballots')}` : words.textContent);
+    text(button, texts?.label ?? '');
+    hide(button, !texts?.label);
   }
 
   return {
     update(model, previous) {
       const appears = root.hidden;
+      const isDismissed = 'dismissed' in root.dataset;
       hide(root, isDismissed || !isExploring(model) || showsRules(model) || model.screen.hidden.includes('verdicts'));
       if (root.hidden) return;
       const isRewound = model.seq < (previous?.seq ?? 0);
