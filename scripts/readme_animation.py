@@ -68,7 +68,7 @@ def play_split_brain(page: Page) -> list[Frame]:
 
     def record_until(move: str) -> None:
         end = time.monotonic() + TIMEOUT_SECONDS
-        while suggestion.get_attribute("data-move") != move or not suggestion.inner_text():
+        while suggestion.get_attribute("data-move") != move or not suggestion.inner_text().strip():
             if time.monotonic() > end:
                 raise TimeoutError(f"the sandbox never suggested {move!r}")
             record()

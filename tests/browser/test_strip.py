@@ -207,9 +207,9 @@ def test_phones_question_about_an_old_entry_does_not_run_into_now(
 
 CONTROLS = """() => [...document.querySelectorAll('a[href], button, input, select, [role=slider]')]
   .filter((each) => each.checkVisibility({ visibilityProperty: true }))
-  .filter((each) => !each.closest('#stage, .site-nav, .skip, [href="/"]'))
+  .filter((each) => !each.closest('#stage, .scrub-dot, .site-nav, .skip, [href="/"]'))
   .map((each) => each.ariaLabel ?? each.textContent)"""
-"""Script that names the controls, apart from the cluster and the site's navigation."""
+"""Script that names the controls, without the cluster, timeline marks and site navigation."""
 
 
 def test_new_sandbox_has_22_controls_on_a_laptop(open_room: Callable[..., Room]) -> None:

@@ -39,11 +39,11 @@ for (const [protocol, tour] of Object.entries(TOURS)) {
     for (const name of tour) {
       assert.equal(shownMove(), name);
       if (name === 'lost') {
-        assert.deepEqual(texts('#suggestion > p'), [moveTexts(suggested(room), room.model()).question]);
+        assert.deepEqual(texts('#suggestion span'), [moveTexts(suggested(room), room.model()).question]);
         click();
         assert.equal(shownMove(), name, 'a click that was meant for the previous suggestion is ignored');
       }
-      assert.equal(document.getElementById('suggestion').dataset.announce, texts('#suggestion > p')[0]);
+      assert.equal(document.getElementById('suggestion').dataset.announce, texts('#suggestion > p')[0].trim());
       mock.timers.tick(ENDING_GUARD_TIME);
       click();
       await room.run({ advance: name === 'crash' ? 600 : 1 });

@@ -23,8 +23,8 @@ async function openSuggestion(sandbox = {}) {
     suggestion.update(model, previous);
     previous = model;
     assert.equal(root.hidden, false, 'the space stays reserved');
-    assert.equal(root.dataset.announce ?? '', root.querySelector('p').textContent);
-    return root.textContent;
+    assert.equal(root.dataset.announce ?? '', root.querySelector('p').textContent.trim());
+    return root.textContent.trim();
   }
   return { room, root, show };
 }
@@ -46,7 +46,7 @@ test.slow('the suggestion waits for a hold, and for the reading time of the late
   mock.timers.enable({ apis: ['setTimeout'] });
   assert.equal(show({ ...LIVE, reading: 2 }), '');
   mock.timers.tick(1999);
-  assert.equal(root.textContent, '');
+  assert.equal(root.textContent.trim(), '');
   mock.timers.tick(1);
   assert.match(root.textContent, /Press Write/);
   assert.equal(show({ ...LIVE, hold: room.model().moments.at(-1) }), '');

@@ -66,7 +66,7 @@ export function createSuggestion(root, dispatch) {
   const chosenValue = createChosenValue();
 
   const [question, pointer] = [html('span'), html('b')];
-  const words = html('p', {}, [question, pointer]);
+  const words = html('p', {}, [question, ' ', pointer]);
   const button = createButton('', firstClickOnly(makeMove));
   attr(root, 'role', 'group');
   attr(root, 'aria-label', t('suggest.title'));
@@ -134,9 +134,10 @@ export function createSuggestion(root, dispatch) {
     attr(root, 'data-empty', !texts);
     attr(root, 'data-move', move?.name);
     text(question, texts?.question ?? '');
-    text(pointer, texts?.pointer ? ` ${texts.pointer}` : '');
-    attr(root, 'data-announce', words.textContent || null);
-    attr(words, 'title', oneDecision && owned ? `${words.textContent}\n${t('suggest.ballots')}` : words.textContent);
+    text(pointer, texts?.pointer ?? '');
+    const whole = words.textContent.trim();
+    attr(root, 'data-announce', whole || null);
+    attr(words, 'title', oneDecision && owned ? `${whole}\n${t('suggest.ballots')}` : whole);
     text(button, texts?.label ?? '');
     hide(button, !texts?.label);
   }
