@@ -52,7 +52,7 @@ def _late_ending(scene: Scene) -> list[Beat]:
     untold = {each.nodes[0] for each in _untold_gains(scene)} if changes else ()
     for event in changes:
         if event.node in untold and event.data["what"] == "commitIndex":
-            return [Beat("caught_up", event.seq, (event.node,), topic=Gain(()))]
+            return [Beat("caught_up", event.seq, (str(event.node),), topic=Gain(()))]
     return []
 
 
