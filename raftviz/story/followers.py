@@ -12,6 +12,7 @@ from raftviz.story.moment import Beat
 from raftviz.story.scene import Scene
 
 _STORES = (ev.LOG_APPENDED, ev.ACCEPTED, ev.LEARNED)
+_ADVANCES = (ev.INDEX_CHANGED, ev.SNAPSHOT_INSTALLED)
 _REPAIRS = ("heal", "restart", "resume")
 
 
@@ -48,10 +49,10 @@ def _untold_gains(scene: Scene) -> list[Beat]:
 
 def _late_ending(scene: Scene) -> list[Beat]:
     """Return a beat without entries if a node commits those that it received in an earlier step."""
-    changes = [event for event in scene.step if event.kind == ev.INDEX_CHANGED]
+    changes = [event for event in scene.step if event.kind in _ADVANCES]
     untold = {each.nodes[0] for each in _untold_gains(scene)} if changes else ()
     for event in changes:
-        if event.node in untold and event.data["what"] == "commitIndex":
+        if event.node in untold and event.data.get("what", "commitIndex") == "commitIndex":
             return [Beat("caught_up", event.seq, (str(event.node),), topic=Gain(()))]
     return []
 
@@ -113,7 +114,7 @@ def _was_missed(scene: Scene, event: Event) -> bool:
         return False
     if not scene.is_safe:  # Two entries may share an index and a term.
         knowing = (each for each, state in scene.nodes.items() if state["commitIndex"] >= index)
-        if not any(scene.has_entry(each, entry) for each in knowing):
+        if not any(each != node and scene.has_entry(each, entry) for each in knowing):
             return False
     if not scene.protocol.has_acceptors:
         return True

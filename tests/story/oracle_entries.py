@@ -196,6 +196,7 @@ def counted(c):
 @checks("received", "received.various")
 def received(c):
     committing = {node for node, _ in c.step.commits}
+    committing |= {each.node for each in c.step.find("snapshot_installed")}
     yield any(c.step.gained(n) or n in committing for n in c.nodes), "none of them advances now"
     for node in c.nodes:
         steps = [each for each in (c.step, *c.step.earlier()) if node in each.after["nodes"]]

@@ -21,6 +21,8 @@ RUNS = {
     "session skips a write that was not retried": ("multipaxos", 113),
     "uncommitted entry shares a committed one's index and term": ("raft", 138),
     "missed entry is compacted at once": ("raft", 234),
+    "snapshot commits the missed entries": ("raft", 145),
+    "only the receiver regards the entry as committed": ("zab", 149),
 }
 
 

@@ -108,10 +108,12 @@ function wrongPace(frames, narrated) {
     const before = frames[index - 1];
     held = frame.hold && frame.hold.seq === before?.hold?.seq ? held + FRAME : 0;
     stalled = frame.playing && !frame.hold && frame.p === before?.p ? stalled + FRAME : 0;
+    // A wait for the reader looks like a hold.
+    const longest = Math.max(MAX_HOLD, (frame.hold?.reading ?? 0) * 1000 + FRAME);
     return [
       frame.hold && !narrated && 'a constant speed holds',
       frame.hold && !frame.playing && 'a paused page counts down',
-      held === MAX_HOLD + FRAME && 'a hold lasts too long',
+      held > longest && held <= longest + FRAME && 'a hold lasts too long',
       narrated && stalled === MAX_STALL + FRAME && 'playback hangs without a countdown',
       frame.reached && !before?.reached && 'the speed is shown as lagging',
     ].flatMap((what) => (what ? [{ frame, what }] : []));
