@@ -66,7 +66,7 @@ def test_why_does_not_call_a_leaders_bare_entry_a_no_op() -> None:
 
 
 def test_story_names_both_terms_of_a_replacement() -> None:
-    texts = [moment.text for moment in run(RAFT).story()]
+    texts = [text for moment in run(RAFT).story() for text in moment.text.split(". ")]
     assert any(text.count("term 2") == text.count("term 3") == 1 for text in texts)
 
 

@@ -74,6 +74,7 @@ def test_oracle_rejects_every_wrong_parameter(story):
             assert any(check_story([*others, wrong], steps)), wrong.text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "omission"),
     [("elected", "leader"), ("commit", "commit"), ("step_down", "step-down"), ("lost", "loss")],

@@ -41,6 +41,7 @@ def test_wait_stops_time_just_before_the_next_moment():
     assert "wait" not in state(harness)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("action", ["skip", "pause", "command"])
 def test_action_ends_a_wait_at_once(action):
     harness, simulation = waiting()
