@@ -12,7 +12,16 @@ import { createFigureRenderer, describeFigure, drawFigure, drawSideBySide } from
 import { FRAMES_PER_SECOND, LAST_FRAME_DURATION, MAX_FRAMES, encodeGif, frameCount, frameAt } from './video.js';
 import { videoRate } from './video_speed.js';
 import { actionSpan } from './action_span.js';
-import { freezeRun, videoWindow, modelAt, toPresentationTime, stepSpan, trimEmptyEnd, wholeSpan } from './model_at.js';
+import {
+  freezeRun,
+  videoWindow,
+  modelAsShown,
+  modelAt,
+  toPresentationTime,
+  stepSpan,
+  trimEmptyEnd,
+  wholeSpan,
+} from './model_at.js';
 import { CLIP_SECONDS, chosen, isFigure, isVideo } from './options.js';
 import { pngOf } from './raster.js';
 import { sessionFile } from './session_file.js';
@@ -109,11 +118,7 @@ export function createExportContent(source, opened, typedRange) {
   });
 
   /** Returns the model of the current moment, as displayed on the page. */
-  const currentMoment = () => ({
-    ...modelAt(model, journal, model.p, model.seq),
-    flights: model.flights,
-    step: model.step,
-  });
+  const currentMoment = () => modelAsShown(model, journal);
 
   /**
    * Returns the model for one video frame. In a video of a step, every frame has that step's title.

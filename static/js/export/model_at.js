@@ -55,10 +55,22 @@ export function modelAt(model, journal, p, seq = journal.seqAt(p)) {
     question: null,
     tool: 'select',
     hold: null,
+    trail: null,
     isFastForward: false,
     playing: false,
     live: false,
   };
+}
+
+/**
+ * Returns the model of the picture on the page, paused and with nothing selected.
+ * @param {Model} model
+ * @param {Journal} journal
+ * @returns {Model}
+ */
+export function modelAsShown(model, journal) {
+  const { p, seq, flights, step, trail } = model;
+  return { ...modelAt(model, journal, p, seq), flights, step, trail };
 }
 
 /**

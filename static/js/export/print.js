@@ -13,7 +13,7 @@ import { revealLimit } from '../views/parts/reveal_limit.js';
 import { richText } from '../views/parts/rich_text.js';
 import { bothRuns } from './compared_run.js';
 import { drawFigure, headline, toElement } from './figure.js';
-import { modelAt, trimEmptyEnd } from './model_at.js';
+import { modelAsShown, trimEmptyEnd } from './model_at.js';
 import { shownArrangement } from './offscreen_stage.js';
 import { printedQuestion } from './printed_question.js';
 
@@ -63,7 +63,7 @@ function sheetOf(source) {
   const seen = revealLimit(model);
   /** @type {import('./compared_run.js').Run} */
   const run = {
-    model: { ...modelAt(model, journal, model.p, model.seq), flights: model.flights, step: model.step },
+    model: modelAsShown(model, journal),
     journal,
     sheet: {
       what: 'both',

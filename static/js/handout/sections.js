@@ -10,6 +10,7 @@ import { findStep, isAction, runOf } from '../lib/steps.js';
 import { createScreenCache } from '../store/lesson_screen.js';
 import { stepWithholdsVerdicts } from '../store/verdicts.js';
 import { violationAt } from '../store/violations.js';
+import { trailOf } from '../trail/trail.js';
 
 /** @import { LessonInfo, LessonStep, Model, StoryMoment } from '../types.js' */
 /** @import { FrozenRun } from '../export/whole_run.js' */
@@ -28,6 +29,17 @@ export const MAX_MOMENTS = 40;
 
 /** How far the messages of a moment have flown in its figure, as a fraction of the shortest flight. */
 const FLOWN = 0.6;
+
+/**
+ * Adds its trail to a figure's model, whatever the page is doing.
+ * @param {Model} model
+ * @param {boolean} isQuestionOpen
+ * @returns {Model}
+ */
+function withTrail(model, isQuestionOpen) {
+  const atRest = { aside: null, partway: false, ended: false, steppedFrom: null, observer: null, compare: null };
+  return { ...model, trail: trailOf({ ...model, ...atRest, isQuestionOpen }) };
+}
 
 /**
  * Returns the moments that a run's handout starts with: the first actions and their outcomes.
@@ -53,11 +65,12 @@ export function defaultMoments({ model, journal }, moments) {
  */
 export function momentSections({ model, journal }, moments, arrangement) {
   const screen = { ...model.screen, arrangement, marked: [] };
-  return moments.map(({ seq, say }) => {
+  return moments.map((moment) => {
+    const { seq, say } = moment;
     // At the moment itself, its messages would still be hidden behind their sender.
     const p = Math.min(journal.end(), journal.pOf(seq) + model.session.timing.latency[0] * FLOWN);
     const violation = violationAt(journal, seq, [], model.session);
-    const shown = { ...modelAt(model, journal, p, seq), screen, violation };
+    const shown = withTrail({ ...modelAt(model, journal, p, seq), screen, violation, hold: moment }, false);
     return { title: momentText(model, say), pictures: [{ model: shown, journal }], lines: [] };
   });
 }
@@ -86,7 +99,8 @@ export async function fetchRunsBeside({ model, journal }, ask) {
 export function lessonSections({ model, journal }, lesson, arrangement, runsBeside) {
   const [screenOf, align] = [createScreenCache(), createAligner()];
   return lesson.steps.map((step) => {
-    const withholds = stepWithholdsVerdicts(step, Boolean(step.ask ?? step.predict));
+    const asks = Boolean(step.ask ?? step.predict);
+    const withholds = stepWithholdsVerdicts(step, asks);
     // A step that is about the logs keeps its rows.
     const override = step.layout === 'rows' || step.focus === 'logs' ? null : { step: -1, arrangement };
     const reader = { phone: false, everything: false, override };
@@ -101,7 +115,7 @@ export function lessonSections({ model, journal }, lesson, arrangement, runsBesi
         : violationAt(journal, step.end, lesson.steps.slice(0, step.index + 1), model.session),
     };
     /** @type {Section['pictures']} */
-    const pictures = [{ model: here, journal }];
+    const pictures = [{ model: withTrail(here, asks), journal }];
     const other = runsBeside.get(step.beside ?? '');
     if (other) {
       const there = modelOfOtherRun(here, other, align(journal, other, here).toB(here));

@@ -17,6 +17,7 @@ import { protocolNamed } from '../lib/protocol.js';
 import { isSite, lessonRunUrl, urlOf } from '../lib/urls.js';
 import { fetchTranslations, setLanguage, t } from '../lib/i18n.js';
 import { goToEvent, goToStep, isOutsideStep } from '../controllers/start_position.js';
+import { createTrailSlot } from '../controllers/trail_slot.js';
 import { lessonsOf, readEmbedQuery } from '../publish/embed_query.js';
 import { createEmbedQuestion } from '../publish/embed_question.js';
 import { asPublished, readLesson } from '../publish/lesson_link.js';
@@ -191,7 +192,7 @@ function renderStep(model) {
 function draw(now) {
   lessonPlayer.tick(now);
   player.tick(now);
-  const model = createModel(store, player, lessonPlayer, uiState, () => null);
+  const model = withTrail(createModel(store, player, lessonPlayer, uiState, () => null));
   changedRules.update(model, null);
   if (size.width > 0) stage.draw({ ...model, playing: false }, size);
   if (!player.moving()) {
@@ -202,6 +203,7 @@ function draw(now) {
 }
 
 const loop = createFrameLoop(draw);
+const withTrail = createTrailSlot(() => loop.request());
 
 /**
  * Replaces the embedded page's store and players with new ones for the given run.

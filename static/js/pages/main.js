@@ -14,6 +14,7 @@ import { createLastPicture } from '../controllers/last_picture.js';
 import { createLessonUrlSync } from '../controllers/lesson_url.js';
 import { openNextLesson } from '../controllers/next_lesson.js';
 import { createObserverSlot } from '../controllers/observer_slot.js';
+import { createTrailSlot } from '../controllers/trail_slot.js';
 import { wireRoom } from '../controllers/wiring.js';
 import { isUnderWay } from '../lib/class_activity.js';
 import { createDispatch } from '../lib/dispatch.js';
@@ -166,8 +167,10 @@ const loadNarration = () =>
     changed();
   }));
 
+const withTrail = createTrailSlot(changed);
+
 /** @returns {Model} */
-const model = () => createModel(store, player, lessonPlayer, uiState, explain);
+const model = () => withTrail(createModel(store, player, lessonPlayer, uiState, explain));
 
 /** A clock that stops while the page is in the background. */
 const pageTime = createPageTime();

@@ -15,7 +15,7 @@ import { shownRound } from './prediction_round.js';
 import { flightsAt, nodesAt } from './queries.js';
 import { PANELS, createScreenCache } from './lesson_screen.js';
 import { situationAt } from './situations.js';
-import { withholdsVerdicts } from './verdicts.js';
+import { questionState } from './verdicts.js';
 import { violationAt } from './violations.js';
 import { createTimeWindows } from './time_window.js';
 
@@ -175,7 +175,7 @@ function cachedShownRound(round, view, protocol) {
  * @param {Player} player
  * @param {LessonPlayer} lessonPlayer
  * @param {UiState} uiState
- * @returns {Pick<Model, 'screen'|'violation'|'inspect'|'tab'|'trying'>}
+ * @returns {Pick<Model, 'screen'|'isQuestionOpen'|'violation'|'inspect'|'tab'|'trying'>}
  */
 export function layoutAt(store, player, lessonPlayer, uiState) {
   const lesson = store.session()?.lesson ?? null;
@@ -189,12 +189,13 @@ export function layoutAt(store, player, lessonPlayer, uiState) {
   const lacks = lacksLogs ? LOG_FEATURES : protocolNamed(store.session()?.cluster?.protocol).lacks;
   // A failure's replay starts in rows, so that the cards stay in place when the harm appears.
   const violated = Boolean(violation ?? uiState.stops) && !lesson && !store.session()?.challenge;
-  const withholds = withholdsVerdicts(store.lesson(), lessonPlayer, uiState, player.seq());
+  const { isQuestionOpen, withholds } = questionState(store.lesson(), lessonPlayer, uiState, player.seq());
   const screen = screenOf(lesson, step, uiState, { violated, branched, lacks, withholds });
   const { override, tab } = uiState;
   const chosen = tab !== null && TABS.includes(tab) ? tab : (TABS.find((id) => !screen.absent.includes(id)) ?? null);
   return {
     screen,
+    isQuestionOpen,
     violation: withholds ? null : violation,
     inspect: uiState.inspect || screen.panel !== null,
     tab: override?.step === step && override.tab ? chosen : (screen.panel ?? chosen),

@@ -8,21 +8,23 @@
 /** @import { UiState } from './model.js' */
 
 /**
- * Returns whether the verdicts wait, because they could answer an open question or the step hides them.
+ * Returns whether a question is open, and whether the verdicts wait because of it or because the step hides them.
  * @param {LessonInfo|null} lesson Null outside a lesson's own run.
  * @param {LessonPlayer} lessonPlayer
  * @param {Pick<UiState, 'classroom'|'round'|'everything'>} uiState
  * @param {number} seq The event at the cursor.
+ * @returns {{isQuestionOpen: boolean, withholds: boolean}}
  */
-export function withholdsVerdicts(lesson, lessonPlayer, { classroom, round, everything }, seq) {
+export function questionState(lesson, lessonPlayer, { classroom, round, everything }, seq) {
   const step = lessonPlayer.ended() ? undefined : lesson?.steps[lessonPlayer.step()];
-  if (step?.shows?.includes('verdicts')) return false;
-  if (classroom.poll?.open) return true;
-  if (round && !(round.turn?.mark && seq >= round.turn.to)) return true;
-  if (!step) return false;
   // A class sees the answer when the teacher reveals it, including the students who did not vote.
-  const isRevealed = classroom.progress?.questions[step.index]?.state === 'revealed';
-  return stepWithholdsVerdicts(step, lessonPlayer.hasOpenQuestion(step.index) && !isRevealed, everything);
+  const isRevealed = step && classroom.progress?.questions[step.index]?.state === 'revealed';
+  const isQuestionOpen = Boolean(
+    classroom.poll?.open ||
+    (round && !(round.turn?.mark && seq >= round.turn.to)) ||
+    (step && lessonPlayer.hasOpenQuestion(step.index) && !isRevealed),
+  );
+  return { isQuestionOpen, withholds: step ? stepWithholdsVerdicts(step, isQuestionOpen, everything) : isQuestionOpen };
 }
 
 /**

@@ -49,7 +49,11 @@ const alarmOf = ({ node = '', index = 0 }) => `.card-alarm${having('ask', whyTop
 function selectorsOf({ node, field, index, type, reply, to }) {
   if (type) {
     const message = `.message${having('type', type)}${having('from', node)}${having('to', to)}`;
-    return reply ? [`${message}[data-reply]`] : [`${message}:not([data-reply])`, message];
+    // An exchange of the trail has the direction of its request.
+    const [asker, asked] = reply ? [to, node] : [node, to];
+    const exchange = `.trail-exchange${having('type', type)}${having('from', asker)}${having('to', asked)}`;
+    const past = [`${exchange} .trail-label`, exchange];
+    return reply ? [`${message}[data-reply]`, ...past] : [`${message}:not([data-reply])`, ...past, message];
   }
   const card = `.node${having('node', node)}`;
   const parts = [index ? having('index', index) : '', having('field', field), having('field', CARD_PARTS[field ?? ''])];
@@ -92,7 +96,7 @@ function linksTo(links, target) {
     if (!link.field && !link.type) return false;
     const selectors = selectorsOf(link);
     return target.closest(
-      [link.type ? selectors.at(-1) : selectors[0], alarmOf(link), stateSelectorOf(link)].filter(Boolean).join(),
+      [...(link.type ? selectors : [selectors[0]]), alarmOf(link), stateSelectorOf(link)].filter(Boolean).join(),
     );
   });
   if (exact.length > 0) return exact;

@@ -14,6 +14,7 @@ import { createNodes } from './nodes.js';
 import { createSides, sideLayers } from './sides.js';
 import { createWallStops } from './wall.js';
 
+/** @import { Trail } from '../../trail/trail.js' */
 /** @import { Model } from '../../types.js' */
 /** @import { Layout, Size } from './layout.js' */
 
@@ -60,6 +61,8 @@ export function composeStage(root, nameOf, interaction) {
   const messages = interaction?.createMessages(air) ?? createMessages(air, noop, noop);
   const chosen = createChosen(layers.chosen);
   const stops = createWallStops();
+  /** Created by the first trail, whose code loads late. @type {ReturnType<Trail['createLayer']>|undefined} */
+  let drawTrail;
   /** @type {Layout|null} */
   let fitted = null;
 
@@ -97,6 +100,8 @@ export function composeStage(root, nameOf, interaction) {
       ...partition.wallAreas,
       ...links.boxes(),
     ];
+    drawTrail ??= model.trail?.createLayer(air, Boolean(interaction));
+    if (drawTrail) obstacles.push(...drawTrail(model, { layout, wall: partition.wall, obstacles }));
     messages.update(stops(model, partition.wall, layout), layout, obstacles, nodes.cellAt, partition.boxes);
     return { layout, partition };
   }

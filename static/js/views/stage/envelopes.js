@@ -27,15 +27,15 @@ export const DOT = Object.freeze({ width: 10, height: 10, items: [] });
 /** The maximum number of cells in an envelope, of characters in a cell, and of letters in a narrow envelope. */
 const MAX = Object.freeze({ cells: 3, characters: 13, letters: 8 });
 
-/** A check mark, a cross, and a return arrow. */
+/** A check mark, a prohibition sign, and a return arrow. A cross would mean a lost message. */
 const MARKS = Object.freeze({
   yes: 'M1 6.5l3.5 3.5l6.5 -7.5',
-  no: 'M2 2l8 8m0 -8l-8 8',
+  no: 'M2.5 9.5a5 5 0 0 1 7 -7a5 5 0 0 1 -7 7l7 -7',
   neutral: 'M4 1l-3 3l3 3m-3 -3h6.5a3.5 3.5 0 0 1 0 7h-2.5',
 });
 
 /** @param {'name'|'word'|'detail'|'reason'} kind @param {string} text @returns {Item} */
-const label = (kind, text) => ({
+export const label = (kind, text) => ({
   kind,
   text,
   width: Math.ceil(kind === 'name' ? textWidth(text, 12) : textWidth(text, 11) * (kind === 'word' ? 1 : 0.95)),
@@ -43,7 +43,7 @@ const label = (kind, text) => ({
 });
 
 /** @param {'chip'|'cell'} kind @param {string} text @param {number} color @param {number} [index] @returns {Item} */
-const tile = (kind, text, color, index) => ({
+export const tile = (kind, text, color, index) => ({
   kind,
   text,
   color,
@@ -52,12 +52,15 @@ const tile = (kind, text, color, index) => ({
   height: kind === 'chip' ? 19 : 22,
 });
 
+/** @param {ReturnType<typeof verdictOf>} verdict @returns {Item[]} The verdict's mark; none for a request. */
+export const markOf = (verdict) => (verdict ? [{ kind: verdict, text: '', width: 12, height: 12 }] : []);
+
 /**
  * Arranges rows of items in an envelope.
  * @param {...Item[]} rows
  * @returns {Form}
  */
-function envelope(...rows) {
+export function envelope(...rows) {
   const gapAfter = (/** @type {Item} */ { kind }) => (kind === 'cell' ? 3 : 6);
   const isText = (/** @type {Item|undefined} */ item) => Boolean(item?.text) && item?.color === undefined;
   const widths = rows.map((row) => row.reduce((sum, item, i) => sum + item.width + (i ? gapAfter(row[i - 1]) : 0), 0));
@@ -91,7 +94,7 @@ const stackWords = (name) =>
     .map((word) => [label('word', word.length > MAX.letters ? `${word.slice(0, 5)}.` : word)]);
 
 /** @param {Entry} entry @param {Model['protocol']} protocol @returns {Item} */
-function cellOf(entry, protocol) {
+export function cellOf(entry, protocol) {
   const full = entryLabel(entry);
   const text = [...(entry.bare || full.length > MAX.characters ? entryLabel(entry, MAX_ABBREVIATION) : full)];
   const shown = text.length > MAX.characters ? [...text.slice(0, MAX.characters - 1), '…'] : text;
@@ -113,8 +116,7 @@ export function formsOf(flight, { protocol, screen: { hidden } }, reason) {
   /** @type {Entry[]} */
   const entries = (message.entries ?? []).filter((/** @type {Entry} */ { gap }) => !gap);
   const verdict = verdictOf(message, protocol);
-  /** @type {Item[]} */
-  const mark = verdict ? [{ kind: verdict, text: '', width: 12, height: 12 }] : [];
+  const mark = markOf(verdict);
   const color = termColor(message.term, protocol);
   const showsTerm = !hidden.includes('term');
   const chip = showsTerm ? [tile('chip', termText(protocol, message.term), color)] : [];

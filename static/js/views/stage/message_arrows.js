@@ -26,8 +26,8 @@ export function headPath({ control, end }, size) {
   return `M${coordinates(end)}L${corner(0.45)}L${corner(-0.45)}Z`;
 }
 
-/** @param {Route} route @param {number} r @returns {string} The path data of a cross at the end of the route. */
-const crossPath = ({ end }, r) =>
+/** @param {Pick<Route, 'end'>} route @param {number} r @returns {string} The path data of a cross at its end. */
+export const crossPath = ({ end }, r) =>
   `M${coordinates({ x: end.x - r, y: end.y - r })}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`;
 
 /**

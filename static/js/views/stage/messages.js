@@ -161,6 +161,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
     const { message, fade, why } = flight;
     const drawing = drawingOf(flight, model);
     const selected = isSelected(flight, model);
+    if (isReceded(flight, model)) return [DOT];
     const hasTimeToRead = !moving || model.session.timers !== 'auto';
     const labelsHeartbeats = model.lesson && hasTimeToRead && model.flights.length <= MAX_LABELED_HEARTBEATS;
     if (isQuiet(message, model.protocol) && !selected && !labelsHeartbeats) return [DOT];
@@ -180,6 +181,11 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
 
   /** @param {Flight} flight @param {Model} model */
   const isSelected = ({ id }, { selection }) => selection?.kind === 'message' && selection.id === String(id);
+
+  /** Returns whether a message gives way to the trail, which also shows where one was lost. @type {typeof isSelected} */
+  const isReceded = (flight, model) =>
+    Boolean(model.trail?.receded.includes(flight.id) || (flight.fade > 0 && model.trail?.exchanges.length)) &&
+    !isSelected(flight, model);
 
   /** @typedef {{flight: Flight, model: Model, scale: number, route: Route, unloaded: boolean}} Item */
   const draw = keyed(
@@ -221,6 +227,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       style(element, 'opacity', fade > 0 ? opacityOf(flight).toFixed(2) : null);
       toggle(element, 'dead', fade > 0);
       toggle(element, 'dot', form === DOT);
+      toggle(element, 'receded', isReceded(flight, model) && id !== model.pointed);
       toggle(element, 'unloaded', unloaded);
       toggle(element, 'selected', isSelected(flight, model));
       toggle(element, 'pointed', id === model.pointed);
@@ -257,7 +264,8 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
     for (const flight of flights) {
       // A random loss is not revealed before it happens.
       const end = flight.fade > 0 || flight.message.lost === 'cut' ? flight.dies : null;
-      add(flight.message, end, opacityOf(flight), isSelected(flight, model) || flight.id === model.pointed);
+      const isHighlighted = isSelected(flight, model) || flight.id === model.pointed;
+      if (isHighlighted || !isReceded(flight, model)) add(flight.message, end, opacityOf(flight), isHighlighted);
     }
     const pointed = model.pointed === null || drawings.has(model.pointed) ? null : model.arrow(model.pointed)?.message;
     if (pointed && layout.boxes[pointed.from] && layout.boxes[pointed.to]) add(pointed, null, 1, true);
@@ -292,6 +300,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
         model.pointed === last.model.pointed &&
         model.playing === last.model.playing &&
         model.hold === last.model.hold &&
+        model.trail === last.model.trail &&
         model.theme === last.model.theme;
       if (same) return;
       // Tracks are cached by route, and depend on the labels.

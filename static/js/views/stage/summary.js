@@ -13,7 +13,7 @@ import { describeNode, joinParts } from './node_description.js';
 const UNDESCRIBED = new Set(['timers', 'nextIndex', 'matchIndex']);
 
 /**
- * Describes the sides of a partition, each node, and the requests that have no reply yet.
+ * Describes the sides of a partition, each node, the requests that have no reply yet, and the trail.
  * @param {Model} model
  * @param {{withLogs?: boolean}} [options] `withLogs` is for a picture whose cards a screen reader cannot reach.
  */
@@ -31,7 +31,8 @@ export function describeCluster(model, { withLogs = false } = {}) {
   const waiting = Object.values(model.view.clients)
     .filter(({ outcome }) => outcome === 'waiting')
     .map((client) => t('stage.waiting', { request: requestText(client), node: client.to }));
-  return [...partition, ...nodes, ...waiting].map((says) => t('node.sentence', { says })).join(' ');
+  const sentences = [...partition, ...nodes, ...waiting].map((says) => t('node.sentence', { says }));
+  return [...sentences, model.trail?.description].filter(Boolean).join(' ');
 }
 
 /**
@@ -58,6 +59,7 @@ export function createSummary(element) {
       clients === before.clients &&
       options === before.options &&
       model.screen === last?.screen &&
+      model.trail === last.trail &&
       model.nodes.length === last?.nodes.length &&
       (nodes === before.nodes || model.nodes.every((id) => readsSame(nodes[id], before.nodes[id])));
     last = model;

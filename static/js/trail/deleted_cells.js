@@ -1,0 +1,3 @@
+/** Draws deleted entries. */
+
+export const drawDeleted = () => [];

@@ -1,0 +1,148 @@
+/** Joins past messages into exchanges: a request and its reply. Only the events up to the cursor are used. */
+
+import { isQuiet } from '../geometry/message_weight.js';
+import { INPUTS } from '../lib/changed_rules.js';
+import { purposeOf, verdictOf } from '../lib/messages.js';
+
+/** @import { Arrow, Message, Model, WireEvent } from '../types.js' */
+
+/**
+ * @typedef {object} Leg One message of an exchange.
+ * @property {Message} message
+ * @property {'delivered'|'lost'|'flying'} fate
+ * @property {string|null} why Why it was lost.
+ * @property {boolean} isOld Whether it ended before the events that the trail is about.
+ */
+
+/**
+ * @typedef {object} Exchange
+ * @property {Leg} request A reply whose request is unknown takes its place.
+ * @property {Leg|null} reply
+ * @property {number} seq The event at which its last message ended.
+ * @property {number} rank Its claim to its pair of nodes, from `RANK`.
+ * @property {number} attempt One more than the number of such requests that were rejected just before.
+ */
+
+export const RANK = Object.freeze({ idle: 0, heartbeat: 1, plain: 2, decisive: 3, linked: 4 });
+
+/** The most events that are searched for one trail. */
+export const MAX_EVENTS = 3000;
+
+/** The purposes of the messages that are decisive even without entries. */
+const DECISIVE = ['asks', 'repairs'];
+
+/** @param {Model} model @param {number} seq @returns {WireEvent|undefined} The input that led to an event. */
+function inputOf(model, seq) {
+  let event = model.event(seq);
+  while (event && !INPUTS.has(event.kind)) event = model.event(event.cause ?? 0);
+  return event;
+}
+
+/** @param {Message} reply @param {Message} request */
+const isReverseOf = (reply, request) =>
+  !request.reply && request.type === reply.type && request.from === reply.to && request.to === reply.from;
+
+/**
+ * Finds the request that a reply answers; null if that is uncertain.
+ * @param {Model} model
+ * @param {Arrow} reply
+ * @returns {Arrow|null}
+ */
+function requestOf(model, { message, sentSeq }) {
+  const input = inputOf(model, sentSeq);
+  const cause = model.arrow(input?.data.message);
+  if (cause && isReverseOf(message, cause.message)) return cause;
+  if (input?.data.command?.inject) return null;
+  // A deferred reply has another cause. It belongs to the only request since the previous reply, if there is just one.
+  const candidates = [];
+  for (let seq = sentSeq - 1; seq >= Math.max(model.first, sentSeq - MAX_EVENTS); seq -= 1) {
+    const { kind, data } = /** @type {WireEvent} */ (model.event(seq));
+    const other = kind.startsWith('message_') && model.arrow(data.message);
+    if (!other) continue;
+    if (kind === 'message_delivered' && isReverseOf(message, other.message)) candidates.push(other);
+    if (kind === 'message_sent' && data.reply && candidates.some((each) => isReverseOf(other.message, each.message)))
+      break;
+  }
+  return candidates.length === 1 ? candidates[0] : null;
+}
+
+/** @param {Model} model @param {Arrow} arrow @param {number} from The first event of the trail. @returns {Leg} */
+function legOf(model, { message, end, endSeq, why }, from) {
+  if (endSeq === null || endSeq > model.seq) return { message, fate: 'flying', why: null, isOld: false };
+  return { message, fate: end === 'dropped' ? 'lost' : 'delivered', why, isOld: endSeq < from };
+}
+
+/**
+ * Returns a message's exchange, as far as that message.
+ * @param {Model} model
+ * @param {Arrow} arrow
+ * @param {number} [from] The first event of the trail.
+ * @returns {Exchange}
+ */
+export function exchangeUpTo(model, arrow, from = 0) {
+  const request = arrow.message.reply ? requestOf(model, arrow) : null;
+  const own = legOf(model, arrow, from);
+  const seq = (own.fate === 'flying' ? request : arrow)?.endSeq ?? model.seq;
+  const legs = request ? { request: legOf(model, request, from), reply: own } : { request: own, reply: null };
+  return { ...legs, seq, rank: RANK.plain, attempt: 1 };
+}
+
+/** Lists the messages of an exchange. @param {Pick<Exchange, 'request'|'reply'>} exchange @returns {Leg[]} */
+export const legsOf = ({ request, reply }) => (reply ? [request, reply] : [request]);
+
+/** @param {Model} model @param {Exchange} exchange */
+const isRejected = ({ protocol }, exchange) =>
+  legsOf(exchange).some(({ message }) => verdictOf(message, protocol) === 'no');
+
+/** @param {WireEvent} event */
+const changesNode = ({ changes }) =>
+  changes.some(([path]) => path[0] === 'nodes' && path[2] !== 'timers' && path[2] !== 'disk');
+
+/** @param {Model} model @param {Exchange} exchange @param {Set<number>} effective The messages that changed a node. */
+function rankOf(model, exchange, effective) {
+  const { message } = exchange.request;
+  const messages = legsOf(exchange).map((leg) => leg.message);
+  if (message.entries?.length || DECISIVE.includes(purposeOf(message, model.protocol)) || isRejected(model, exchange))
+    return RANK.decisive;
+  if (!messages.every((each) => isQuiet(each, model.protocol))) return RANK.plain;
+  return messages.some(({ id }) => effective.has(id)) ? RANK.heartbeat : RANK.idle;
+}
+
+/**
+ * Lists the exchanges in which a message ended from an event up to the cursor, in order.
+ * @param {Model} model
+ * @param {number} from
+ * @returns {Exchange[]}
+ */
+export function exchangesSince(model, from) {
+  /** @type {Map<number, Exchange>} By the request's id. */
+  const found = new Map();
+  /** @type {Set<number>} */
+  const effective = new Set();
+  for (let seq = Math.max(from, model.seq - MAX_EVENTS, model.first); seq <= model.seq; seq += 1) {
+    const event = /** @type {WireEvent} */ (model.event(seq));
+    if (changesNode(event)) effective.add(inputOf(model, seq)?.data.message);
+    const arrow = event.kind.startsWith('message_') && model.arrow(event.data.message);
+    if (!arrow || arrow.endSeq !== seq) continue;
+    const exchange = exchangeUpTo(model, arrow, from);
+    found.set(exchange.request.message.id, exchange);
+  }
+  for (const { id, reply } of Object.values(model.view.messages)) {
+    const arrow = reply && model.arrow(id);
+    const exchange = arrow && exchangeUpTo(model, arrow, from);
+    const asked = exchange && found.get(exchange.request.message.id);
+    if (asked) asked.reply ??= exchange.reply;
+  }
+  const exchanges = [...found.values()].sort((a, b) => a.seq - b.seq);
+  /** @type {Map<string, Exchange>} */
+  const latest = new Map();
+  for (const each of exchanges) {
+    const { from: sender, to, type, term } = each.request.message;
+    const key = `${sender} ${to} ${type} ${term}`;
+    const before = latest.get(key);
+    if (before && isRejected(model, before)) each.attempt = before.attempt + 1;
+    each.rank = rankOf(model, each, effective);
+    latest.set(key, each);
+  }
+  return exchanges;
+}

@@ -1,0 +1,142 @@
+/** Words an exchange's label: what was sent, and what came of it. */
+
+import { entryLabel } from '../lib/format.js';
+import { t } from '../lib/i18n.js';
+import { isHeartbeat, messageLabel, purposeOf, verdictOf } from '../lib/messages.js';
+import { termColor, termText } from '../lib/protocol.js';
+import { cellOf, envelope, label, markOf, tile } from '../views/stage/envelopes.js';
+
+/** @import { Entry, Message, Model } from '../types.js' */
+/** @import { Form, Item } from '../views/stage/envelopes.js' */
+/** @import { Exchange } from './exchanges.js' */
+
+/** @typedef {Pick<Model, 'protocol'|'screen'>} Vocabulary */
+
+/**
+ * @typedef {object} Wording
+ * @property {string} name The request.
+ * @property {Entry[]} entries Those of the request, or else those that the reply reports.
+ * @property {boolean} isReported Whether the entries are the reply's.
+ * @property {ReturnType<typeof verdictOf>} verdict
+ * @property {string} answer The verdict in a word or two.
+ * @property {string} fate What became of the last message, unless it was delivered.
+ */
+
+/** With more entries than this, a label shows their range of indexes. */
+const MAX_CELLS = 2;
+
+/** @param {Message|undefined} message @returns {Entry[]} */
+const entriesOf = (message) => (message?.entries ?? []).filter((/** @type {Entry} */ { gap }) => !gap);
+
+/** @param {Message} message @param {Vocabulary} vocabulary */
+function nameOf(message, { protocol, screen }) {
+  if (isHeartbeat(message, protocol)) return t('message.heartbeat');
+  const showsTerm = purposeOf(message, protocol) === 'asks' && message.term > 0 && !screen.hidden.includes('term');
+  return showsTerm ? `${message.type} ${termText(protocol, message.term, true)}` : message.type;
+}
+
+/** @param {Message} reply @param {number} attempt @param {Vocabulary} vocabulary */
+function answerOf(reply, attempt, { protocol }) {
+  const verdict = verdictOf(reply, protocol) ?? 'neutral';
+  // A protocol's own label ends with its word for the verdict, as in "vote · denied".
+  const own = messageLabel(reply, protocol);
+  const answer = own.includes(reply.type) ? t(`trail.${verdict}`) : (own.split(' · ').at(-1) ?? own);
+  return attempt > 1 ? t(verdict === 'no' ? 'trail.times' : 'trail.attempt', { answer, attempt }) : answer;
+}
+
+/** @param {Exchange} exchange @param {Vocabulary} vocabulary @returns {Wording} */
+export function wordingOf({ request, reply, attempt }, vocabulary) {
+  const answer = reply ?? (request.message.reply ? request : null);
+  const [sent, reported] = [request, answer].map((leg) =>
+    leg === answer || !leg?.message.reply ? entriesOf(leg?.message) : [],
+  );
+  const isReported = request === answer || sent.length === 0;
+  // "Lost" next to an entry would read as a lost entry.
+  const ending = answer
+    ? answer.fate !== 'delivered' && t(`trail.reply.${answer.fate}`)
+    : request.fate === 'lost' && t('trail.undelivered');
+  return {
+    name: nameOf(request.message, vocabulary),
+    entries: isReported ? reported : sent,
+    isReported,
+    verdict: answer && verdictOf(answer.message, vocabulary.protocol),
+    answer: answer ? answerOf(answer.message, attempt, vocabulary) : '',
+    fate: ending || '',
+  };
+}
+
+/** @param {Entry[]} entries @param {Model['protocol']} protocol @returns {Item[]} One tile with their indexes. */
+function rangeOf(entries, protocol) {
+  const [first, last] = [entries[0], entries.at(-1)];
+  if (!last) return [];
+  return [
+    tile('cell', first === last ? `#${first.index}` : `${first.index}–${last.index}`, termColor(last.term, protocol)),
+  ];
+}
+
+/**
+ * Returns the forms of an exchange's label, largest first.
+ * @param {Exchange} exchange
+ * @param {Vocabulary} vocabulary
+ * @param {string} [prefix] The hub, where the label's position does not tell it.
+ * @returns {Form[]}
+ */
+export function labelForms(exchange, vocabulary, prefix = '') {
+  const { protocol, screen } = vocabulary;
+  const wording = wordingOf(exchange, vocabulary);
+  const { entries, isReported, verdict, fate } = wording;
+  const text = (/** @type {Parameters<typeof label>[0]} */ kind, /** @type {string} */ words) =>
+    words ? [label(kind, words)] : [];
+  // Before a lesson introduces messages, only the names of their types are unknown to the reader.
+  const isNamed = !screen.hidden.includes('messages') || isHeartbeat(exchange.request.message, protocol);
+  const hub = text('detail', prefix);
+  const name = text('detail', isNamed ? wording.name : '');
+  const range = rangeOf(entries, protocol);
+  const cells = entries.length > MAX_CELLS ? range : entries.map((entry) => cellOf(entry, protocol));
+  const mark = markOf(verdict);
+  const answer = text('word', wording.answer);
+  const ending = text(exchange.reply?.fate === 'flying' ? 'detail' : 'reason', fate);
+  const outcome = [...mark, ...answer];
+  const [sent, reported] = isReported ? [[], cells] : [cells, []];
+  const subject = [...hub, ...(sent.length > 0 ? sent : name)];
+  const layouts = [
+    [
+      [...hub, ...name, ...sent],
+      [...outcome, ...reported, ...ending],
+    ],
+    [[...hub, ...name], [...sent, ...outcome, ...reported], ending],
+    [subject, [...outcome, ...reported, ...ending]],
+    [subject, [...outcome, ...reported], ending],
+    [[...subject, ...outcome, ...reported, ...ending]],
+    [subject, outcome, ending],
+    [[...hub, ...cells, ...outcome, ...ending]],
+    [[...hub, ...outcome], ending],
+    [[...outcome, ...ending]],
+    [[...cells, ...mark]],
+    [[...range, ...mark]],
+    [mark, answer],
+    [mark],
+  ];
+  return layouts
+    .map((rows) => rows.filter((row) => row.length > 0))
+    .flatMap((rows) => (rows.length > 0 ? envelope(...rows) : []));
+}
+
+/** Describes an exchange in a sentence. @param {Exchange} exchange @param {Vocabulary} vocabulary */
+export function describeExchange(exchange, vocabulary) {
+  const { name, entries, isReported, answer, fate } = wordingOf(exchange, vocabulary);
+  const { from, to, reply } = exchange.request.message;
+  const load =
+    entries.length > MAX_CELLS
+      ? [t('message.entries', { count: entries.length })]
+      : entries.map((entry) => entryLabel(entry));
+  const parts = isReported ? [name, answer, ...load, fate] : [name, ...load, answer, fate];
+  const says = parts.filter(Boolean).join(t('comma.list'));
+  return t('trail.exchange', reply ? { from: to, to: from, says } : { from, to, says });
+}
+
+/** Describes a trail's exchanges; empty if there are none. @param {Exchange[]} exchanges @param {Vocabulary} vocabulary */
+export const describeExchanges = (exchanges, vocabulary) =>
+  exchanges.length > 0
+    ? t('trail.description', { exchanges: exchanges.map((each) => describeExchange(each, vocabulary)).join(' ') })
+    : '';

@@ -1,0 +1,118 @@
+/** Lays out a trail's exchanges beside rows. Arcs would tangle, so each hub has one trunk, with a label at each peer. */
+
+import { overlap } from '../geometry/labels.js';
+import { routePoint } from '../geometry/routes.js';
+import { stopFraction } from '../geometry/wall.js';
+import { headPath } from '../views/stage/message_arrows.js';
+import { labelForms } from './labels.js';
+import { HEAD, drawnLegs, isAtWall } from './sketch.js';
+
+/** @import { Box } from '../geometry/labels.js' */
+/** @import { Form } from '../views/stage/envelopes.js' */
+/** @import { Spoke } from './selection.js' */
+/** @import { Sketch, Space } from './sketch.js' */
+
+/** The first trunk's distance from the rows, the second's from the first, and the radius of a bend, px before scaling. */
+const TRUNK = Object.freeze({ first: 18, next: 8, bend: 5 });
+
+/** The vertical distance between the branches of two trunks at one row, px before scaling. */
+const BRANCH_GAP = 14;
+
+/** How much of a label's padding may lie outside its place, px before scaling. */
+const PADDING = 4;
+
+/**
+ * @param {Spoke} exchange
+ * @param {number} x The position of its trunk.
+ * @param {(id: string) => number} levelOf Returns the height at which the trunk meets a row.
+ * @param {Space} space
+ * @returns {Sketch}
+ */
+function sketchBranches(exchange, x, levelOf, { layout, wall, scale }) {
+  /** @type {Sketch} */
+  const sketch = { exchange, line: '', heads: '', crosses: [], label: null };
+  const edge = layout.obstacles[0].x + layout.obstacles[0].width;
+  const [bend, tip, dot] = [TRUNK.bend * scale, edge + 0.7 * HEAD * scale, 3 * scale];
+  // On a shared trunk, heads at both ends would hide who asked. The label tells the reply.
+  const [leg, reply] = drawnLegs(exchange);
+  const { from, to } = leg.message;
+  const [y0, y1] = [levelOf(from), levelOf(to)];
+  const turn = Math.sign(y1 - y0) * bend;
+  sketch.line = `M${edge} ${y0}H${x - bend}Q${x} ${y0} ${x} ${y0 + turn}`;
+  sketch.heads = `M${edge} ${y0}a${dot} ${dot} 0 0 0 ${2 * dot} 0a${dot} ${dot} 0 0 0 ${-2 * dot} 0`;
+  if (wall && isAtWall(leg, wall)) {
+    const route = layout.route(from, to);
+    const { y } = routePoint(route, stopFraction(route, wall, layout.scale));
+    sketch.line += `V${y}`;
+    sketch.crosses.push({ x, y });
+  } else if (leg.fate === 'lost' && to === exchange.hub) {
+    // A cross at the hub would seem to concern all its exchanges.
+    sketch.crosses.push({ x, y: y0 + 2 * turn });
+  } else {
+    sketch.line += `V${y1 - turn}Q${x} ${y1} ${x - bend} ${y1}H${tip}`;
+    const [start, end] = [
+      { x, y: y1 },
+      { x: edge + 1, y: y1 },
+    ];
+    if (leg.fate === 'lost') sketch.crosses.push({ x: tip, y: y1 });
+    else sketch.heads += headPath({ start, control: start, end }, HEAD * scale);
+  }
+  if (reply?.fate === 'lost') sketch.crosses.push({ x: tip, y: levelOf(exchange.peer) - 2.4 * turn });
+  return sketch;
+}
+
+/**
+ * Returns the largest form that fits at the left of a place, with its box; null if none does.
+ * @param {Form[]} forms
+ * @param {Box} place
+ * @param {Space} space
+ * @returns {Sketch['label']}
+ */
+function fitLabel(forms, place, { obstacles, scale }) {
+  const slack = 2 * PADDING * scale;
+  for (const form of forms) {
+    const [width, height] = [form.width * scale - slack, form.height * scale - slack];
+    const box = { x: place.x, y: place.y + (place.height - height) / 2, width, height };
+    if (width <= place.width && height <= place.height && !obstacles.some((each) => overlap(each, box)))
+      return { form, box };
+  }
+  return null;
+}
+
+/**
+ * @param {Spoke[]} exchanges
+ * @param {import('./labels.js').Vocabulary} vocabulary
+ * @param {Space} space
+ * @returns {Sketch[]}
+ */
+export function sketchInRows(exchanges, vocabulary, space) {
+  const { layout, wall, scale } = space;
+  const hubs = [...new Set(exchanges.map(({ hub }) => hub))];
+  const edge = layout.obstacles[0].x + layout.obstacles[0].width;
+  const trunkOf = (/** @type {number} */ index) => edge + (TRUNK.first + TRUNK.next * index) * scale;
+  const left = trunkOf(hubs.length - 1) + 7 * scale;
+  // The requests that a wall stopped share one label, next to their sender.
+  const isStopped = (/** @type {Spoke} */ { request }) => isAtWall(request, wall);
+  const rowOf = (/** @type {Spoke} */ each) => (isStopped(each) ? each.request.message.from : each.peer);
+  const labeled = exchanges.filter(
+    (each) => !isStopped(each) || each === exchanges.find((other) => isStopped(other) && rowOf(other) === rowOf(each)),
+  );
+  return exchanges.map((exchange) => {
+    const index = hubs.indexOf(exchange.hub);
+    const offset = (index - (hubs.length - 1) / 2) * BRANCH_GAP * scale;
+    const levelOf = (/** @type {string} */ id) => layout.boxes[id].y + layout.boxes[id].height / 2 + offset;
+    const sketch = sketchBranches(exchange, trunkOf(index), levelOf, space);
+    const id = rowOf(exchange);
+    const mates = labeled.filter((other) => rowOf(other) === id);
+    if (!mates.includes(exchange)) return sketch;
+    const height = layout.boxes[id].height / mates.length;
+    const place = {
+      x: left,
+      y: layout.boxes[id].y + height * mates.indexOf(exchange),
+      width: layout.width - left,
+      height,
+    };
+    const prefix = hubs.length > 1 && id !== exchange.hub ? `${exchange.hub}:` : '';
+    return { ...sketch, label: fitLabel(labelForms(exchange, vocabulary, prefix), place, space) };
+  });
+}

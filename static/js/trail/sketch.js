@@ -1,0 +1,34 @@
+/** Defines the sketch of an exchange, which the layouts for the ring and for rows both produce. */
+
+import { legsOf } from './exchanges.js';
+
+/** @import { Box } from '../geometry/labels.js' */
+/** @import { Wall } from '../geometry/wall.js' */
+/** @import { Exchange, Leg } from './exchanges.js' */
+
+/**
+ * @typedef {object} Sketch The shapes of an exchange, in stage px.
+ * @property {import('./selection.js').Spoke} exchange
+ * @property {string} line Path data.
+ * @property {string} heads Path data of the filled shapes.
+ * @property {Array<{x: number, y: number}>} crosses Where a message was lost.
+ * @property {{form: import('../views/stage/envelopes.js').Form, box: Box}|null} label Null if there is no room.
+ */
+
+/**
+ * @typedef {object} Space
+ * @property {import('../views/stage/layout.js').Layout} layout
+ * @property {Wall|null} wall
+ * @property {Box[]} obstacles What no label may cover.
+ * @property {number} scale The scale of labels and marks.
+ */
+
+/** The length of an arrowhead, px before scaling. */
+export const HEAD = 10;
+
+/** Lists the messages of an exchange that get an arrow. @param {Exchange} exchange */
+export const drawnLegs = (exchange) => legsOf(exchange).filter(({ fate, isOld }) => fate !== 'flying' && !isOld);
+
+/** Returns whether a message was stopped by a wall that is still there. @param {Leg} leg @param {Wall|null} wall */
+export const isAtWall = ({ why, message }, wall) =>
+  why === 'cut' && Boolean(wall?.blocked.has(`${message.from}>${message.to}`));

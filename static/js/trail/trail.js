@@ -1,0 +1,158 @@
+/**
+ * Finds the trail: the past exchanges and deleted entries that the text beside a still picture is about. A trail brings
+ * the code that draws it, so that the stage need not import this folder, which pages load late.
+ */
+
+import { findNodeNames, parseTarget } from '../lib/link_target.js';
+import { purposeOf } from '../lib/messages.js';
+import { toldMoments } from '../lib/moments.js';
+import { findStep } from '../lib/steps.js';
+import { deletedIn } from './deleted.js';
+import { drawDeleted } from './deleted_cells.js';
+import { MAX_EVENTS, RANK, exchangeUpTo, exchangesSince, legsOf } from './exchanges.js';
+import { describeExchanges } from './labels.js';
+import { createTrailLayer } from './layer.js';
+import { selectExchanges } from './selection.js';
+
+/** @import { LinkTarget } from '../lib/link_target.js' */
+/** @import { Message, Model, StoryMoment } from '../types.js' */
+/** @import { Spoke } from './selection.js' */
+
+/**
+ * @typedef {object} Trail
+ * @property {Spoke[]} exchanges
+ * @property {ReturnType<typeof deletedIn>} deleted
+ * @property {number[]} receded The ids of the messages in flight that the text is not about.
+ * @property {string} description The exchanges in words, for a screen reader.
+ * @property {typeof createTrailLayer} createLayer
+ * @property {typeof drawDeleted} drawDeleted
+ */
+
+/** With more exchanges and messages in flight than this, one of the two gives way. */
+const MAX_LABELS = 6;
+
+/**
+ * Completes a trail.
+ * @param {Model} model
+ * @param {Spoke[]} selected
+ * @param {Message[]} unrelated The messages in flight that recede.
+ * @param {Trail['deleted']} deleted
+ * @returns {Trail}
+ */
+function assemble(model, selected, unrelated, deleted) {
+  const receded = unrelated.map(({ id }) => id);
+  const exchanges = selected.flatMap((each) => {
+    const { request, reply } = each;
+    if (reply?.fate !== 'flying' || receded.includes(reply.message.id)) return each;
+    // A reply in flight speaks for itself, and a vote also implies its request.
+    return purposeOf(request.message, model.protocol) === 'asks' ? [] : { ...each, reply: null };
+  });
+  const description = describeExchanges(exchanges, model);
+  return { exchanges, deleted, receded, description, createLayer: createTrailLayer, drawDeleted };
+}
+
+/** @param {LinkTarget} link @param {Message} message */
+const isLinkTo = ({ type, reply = false, node, to }, message) =>
+  type === message.type &&
+  reply === Boolean(message.reply) &&
+  (node ?? message.from) === message.from &&
+  (to ?? message.to) === message.to;
+
+/**
+ * Returns the trail of the events from `from` up to the cursor, which a lesson's text describes.
+ * @param {Model} model
+ * @param {number} from
+ * @param {string} html
+ * @returns {Trail}
+ */
+function trailOfText(model, from, html) {
+  const links = [...html.matchAll(/data-link="(message\.[^"]+)"/g)].map(([, target]) => parseTarget(target));
+  const flying = Object.values(model.view.messages);
+  const linked = flying.filter((message) => links.some((link) => isLinkTo(link, message)));
+  // A link means a message in flight if there is one, and otherwise a past one.
+  const past = links.filter((link) => !linked.some((message) => isLinkTo(link, message)));
+  const all = exchangesSince(model, from).map((each) => {
+    const isLinked = legsOf(each).some(({ message }) => past.some((link) => isLinkTo(link, message)));
+    return isLinked ? { ...each, rank: RANK.linked } : each;
+  });
+  // A text that links past messages has made its choice.
+  const chosen = all.filter(({ rank }) => rank === RANK.linked);
+  let exchanges = selectExchanges(model, chosen.length > 0 ? chosen : all);
+
+  // Beside anything more important, a heartbeat or a request lost to a fault needs the text to name its peer.
+  const named = findNodeNames(html.replace(/<[^>]*>/g, ''), model.nodes).map(({ node }) => node);
+  const isMinor = (/** @type {Spoke} */ { rank, request }) =>
+    rank <= RANK.heartbeat || (rank < RANK.linked && request.fate === 'lost' && request.why !== 'user');
+  if (html && !exchanges.every(isMinor))
+    exchanges = exchanges.filter((each) => !isMinor(each) || named.includes(each.peer));
+
+  // In a crowd, the messages in flight give way, unless the text links to them.
+  if (linked.length > 0 && chosen.length === 0 && exchanges.length + linked.length > MAX_LABELS) exchanges = [];
+  const isCrowded = exchanges.length > 0 && exchanges.length + flying.length > MAX_LABELS;
+  const unrelated = isCrowded ? flying.filter((message) => !linked.includes(message)) : [];
+  return assemble(model, exchanges, unrelated, deletedIn(model, from, model.seq));
+}
+
+/**
+ * Returns the trail of the events from `from` up to the cursor, which one press of a step button has played. Nothing
+ * recedes, because the next press may concern any message.
+ * @param {Model} model
+ * @param {number} from
+ */
+const trailOfPress = (model, from) =>
+  assemble(model, selectExchanges(model, exchangesSince(model, from)), [], deletedIn(model, from, model.seq));
+
+/**
+ * Returns the trail of a moment at or before the cursor: the messages that counted.
+ * @param {Model} model
+ * @param {StoryMoment} moment
+ * @returns {Trail}
+ */
+function trailOfMoment(model, { seq, messages = [], loss }) {
+  const counted = messages.flatMap((id) => model.arrow(id) ?? []).map((arrow) => exchangeUpTo(model, arrow));
+  const exchanges = selectExchanges(
+    model,
+    counted.filter(({ request }) => request.fate !== 'flying'),
+  );
+  // Unless playback holds, the user may want to act on any message.
+  const unrelated = model.hold ? Object.values(model.view.messages).filter(({ id }) => !messages.includes(id)) : [];
+  // A loss sums up the deletions on all nodes since the user's last action.
+  const from = loss ? model.actions.findLast((each) => each <= seq) : findStep(model, seq, -1)?.start;
+  return assemble(model, exchanges, unrelated, deletedIn(model, Math.max(from ?? 0, seq - MAX_EVENTS), seq));
+}
+
+/** Returns whether the picture stands still, and may show more than the state. @param {Model} model */
+const mayShowTrail = ({ playing, hold, waiting, isQuestionOpen, ended, observer, compare, screen }) =>
+  (!playing || Boolean(hold ?? waiting)) && !(isQuestionOpen || ended || observer || compare || screen.beside);
+
+/**
+ * Returns the trail of the lesson's step, of the last press of a step button, or of the latest moment.
+ * @param {Model} model
+ * @returns {Trail|null}
+ */
+export function trailOf(model) {
+  if (!mayShowTrail(model)) return null;
+  const { aside, partway, seq, steppedFrom } = model;
+  const step = model.lesson?.steps[model.step];
+  if (aside) return seq >= aside.end ? trailOfText(model, aside.from + 1, '') : null;
+  // By default, a first step only sets the scene.
+  if (step && !partway) return (step.trail ?? step.index > 0) ? trailOfText(model, step.start, step.html) : null;
+  // A challenge shows the outcome of each move, and its setup is not the student's doing.
+  if (steppedFrom !== null && !model.live && !model.session.challenge && seq > model.origin.seq)
+    return trailOfPress(model, steppedFrom < seq ? steppedFrom + 1 : (findStep(model, seq, -1)?.start ?? seq));
+  const moment = model.lesson ? null : (model.hold ?? toldMoments(model).at(-1));
+  return moment ? trailOfMoment(model, moment) : null;
+}
+
+/** @returns {(model: Model) => Trail|null} A function that returns the same trail while its inputs are unchanged. */
+export function createTrailCache() {
+  /** @type {{inputs: unknown[], trail: Trail|null}|null} */
+  let cached = null;
+  return (model) => {
+    if (!mayShowTrail(model)) return null;
+    const { view, lesson, step, partway, screen, hold, steppedFrom, live } = model;
+    const inputs = [view, lesson, step, partway, screen, hold, steppedFrom, live];
+    if (!cached?.inputs.every((each, i) => each === inputs[i])) cached = { inputs, trail: trailOf(model) };
+    return cached.trail;
+  };
+}
