@@ -13,14 +13,14 @@ window.layoutChecks = (() => {
   const LEADING = 0.16;
 
   /** The objects on a stage. Each may cover its own text, but no other. */
-  const OBJECTS = '.card-alarm, .card-badge, .node, .message, .client, .wall-label, .chosen';
-  const SHAPES = '.card-frame, .alarm-box, .badge-box, .message-frame, .client-box, .wall-sign, .chosen-frame';
+  const OBJECTS = '.card-alarm, .card-badge, .node, .message, .client, .wall-label, .chosen, .trail-label';
+  const SHAPES = '.card-frame, .alarm-box, .badge-box, .message-frame, .client-box, .wall-sign, .chosen-frame, .trail-plate';
 
   const CONTROLS = 'button, a[href], input, select, textarea, summary, [role=button], [role=slider]';
 
   /** Clickable content, the scrubber's own marks, the site's navigation, and the hidden skip link. */
   const NOT_CONTROLS = [
-    ':is(.stage-picture, .stage-air, .state-line, .choices, .lesson-text, .lesson-body p) *',
+    ':is(.stage-picture, .stage-air, .trail-labels, .state-line, .choices, .lesson-text, .lesson-body p) *',
     '.scrub-dot',
     '.site-nav *, .header[data-section] .brand',
     '.skip',

@@ -20,7 +20,9 @@ const MESSAGE_SYMBOLS = /** @type {const} */ ([
   'request',
   'reply',
   'heartbeat',
+  'past',
   'lost',
+  'deleted',
   'open',
   'cut',
   'action',
@@ -41,10 +43,15 @@ const labeledSymbols = (protocol) =>
  * @param {Model} model
  * @returns {Set<string>}
  */
-export function symbolsOnStage({ view, nodes, flights, protocol }) {
+export function symbolsOnStage({ view, nodes, flights, protocol, trail }) {
   const found = new Set(hasTerms(protocol) ? ['color'] : []);
   if (nodes.some((id) => view.nodes[id]?.log.length)) found.add('solid').add('dashed');
-  for (const { message, fade } of flights) {
+  if (trail?.deleted.length) found.add('deleted');
+  for (const { request, reply } of trail?.exchanges ?? []) {
+    found.add('past');
+    if ((reply ?? request).fate === 'lost') found.add('lost');
+  }
+  for (const { message, fade } of flights.filter(({ id }) => !trail?.receded.includes(id))) {
     if (fade > 0 || message.lost === 'cut') found.add('lost');
     if (fade === 0 && isQuiet(message, protocol)) found.add('heartbeat');
   }
@@ -127,6 +134,10 @@ function drawSymbol(symbol, colors) {
       return arrow(colors.edges[1]);
     case 'reply':
       return arrow(colors['ink-3']);
+    case 'past':
+      return arrow(colors.accent);
+    case 'deleted':
+      return [path('M-8 -6h16v12h-16Z', colors['ink-3'], 1), path('M-11 0H11', colors.danger, 1.5)];
     case 'heartbeat':
       return [
         path('M-11 0H11', colors['ink-3'], 1, { 'stroke-opacity': 0.4 }),

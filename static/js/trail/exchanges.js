@@ -11,7 +11,7 @@ import { purposeOf, verdictOf } from '../lib/messages.js';
  * @property {Message} message
  * @property {'delivered'|'lost'|'flying'} fate
  * @property {string|null} why Why it was lost.
- * @property {boolean} isOld Whether it ended before the events that the trail is about.
+ * @property {boolean} isDrawn Whether it has ended, and its arrow would cross no wall that came later.
  */
 
 /**
@@ -66,24 +66,24 @@ function requestOf(model, { message, sentSeq }) {
   return candidates.length === 1 ? candidates[0] : null;
 }
 
-/** @param {Model} model @param {Arrow} arrow @param {number} from The first event of the trail. @returns {Leg} */
-function legOf(model, { message, end, endSeq, why }, from) {
-  if (endSeq === null || endSeq > model.seq) return { message, fate: 'flying', why: null, isOld: false };
-  return { message, fate: end === 'dropped' ? 'lost' : 'delivered', why, isOld: endSeq < from };
+/** @param {Model} model @param {Arrow} arrow @returns {Leg} */
+function legOf({ seq, view }, { message, end, endSeq, why }) {
+  if (endSeq === null || endSeq > seq) return { message, fate: 'flying', why: null, isDrawn: false };
+  const isDrawn = why === 'cut' || !view.links[`${message.from}>${message.to}`]?.cut;
+  return { message, fate: end === 'dropped' ? 'lost' : 'delivered', why, isDrawn };
 }
 
 /**
  * Returns a message's exchange, as far as that message.
  * @param {Model} model
  * @param {Arrow} arrow
- * @param {number} [from] The first event of the trail.
  * @returns {Exchange}
  */
-export function exchangeUpTo(model, arrow, from = 0) {
+export function exchangeUpTo(model, arrow) {
   const request = arrow.message.reply ? requestOf(model, arrow) : null;
-  const own = legOf(model, arrow, from);
+  const own = legOf(model, arrow);
   const seq = (own.fate === 'flying' ? request : arrow)?.endSeq ?? model.seq;
-  const legs = request ? { request: legOf(model, request, from), reply: own } : { request: own, reply: null };
+  const legs = request ? { request: legOf(model, request), reply: own } : { request: own, reply: null };
   return { ...legs, seq, rank: RANK.plain, attempt: 1 };
 }
 
@@ -124,12 +124,12 @@ export function exchangesSince(model, from) {
     if (changesNode(event)) effective.add(inputOf(model, seq)?.data.message);
     const arrow = event.kind.startsWith('message_') && model.arrow(event.data.message);
     if (!arrow || arrow.endSeq !== seq) continue;
-    const exchange = exchangeUpTo(model, arrow, from);
+    const exchange = exchangeUpTo(model, arrow);
     found.set(exchange.request.message.id, exchange);
   }
   for (const { id, reply } of Object.values(model.view.messages)) {
     const arrow = reply && model.arrow(id);
-    const exchange = arrow && exchangeUpTo(model, arrow, from);
+    const exchange = arrow && exchangeUpTo(model, arrow);
     const asked = exchange && found.get(exchange.request.message.id);
     if (asked) asked.reply ??= exchange.reply;
   }

@@ -14,7 +14,7 @@ import { cellOf, envelope, label, markOf, tile } from '../views/stage/envelopes.
 
 /**
  * @typedef {object} Wording
- * @property {string} name The request.
+ * @property {string} name The request's type; empty until a lesson has introduced the types.
  * @property {Entry[]} entries Those of the request, or else those that the reply reports.
  * @property {boolean} isReported Whether the entries are the reply's.
  * @property {ReturnType<typeof verdictOf>} verdict
@@ -30,38 +30,38 @@ const entriesOf = (message) => (message?.entries ?? []).filter((/** @type {Entry
 
 /** @param {Message} message @param {Vocabulary} vocabulary */
 function nameOf(message, { protocol, screen }) {
+  if (screen.hidden.includes('messages')) return '';
   if (isHeartbeat(message, protocol)) return t('message.heartbeat');
   const showsTerm = purposeOf(message, protocol) === 'asks' && message.term > 0 && !screen.hidden.includes('term');
   return showsTerm ? `${message.type} ${termText(protocol, message.term, true)}` : message.type;
 }
 
 /** @param {Message} reply @param {number} attempt @param {Vocabulary} vocabulary */
-function answerOf(reply, attempt, { protocol }) {
+function answerOf(reply, attempt, { protocol, screen }) {
   const verdict = verdictOf(reply, protocol) ?? 'neutral';
   // A protocol's own label ends with its word for the verdict, as in "vote · denied".
   const own = messageLabel(reply, protocol);
-  const answer = own.includes(reply.type) ? t(`trail.${verdict}`) : (own.split(' · ').at(-1) ?? own);
+  const needsNoun = screen.hidden.includes('messages') && purposeOf(reply, protocol) === 'asks';
+  const words = needsNoun ? own : own.replace(/.* · /, '');
+  const answer = own.includes(reply.type) ? t(`trail.${verdict}`) : words;
   return attempt > 1 ? t(verdict === 'no' ? 'trail.times' : 'trail.attempt', { answer, attempt }) : answer;
 }
 
 /** @param {Exchange} exchange @param {Vocabulary} vocabulary @returns {Wording} */
 export function wordingOf({ request, reply, attempt }, vocabulary) {
   const answer = reply ?? (request.message.reply ? request : null);
-  const [sent, reported] = [request, answer].map((leg) =>
-    leg === answer || !leg?.message.reply ? entriesOf(leg?.message) : [],
-  );
-  const isReported = request === answer || sent.length === 0;
+  const sent = request === answer ? [] : entriesOf(request.message);
+  let fate = '';
+  if (answer && answer.fate !== 'delivered') fate = t(`trail.reply.${answer.fate}`);
   // "Lost" next to an entry would read as a lost entry.
-  const ending = answer
-    ? answer.fate !== 'delivered' && t(`trail.reply.${answer.fate}`)
-    : request.fate === 'lost' && t('trail.undelivered');
+  else if (request.fate === 'lost') fate = t('trail.undelivered');
   return {
     name: nameOf(request.message, vocabulary),
-    entries: isReported ? reported : sent,
-    isReported,
+    entries: sent.length > 0 ? sent : entriesOf(answer?.message),
+    isReported: sent.length === 0,
     verdict: answer && verdictOf(answer.message, vocabulary.protocol),
     answer: answer ? answerOf(answer.message, attempt, vocabulary) : '',
-    fate: ending || '',
+    fate,
   };
 }
 
@@ -82,15 +82,13 @@ function rangeOf(entries, protocol) {
  * @returns {Form[]}
  */
 export function labelForms(exchange, vocabulary, prefix = '') {
-  const { protocol, screen } = vocabulary;
+  const { protocol } = vocabulary;
   const wording = wordingOf(exchange, vocabulary);
   const { entries, isReported, verdict, fate } = wording;
   const text = (/** @type {Parameters<typeof label>[0]} */ kind, /** @type {string} */ words) =>
     words ? [label(kind, words)] : [];
-  // Before a lesson introduces messages, only the names of their types are unknown to the reader.
-  const isNamed = !screen.hidden.includes('messages') || isHeartbeat(exchange.request.message, protocol);
   const hub = text('detail', prefix);
-  const name = text('detail', isNamed ? wording.name : '');
+  const name = text('detail', wording.name);
   const range = rangeOf(entries, protocol);
   const cells = entries.length > MAX_CELLS ? range : entries.map((entry) => cellOf(entry, protocol));
   const mark = markOf(verdict);
@@ -112,10 +110,8 @@ export function labelForms(exchange, vocabulary, prefix = '') {
     [[...hub, ...cells, ...outcome, ...ending]],
     [[...hub, ...outcome], ending],
     [[...outcome, ...ending]],
-    [[...cells, ...mark]],
-    [[...range, ...mark]],
-    [mark, answer],
-    [mark],
+    // Entries without a mark would look delivered.
+    ...(verdict || !fate ? [[[...cells, ...mark]], [[...range, ...mark]], [mark, answer], [mark]] : []),
   ];
   return layouts
     .map((rows) => rows.filter((row) => row.length > 0))

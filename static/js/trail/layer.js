@@ -64,15 +64,16 @@ function listenToArrowKeys(labels) {
 
 /**
  * Creates the trail's layer.
- * @param {HTMLElement} air The layer of the messages in flight, which stays in front.
+ * @param {SVGGElement} arrows A layer of the picture, behind the walls and the cards.
+ * @param {HTMLElement} air The layer of the messages in flight, which is just in front of the labels.
  * @param {boolean} isInteractive Whether a click on an exchange asks Why?.
  * @returns {(model: Model, space: Omit<Space, 'scale'>) => Box[]} A function that draws the model's trail, and returns
  *   the boxes of its labels.
  */
-export function createTrailLayer(air, isInteractive) {
-  const [arrows, labels] = [svg('g', { 'aria-hidden': 'true' }), svg('g')];
-  const root = svg('svg', { class: 'stage-trail', role: 'none' }, [arrows, labels]);
-  air.before(root);
+export function createTrailLayer(arrows, air, isInteractive) {
+  const labels = svg('svg', { class: 'trail-labels', role: 'none' });
+  attr(arrows, 'aria-hidden', 'true');
+  air.before(labels);
   listenToArrowKeys(labels);
   /** @type {{inputs: unknown[], boxes: Box[]}} */
   let drawn = { inputs: [], boxes: [] };

@@ -2,12 +2,13 @@
 
 import { placeMessages, routeUpTo } from '../geometry/message_placement.js';
 import { distance } from '../geometry/message_path.js';
-import { routePath } from '../geometry/routes.js';
+import { routePath, routePoints } from '../geometry/routes.js';
 import { stopFraction } from '../geometry/wall.js';
 import { headPath } from '../views/stage/message_arrows.js';
 import { labelForms } from './labels.js';
 import { HEAD, drawnLegs, isAtWall } from './sketch.js';
 
+/** @import { Route } from '../geometry/routes.js' */
 /** @import { Form } from '../views/stage/envelopes.js' */
 /** @import { Leg } from './exchanges.js' */
 /** @import { Spoke } from './selection.js' */
@@ -22,7 +23,13 @@ const STOP = Object.freeze({ crash: 0.9, other: 0.6 });
 /** Where a label would like to be on its arrow, from the hub. Near the hub, the arrows converge. */
 const LABEL_POSITION = 0.7;
 
-/** @param {Leg} leg @param {Space} space @returns {import('../geometry/routes.js').Route} The path that a message took. */
+/** A label would hide a shorter arrow, px before scaling. */
+const MIN_LABELED_LENGTH = 110;
+
+/** @param {Route} route @param {number} scale */
+const isShort = ({ start, end }, scale) => distance(start, end) < MIN_LABELED_LENGTH * scale;
+
+/** @param {Leg} leg @param {Space} space @returns {Route} The path that a message took. */
 function pathOf(leg, { layout, wall }) {
   const whole = layout.route(leg.message.from, leg.message.to);
   if (leg.fate !== 'lost') return whole;
@@ -50,6 +57,24 @@ function sketchArrows(exchange, space) {
 }
 
 /**
+ * Returns the route on which an exchange's label lies, and its preferred position there. The route is a new object,
+ * because tracks are cached by route, and a label has other obstacles than an envelope.
+ * @param {Spoke} exchange
+ * @param {Space} space
+ * @returns {{route: Route, progress: number}}
+ */
+function labelRouteOf(exchange, space) {
+  const [first, second] = drawnLegs(exchange);
+  const { from, to } = first.message;
+  const progress = from === exchange.hub ? LABEL_POSITION : 1 - LABEL_POSITION;
+  if (second) return { route: { ...space.layout.link(from, to) }, progress };
+  const path = pathOf(first, space);
+  // The rest of a lost message's lane is free, so its label can follow the cross.
+  const followsCross = first.fate === 'lost' && isShort(path, space.scale);
+  return followsCross ? { route: { ...space.layout.route(from, to) }, progress: 0 } : { route: { ...path }, progress };
+}
+
+/**
  * @param {Spoke[]} exchanges
  * @param {import('./labels.js').Vocabulary} vocabulary
  * @param {Space} space
@@ -58,19 +83,25 @@ function sketchArrows(exchange, space) {
 export function sketchInRing(exchanges, vocabulary, space) {
   const { layout, scale, obstacles } = space;
   const sketches = exchanges.map((each) => sketchArrows(each, space));
-  const travelers = exchanges.map((exchange, id) => {
-    const [first, second] = drawnLegs(exchange);
-    const { from, to } = first.message;
-    // A copy, because tracks are cached by route and these have other obstacles than the envelopes.
-    const route = { ...(second ? layout.link(from, to) : pathOf(first, space)) };
-    const progress = from === exchange.hub ? LABEL_POSITION : 1 - LABEL_POSITION;
-    return { id, route, progress, priority: 0, forms: [...labelForms(exchange, vocabulary), NO_LABEL] };
+  const travelers = exchanges.map((exchange, id) => ({
+    id,
+    ...labelRouteOf(exchange, space),
+    priority: 0,
+    forms: [...labelForms(exchange, vocabulary), NO_LABEL],
+  }));
+  const margin = 6 * scale;
+  const ends = exchanges.flatMap(drawnLegs).flatMap((leg) => {
+    if (leg.fate !== 'lost') return [];
+    const path = pathOf(leg, space);
+    return (isShort(path, scale) ? routePoints(path) : [path.end]).map(({ x, y }) => ({
+      x: x - margin,
+      y: y - margin,
+      width: 2 * margin,
+      height: 2 * margin,
+    }));
   });
-  const crosses = sketches
-    .flatMap((each) => each.crosses)
-    .map(({ x, y }) => ({ x: x - 6 * scale, y: y - 6 * scale, width: 12 * scale, height: 12 * scale }));
   const stage = { width: layout.width, height: layout.height, obstacles: layout.obstacles, scale };
-  for (const [id, { form, box }] of placeMessages(travelers, stage, [...obstacles, ...crosses])) {
+  for (const [id, { form, box }] of placeMessages(travelers, stage, [...obstacles, ...ends])) {
     if (form !== NO_LABEL) sketches[id].label = { form: /** @type {Form} */ (form), box };
   }
   return sketches;

@@ -73,7 +73,11 @@ function fitLabel(forms, place, { obstacles, scale }) {
   for (const form of forms) {
     const [width, height] = [form.width * scale - slack, form.height * scale - slack];
     const box = { x: place.x, y: place.y + (place.height - height) / 2, width, height };
-    if (width <= place.width && height <= place.height && !obstacles.some((each) => overlap(each, box)))
+    if (
+      width <= place.width &&
+      height <= place.height &&
+      !obstacles.some((each) => overlap(each, { ...box, width: width + slack }))
+    )
       return { form, box };
   }
   return null;

@@ -2,8 +2,8 @@
 
 import { RANK, legsOf } from './exchanges.js';
 
-/** @import { Model, NodeId } from '../types.js' */
-/** @import { Exchange, Leg } from './exchanges.js' */
+/** @import { Message, Model, NodeId } from '../types.js' */
+/** @import { Exchange } from './exchanges.js' */
 
 /** @typedef {Exchange & {hub: NodeId, peer: NodeId}} Spoke An exchange. Its `hub` takes part in more of them. */
 
@@ -12,17 +12,22 @@ const MAX_EXCHANGES = 8;
 /** @param {Exchange} exchange @returns {[NodeId, NodeId]} */
 const endsOf = ({ request: { message } }) => [message.from, message.to];
 
+/** Returns a key for the two nodes of a message, in either direction. @param {Message} message */
+export const pairOf = ({ from, to }) => [from, to].sort().join();
+
+/** Returns whether an exchange is a heartbeat, or a request that was lost to a fault. @param {Exchange} exchange */
+export const isMinor = ({ rank, request }) =>
+  rank <= RANK.heartbeat || (rank < RANK.linked && request.fate === 'lost' && request.why !== 'user');
+
 /** @param {Model} model @param {Exchange} exchange */
 function isDrawable({ view }, exchange) {
   const [from, to] = endsOf(exchange);
-  // An arrow through a wall that came later would say that the wall leaks.
-  const leaks = (/** @type {Leg} */ { fate, isOld, message }) =>
-    fate === 'delivered' && !isOld && view.links[`${message.from}>${message.to}`]?.cut;
-  return from !== to && from in view.nodes && to in view.nodes && !legsOf(exchange).some(leaks);
+  const last = legsOf(exchange).findLast(({ fate }) => fate !== 'flying');
+  return from !== to && from in view.nodes && to in view.nodes && Boolean(last?.isDrawn);
 }
 
 /**
- * Removes the exchanges of the busiest node from a list, and returns them. Among equals, the latest sender wins.
+ * Separates the exchanges of the busiest node from the rest. Among equals, the latest sender wins.
  * @param {Exchange[]} exchanges Latest first.
  * @returns {{spokes: Spoke[], rest: Exchange[]}}
  */
@@ -40,16 +45,16 @@ function splitAtHub(exchanges) {
 }
 
 /**
- * Keeps the latest exchange of the highest rank for each pair of nodes. Idle heartbeats appear only alone.
+ * Keeps the latest exchange of the highest rank for each pair of nodes. Idle heartbeats appear only among minor ones.
  * @param {Model} model
  * @param {Exchange[]} exchanges
  * @returns {Spoke[]}
  */
 export function selectExchanges(model, exchanges) {
   const drawable = exchanges.filter((each) => isDrawable(model, each));
-  const busy = drawable.filter(({ rank }) => rank > RANK.idle);
-  const ranked = (busy.length > 0 ? busy : drawable).sort((a, b) => a.rank - b.rank || a.seq - b.seq);
-  const byPair = new Map(ranked.map((each) => [endsOf(each).sort().join(), each]));
+  const shown = drawable.every(isMinor) ? drawable : drawable.filter(({ rank }) => rank > RANK.idle);
+  shown.sort((a, b) => a.rank - b.rank || a.seq - b.seq);
+  const byPair = new Map(shown.map((each) => [pairOf(each.request.message), each]));
   if (byPair.size === 0) return [];
   const { spokes, rest } = splitAtHub([...byPair.values()].sort((a, b) => b.seq - a.seq));
   const others = rest.length > 0 ? splitAtHub(rest).spokes : [];

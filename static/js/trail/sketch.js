@@ -27,7 +27,7 @@ import { legsOf } from './exchanges.js';
 export const HEAD = 10;
 
 /** Lists the messages of an exchange that get an arrow. @param {Exchange} exchange */
-export const drawnLegs = (exchange) => legsOf(exchange).filter(({ fate, isOld }) => fate !== 'flying' && !isOld);
+export const drawnLegs = (exchange) => legsOf(exchange).filter(({ isDrawn }) => isDrawn);
 
 /** Returns whether a message was stopped by a wall that is still there. @param {Leg} leg @param {Wall|null} wall */
 export const isAtWall = ({ why, message }, wall) =>

@@ -12,7 +12,7 @@ import { drawDeleted } from './deleted_cells.js';
 import { MAX_EVENTS, RANK, exchangeUpTo, exchangesSince, legsOf } from './exchanges.js';
 import { describeExchanges } from './labels.js';
 import { createTrailLayer } from './layer.js';
-import { selectExchanges } from './selection.js';
+import { isMinor, pairOf, selectExchanges } from './selection.js';
 
 /** @import { LinkTarget } from '../lib/link_target.js' */
 /** @import { Message, Model, StoryMoment } from '../types.js' */
@@ -79,17 +79,19 @@ function trailOfText(model, from, html) {
   const chosen = all.filter(({ rank }) => rank === RANK.linked);
   let exchanges = selectExchanges(model, chosen.length > 0 ? chosen : all);
 
-  // Beside anything more important, a heartbeat or a request lost to a fault needs the text to name its peer.
+  // Beside anything more important, a minor exchange needs the text to name its peer.
   const named = findNodeNames(html.replace(/<[^>]*>/g, ''), model.nodes).map(({ node }) => node);
-  const isMinor = (/** @type {Spoke} */ { rank, request }) =>
-    rank <= RANK.heartbeat || (rank < RANK.linked && request.fate === 'lost' && request.why !== 'user');
   if (html && !exchanges.every(isMinor))
     exchanges = exchanges.filter((each) => !isMinor(each) || named.includes(each.peer));
 
-  // In a crowd, the messages in flight give way, unless the text links to them.
+  // Messages in flight give way in a crowd, or between the nodes of an exchange, unless the text links to them.
   if (linked.length > 0 && chosen.length === 0 && exchanges.length + linked.length > MAX_LABELS) exchanges = [];
   const isCrowded = exchanges.length > 0 && exchanges.length + flying.length > MAX_LABELS;
-  const unrelated = isCrowded ? flying.filter((message) => !linked.includes(message)) : [];
+  const isInTheWay = (/** @type {Message} */ message) =>
+    exchanges.some(
+      ({ request, reply }) => pairOf(request.message) === pairOf(message) && reply?.message.id !== message.id,
+    );
+  const unrelated = flying.filter((message) => !linked.includes(message) && (isCrowded || isInTheWay(message)));
   return assemble(model, exchanges, unrelated, deletedIn(model, from, model.seq));
 }
 
@@ -110,10 +112,7 @@ const trailOfPress = (model, from) =>
  */
 function trailOfMoment(model, { seq, messages = [], loss }) {
   const counted = messages.flatMap((id) => model.arrow(id) ?? []).map((arrow) => exchangeUpTo(model, arrow));
-  const exchanges = selectExchanges(
-    model,
-    counted.filter(({ request }) => request.fate !== 'flying'),
-  );
+  const exchanges = selectExchanges(model, counted);
   // Unless playback holds, the user may want to act on any message.
   const unrelated = model.hold ? Object.values(model.view.messages).filter(({ id }) => !messages.includes(id)) : [];
   // A loss sums up the deletions on all nodes since the user's last action.

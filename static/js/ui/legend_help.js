@@ -4,6 +4,7 @@ import { CLIENT_ICONS } from '../lib/client_icons.js';
 import { html, svg } from '../lib/dom.js';
 import { hasTranslation, t } from '../lib/i18n.js';
 import { hasLeaders, hasLog, hasTerms, protocolText, roleStyle, supportsCommand } from '../lib/protocol.js';
+import { MARKS } from '../lib/verdict_marks.js';
 import { sampleCells } from '../lib/sample_cells.js';
 
 /** @import { Protocol } from '../lib/protocol.js' */
@@ -83,6 +84,13 @@ export function createIconLegend(protocol) {
     row(envelope, t('sign.envelope'), t('sign.envelope.says')),
     row(icon('circle', { class: 'message-dot', r: 3.5 }), t('sign.dot'), t('sign.dot.says')),
     row(icon('path', { class: 'message-death', d: 'M-5 -5L5 5M5 -5L-5 5' }), t('sign.cross'), t('sign.cross.says')),
+    row(
+      icon('path', { class: 'message-mark', d: MARKS.no, transform: 'translate(-6 -6)' }),
+      t('sign.rejected'),
+      t('sign.rejected.says'),
+    ),
+    row(html('i', { class: 'legend-past', text: '→' }), t('sign.past'), t('sign.past.says')),
+    ...(hasLog(protocol) ? [row(html('s', { text: 'x=1' }), t('sign.deleted'), t('sign.deleted.says'))] : []),
   ];
   const more = [
     ...Object.keys(protocol.messages).map((type) => row(null, type, meaningOf(type, protocol))),

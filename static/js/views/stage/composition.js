@@ -40,6 +40,7 @@ export function composeStage(root, nameOf, interaction) {
   const layers = {
     clientLines: layer('client-lines'),
     links: layer('links'),
+    trail: layer('trail'),
     chosen: layer('chosen'),
     ...sideLayers(),
     marks: layer('marks'),
@@ -100,7 +101,7 @@ export function composeStage(root, nameOf, interaction) {
       ...partition.wallAreas,
       ...links.boxes(),
     ];
-    drawTrail ??= model.trail?.createLayer(air, Boolean(interaction));
+    drawTrail ??= model.trail?.createLayer(layers.trail, air, Boolean(interaction));
     if (drawTrail) obstacles.push(...drawTrail(model, { layout, wall: partition.wall, obstacles }));
     messages.update(stops(model, partition.wall, layout), layout, obstacles, nodes.cellAt, partition.boxes);
     return { layout, partition };

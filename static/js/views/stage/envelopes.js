@@ -5,6 +5,7 @@ import { svg } from '../../lib/dom.js';
 import { MAX_ABBREVIATION, entryLabel } from '../../lib/format.js';
 import { messageTexts, purposeOf, verdictOf } from '../../lib/messages.js';
 import { hasTerms, termColor, termText } from '../../lib/protocol.js';
+import { MARKS } from '../../lib/verdict_marks.js';
 
 /** @import { Entry, Flight, Model } from '../../types.js' */
 
@@ -26,13 +27,6 @@ export const DOT = Object.freeze({ width: 10, height: 10, items: [] });
 
 /** The maximum number of cells in an envelope, of characters in a cell, and of letters in a narrow envelope. */
 const MAX = Object.freeze({ cells: 3, characters: 13, letters: 8 });
-
-/** A check mark, a prohibition sign, and a return arrow. A cross would mean a lost message. */
-const MARKS = Object.freeze({
-  yes: 'M1 6.5l3.5 3.5l6.5 -7.5',
-  no: 'M2.5 9.5a5 5 0 0 1 7 -7a5 5 0 0 1 -7 7l7 -7',
-  neutral: 'M4 1l-3 3l3 3m-3 -3h6.5a3.5 3.5 0 0 1 0 7h-2.5',
-});
 
 /** @param {'name'|'word'|'detail'|'reason'} kind @param {string} text @returns {Item} */
 export const label = (kind, text) => ({

@@ -1,4 +1,4 @@
-/** The one-line legend under the stage, which explains the cells of a log and a lesson's blue outlines. */
+/** The one-line legend under the stage, which explains the cells of a log, a lesson's blue outlines and its trail. */
 
 import { hide, html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
@@ -35,12 +35,14 @@ const item = (sample, long, short) =>
 export function createLegend(root) {
   let shown = '';
   return {
-    update({ protocol, screen, lesson, step }) {
+    update({ protocol, screen, lesson, step, trail }) {
       const hasLogs = !screen.hidden.includes('logs');
       const hasTerms = !screen.hidden.includes('term');
       const hasBlue = screen.marked.length > 0 || Boolean(lesson?.steps[step]?.html.includes('data-link'));
       hide(root, screen.hidden.includes('signs'));
-      const key = [protocol.name, hasLogs, hasTerms, hasBlue].join();
+      // Outside a lesson, the trail comes and goes too often for the line under the stage.
+      const [hasPast, hasDeleted] = [trail?.exchanges, trail?.deleted].map((each) => Boolean(lesson && each?.length));
+      const key = [protocol.name, hasLogs, hasTerms, hasBlue, hasPast, hasDeleted].join();
       if (key === shown) return;
       shown = key;
       const { solid, dashed, color } = legendTexts(protocol);
@@ -50,8 +52,13 @@ export function createLegend(root) {
         ...(hasTerms ? [item(null, color, color)] : []),
       ];
       const blue = item(html('i', { class: 'legend-marked' }), t('legend.marked'), t('legend.short.marked'));
-      const more = [t('legend.timer'), t('legend.dot')].map((text) => html('span', { class: 'legend-more', text }));
-      root.replaceChildren(...(hasLogs ? cells : []), ...(hasBlue ? [blue] : []), ...more);
+      const more = [t('legend.timer'), t('legend.dot'), t('legend.trail')].map((text) =>
+        html('span', { class: 'legend-more', text }),
+      );
+      const past = html('span', {}, [html('i', { class: 'legend-past', text: '→' }), t('legend.past')]);
+      const deleted = html('s', { text: t('legend.deleted') });
+      const all = [hasLogs && cells, hasBlue && blue, hasPast && past, hasDeleted && deleted, more];
+      root.replaceChildren(...all.flatMap((each) => each || []));
     },
   };
 }
