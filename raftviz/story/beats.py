@@ -13,6 +13,7 @@ from raftviz.story import campaigns, clients, elections, faults, followers, writ
 from raftviz.story.kinds import KINDS
 from raftviz.story.labels import find_labels
 from raftviz.story.losses import losses
+from raftviz.story.messages import find_messages
 from raftviz.story.moment import Beat, StoryMoment
 from raftviz.story.notable import MINOR, headline, is_direction, narrate
 from raftviz.story.pace import pace_of, reading_time
@@ -146,6 +147,7 @@ def to_moment(scene: Scene, beats: Sequence[Beat]) -> StoryMoment | None:
         all(is_direction(scene.lookup(beat.about)) for beat in told),
         labels=tuple(find_labels(scene.step)),
         reading=reading_time(scene, told, joined),
+        messages=find_messages(scene, told),
     )
 
 

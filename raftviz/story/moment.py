@@ -58,6 +58,8 @@ class StoryMoment:
     """The new leaders, step-downs and commits of its step."""
     reading: float | None = None
     """The seconds for which narrated playback keeps it in view. A mere repeat has none."""
+    messages: tuple[int, ...] = ()
+    """The ids of the messages that it is about, such as a quorum's replies. Some may be in flight."""
 
     @property
     def is_outcome(self) -> bool:

@@ -204,6 +204,7 @@
  * @property {{rate: number, seconds: number}} [pace] The slow motion after it at the speed Narrated. Rate 0 is a hold.
  * @property {Say} [ranked] The text with its most important sentence first, unless `say` starts with that.
  * @property {number[]} [covers] The events of its step that it tells, besides `about`.
+ * @property {number[]} [messages] The ids of the messages that it is about. Some may still be in flight.
  * @property {true} [outcome] Present if it tells what came of an action.
  * @property {true} [direction] Present if it only confirms a stage direction, such as a forced heartbeat.
  * @property {Array<{kind: 'leader'|'step_down'|'commit', about: number}>} [labels] The events that a diagram labels.

@@ -18,6 +18,7 @@ from tests.story.oracle_causes import missing_causes, untold_catch_ups
 from tests.story.oracle_clauses import CHECKS, Clause, named, split
 from tests.story.oracle_entries import COMMITS, open_entries, told_commits
 from tests.story.oracle_facts import Entry, Step, leaders, record
+from tests.story.oracle_messages import Traffic, wrong_messages
 from tests.story.oracle_runs import play
 
 
@@ -50,12 +51,15 @@ def check_story(
         yield Finding("two moments in a step", 0, "", "")
     untold: dict[str, tuple[Step, str, Entry]] = {}
     told: list[Clause] = []
+    traffic = Traffic([event for step in steps for event in step.all_events])
     for step in steps:
         moment = by_seq.pop(step.seq, None)
         clauses = split(moment.sentence, step) if moment else []
         loss = [Clause(moment.loss, step, [])] if moment and moment.loss else []
         if moment:
             yield from _check_fields(moment, step)
+            for truth in wrong_messages(moment, step, traffic):
+                yield Finding("wrong messages", step.seq, moment.text, truth)
             if tally is not None:
                 tally.update(["moments", *(each.sentence.key for each in clauses + loss)])
         for clause in clauses + loss:

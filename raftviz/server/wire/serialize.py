@@ -61,6 +61,7 @@ class WireMoment(TypedDict):
     reading: NotRequired[float]
     ranked: NotRequired[Say]
     covers: NotRequired[list[int]]
+    messages: NotRequired[list[int]]
     outcome: NotRequired[Literal[True]]
     direction: NotRequired[Literal[True]]
     labels: NotRequired[list[WireLabel]]
@@ -163,6 +164,8 @@ def wire_moment(moment: StoryMoment) -> WireMoment:
         payload["ranked"] = wire(moment.ranked)
     if moment.covers:
         payload["covers"] = list(moment.covers)
+    if moment.messages:
+        payload["messages"] = list(moment.messages)
     if moment.is_outcome:
         payload["outcome"] = True
     if moment.is_direction:
