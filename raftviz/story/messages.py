@@ -76,8 +76,10 @@ def _confirmations(scene: Scene, _: Beat, event: Event) -> list[Event]:
         matching = {peer for peer, last in state.get("matchIndex", {}).items() if last >= index}
         voters = matching & {*scene.voters(node), *(state.get("oldMembers") or ())}
     missing, found = voters - {node}, []
-    for each in takewhile(lambda _: missing, _past(scene, event)):
-        if (peer := _confirming_peer(each, index)) in missing:
+    # A command may deliver more replies after the commit, and the sentence counts those too.
+    recent = chain(reversed(scene.step), preceding_events(scene.step[0], scene.lookup))
+    for each in takewhile(lambda _: missing, recent):
+        if each.node == node and (peer := _confirming_peer(each, index)) in missing:
             missing.remove(peer)
             found.append(each)
     return _deliveries(scene, found)
