@@ -365,6 +365,7 @@ class _Reader(Checker):
             mark=marked,
             beside=beside,
             layout=step.get("layout", default_layout),
+            trail=step.get("trail"),
         )
 
     def _check_members(self, given: Mapping[str, Any], path: Path) -> None:

@@ -64,6 +64,7 @@ class Screen:
     - `mark`: the nodes or log entries to highlight.
     - `beside`: another protocol that runs the same commands, shown next to this run.
     - `layout`: the arrangement of the nodes, "ring" or "rows", or None if unspecified.
+    - `trail`: whether the stage draws the step's past exchanges at rest, or None if unspecified.
     """
 
     shows: tuple[str, ...] | None = None
@@ -73,6 +74,7 @@ class Screen:
     mark: tuple[str, ...] = ()
     beside: str | None = None
     layout: str | None = None
+    trail: bool | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,13 +1,17 @@
-"""Links in the built-in lessons point to objects that are on the stage when their step ends."""
+"""Links in the built-in lessons point to objects that are on the stage when their step ends.
+
+A message may also have ended during the step, because the trail draws it.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 import pytest
 
-from raftviz import lessons
+from raftviz import Simulation, lessons
+from raftviz.engine.core.events import Event
 from raftviz.lessons import Lesson
 from raftviz.lessons.format.links import MESSAGE, find_links
 from tests.lessons.cached_runs import played_in
@@ -29,15 +33,16 @@ def targets(text: str) -> list[str]:
     return [target for target, _ in find_links(text)]
 
 
-def exists(target: str, view: Mapping[str, Any]) -> bool:
-    """Return whether `view` contains the object that `target` names."""
+def exists(target: str, view: Mapping[str, Any], events: Sequence[Event]) -> bool:
+    """Return whether `target` names an object in `view`, or a message that `events` end."""
     name, *path = target.split(".")
     if name == MESSAGE:
+        flying = [each for each in view["messages"].values() if not each["lost"]]
+        ended = [e.data for e in events if e.kind in ("message_delivered", "message_dropped")]
         return any(
             [message["type"] + suffix, message["from"], message["to"]][: len(path)] == path
-            for message in view["messages"].values()
+            for message in (*flying, *ended)
             for suffix in (["", "Reply"] if message["reply"] else [""])
-            if not message["lost"]
         )
     if (node := view["nodes"].get(name)) is None:
         return False
@@ -58,10 +63,19 @@ def exists(target: str, view: Mapping[str, Any]) -> bool:
 def test_linked_objects_exist_at_the_end_of_their_step(lesson: Lesson) -> None:
     simulation = lesson.start()
     for step in lesson.steps:
-        for command in step.do:
-            simulation.do(command)
+        events = [event for command in step.do for event in simulation.do(command)]
         view = simulation.view()
-        assert [each for each in targets(step.say) if not exists(each, view)] == [], step.title
+        missing = [each for each in targets(step.say) if not exists(each, view, events)]
+        assert missing == [], step.title
+
+
+def test_ended_message_exists_only_in_its_own_step() -> None:
+    simulation = Simulation(3)
+    simulation.do({"timeout": "node1"})
+    events = [*simulation.do({"drop": {"to": "node3"}}), *simulation.do({"settle": True})]
+    for target in ("message.RequestVote.node1.node2", "message.RequestVote.node1.node3"):
+        assert exists(target, simulation.view(), events)
+        assert not exists(target, simulation.view(), [])
 
 
 @EACH

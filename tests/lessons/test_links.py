@@ -1,4 +1,4 @@
-"""The `layout` key, and links from lesson text to the picture."""
+"""The `layout` and `trail` keys, and links from lesson text to the picture."""
 
 from __future__ import annotations
 
@@ -36,6 +36,36 @@ def test_step_layout_overrides_lesson_layout() -> None:
 def test_unknown_layout_is_rejected() -> None:
     with pytest.raises(LessonError, match="rows"):
         lessons.loads(f"{HEAD}steps: [{{layout: row}}]", "links.yaml")
+
+
+def test_trail_reaches_the_page_only_if_set_and_in_every_language(tmp_path: Path) -> None:
+    steps = "steps: [{say: a, trail: true}, {say: b}, {say: c, trail: false}]"
+    lesson, translation = tmp_path / "links.yaml", tmp_path / "links.zh.yaml"
+    lesson.write_text(HEAD + steps, "utf-8")
+    translation.write_text(
+        "title: 链接\nsummary: 链接\nsteps: [{say: 一}, {say: 二}, {say: 三}]", "utf-8"
+    )
+    run = lessons.run(lessons.load(lesson))
+    for each in (run, translate_run(run, "zh")):
+        assert [wire_step(step).get("trail", "unset") for step in each.steps] == [
+            True,
+            "unset",
+            False,
+        ]
+
+
+def test_trail_must_be_a_boolean() -> None:
+    with pytest.raises(LessonError, match="trail"):
+        lessons.loads(f"{HEAD}steps: [{{trail: rows}}]", "links.yaml")
+
+
+@pytest.mark.parametrize("end", ["deliver", "drop"])
+def test_link_may_name_a_message_that_ended_during_the_step(end: str) -> None:
+    target = "message.RequestVote.node1.node2"
+    step = f"{{say: '[It](@{target})', do: [{{timeout: node1}}, {{{end}: {{to: node2}}}}]}}"
+    (result,) = lessons.run(lessons.loads(f"{HEAD}steps: [{step}]", "links.yaml")).steps
+    assert f'data-link="{target}"' in result.say_html
+    assert not result.failures
 
 
 def test_screen_keeps_its_positional_arguments() -> None:

@@ -94,6 +94,7 @@ class StepDocument(_Try, total=False):
     focus: str
     panel: str
     mark: str | list[str]
+    trail: bool
     beside: str
     notes: str
     seconds: int

@@ -148,6 +148,7 @@ class _ScreenSettings(TypedDict, total=False):
     focus: str
     panel: str
     mark: list[str]
+    trail: bool
     beside: str
 
 
@@ -328,6 +329,8 @@ def _screen(screen: Screen) -> _ScreenSettings:
         settings["panel"] = screen.panel
     if screen.mark:
         settings["mark"] = list(screen.mark)
+    if screen.trail is not None:
+        settings["trail"] = screen.trail
     if screen.beside is not None:
         settings["beside"] = screen.beside
     return settings

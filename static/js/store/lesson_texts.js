@@ -43,6 +43,7 @@ import { isPresenting } from '../lib/presenting.js';
  * @property {string} [focus] The panel that the step is about.
  * @property {string} [panel] The panel that is open beside the cluster.
  * @property {string[]} [mark] The nodes and entries that the step highlights.
+ * @property {boolean} [trail] Whether the step has a trail. If absent, every step but the first has one.
  * @property {string} [beside] The protocol of a side-by-side run of the same commands.
  */
 
