@@ -126,7 +126,7 @@ function place(spans, width) {
 }
 
 /**
- * Gives every index a cell. Spare width goes to the shortest form of each command, then to its full form, and then to
+ * Gives every index a cell. Spare width goes to the shortest form of each index, then to each longer form, and then to
  * the narrowest cells, so that all cells are equal if there is room.
  * @param {number[]} minimums The least width of each cell, from index 1, px.
  * @param {number} width
@@ -140,7 +140,7 @@ function cellsOf(minimums, width, order, featured, widthsOf) {
     (each, i) => /** @type {Span} */ ({ kind: 'cell', first: i + 1, last: i + 1, width: each }),
   );
   const wanted = order.map((index) => widthsOf(index).map((each) => Math.min(each, 0.6 * width)));
-  for (const form of [0, 1]) {
+  for (const form of wanted[0]?.keys() ?? []) {
     order.forEach((index, i) => {
       const span = spans[index - 1];
       const target = Math.max(span.width, wanted[i][form] ?? 0, featured.includes(index) ? FEATURED_WIDTH : 0);
@@ -170,8 +170,8 @@ function cellsOf(minimums, width, order, featured, widthsOf) {
  * @param {number} [log.maxCells] A longer log shows its older entries as slivers.
  * @param {number} [log.termWidth] The width of a cell that shows only a term, px. If given, a log of any length has no
  *   slivers as long as such cells fit.
- * @param {(index: number) => number[]} [log.widthsOf] Returns the widths that an index needs for the shortest and the
- *   full form of its commands, px.
+ * @param {(index: number) => number[]} [log.widthsOf] Returns the widths that an index needs for each form of its
+ *   contents, the most important first, px.
  * @returns {Column[]} Consecutive columns from index 1 to at least `last`.
  */
 export function logColumns(log) {
@@ -182,7 +182,7 @@ export function logColumns(log) {
     cellWidth,
     maxCells = EMPTY_COLUMNS,
     termWidth,
-    widthsOf = () => [],
+    widthsOf = () => [0],
   } = log;
   const last = Math.max(log.last, ...featured);
   const exists = (/** @type {number} */ index) => index >= 1 && index <= last;

@@ -11,7 +11,7 @@ import { cardOf, columnsFor, createSceneCache, regionsFor } from '../../../stati
 import { request } from '../room_page.js';
 
 /** The cards of a phone, a tablet, a laptop and a projector, with and without a poll. */
-const LAYOUTS = [
+export const LAYOUTS = [
   ...[
     [317, 36],
     [317, 48],
@@ -43,7 +43,7 @@ const DRAWN_AS = {
 /** The fields that can be read without any text. */
 const SHAPES = ['log', 'accepted', 'snapshot', 'timer', 'nextIndex', 'matchIndex'];
 
-const flatten = (marks) => marks.flatMap((mark) => (mark ? [mark, ...flatten(mark.children ?? [])] : []));
+export const flatten = (marks) => marks.flatMap((mark) => (mark ? [mark, ...flatten(mark.children ?? [])] : []));
 
 /** Yields the model at the end of each step and of each outcome. */
 export async function* modelsOf(lesson) {

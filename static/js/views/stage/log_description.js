@@ -30,19 +30,24 @@ function describeEntry(entry, commitIndex, { protocol, hidden }) {
   });
 }
 
+/** Describes an entry that a node no longer has. @param {Entry} entry @param {Context} context */
+export const describeDeleted = (entry, context) => t('node.entry.deleted', { entry: describeEntry(entry, 0, context) });
+
 /**
  * Lists a node's latest log entries and its store, unless the lesson hides them.
  * @param {NodeView} node
  * @param {NodeView|null} memory The node's volatile state; null if it has none.
  * @param {Context} context
+ * @param {Entry[]} [deleted] The entries that the trail shows as deleted from the log.
  * @returns {string[]}
  */
-export function describeLogAndStore(node, memory, context) {
+export function describeLogAndStore(node, memory, context, deleted = []) {
   const { protocol, hidden } = context;
   if (!hasLog(protocol)) return [];
   const entries = node.log.slice(-MAX_ITEMS).map((entry) => describeEntry(entry, memory?.commitIndex ?? 0, context));
   const snapshot = node.snapshot ? [t('node.snapshot', { index: node.snapshot.index })] : [];
   const log = entries.length > 0 || node.snapshot ? [...snapshot, ...entries] : [t('practice.log.empty')];
+  log.push(...deleted.slice(0, MAX_ITEMS).map((entry) => describeDeleted(entry, context)));
   const pairs = Object.entries(memory?.stateMachine ?? {})
     .slice(-MAX_ITEMS)
     .map(([key, each]) => `${key}=${value(each)}`);

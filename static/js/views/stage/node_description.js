@@ -118,7 +118,8 @@ export function accessibleName({ id, node, memory, status, replaced, member, sce
     ...iconDescriptions(node),
     isAtStake ? t('card.alarm', { index: scene.violation?.entry?.index ?? 0 }) : '',
   );
-  return joinParts(state, ...describeLogAndStore(node, memory, scene));
+  const deleted = scene.trail?.deleted.filter((each) => each.node === id).map(({ entry }) => entry);
+  return joinParts(state, ...describeLogAndStore(node, memory, scene, deleted));
 }
 
 /** @param {...string} parts @returns {string} The texts, which may contain commas, joined with semicolons. */

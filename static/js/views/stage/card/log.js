@@ -152,7 +152,7 @@ function isCommitted({ memory, scene }, index) {
  * @param {Box} box
  * @returns {Mark}
  */
-export function drawCell(card, index, box) {
+function drawCurrent(card, index, box) {
   const { id, node, scene } = card;
   const entry = entryAt(node, index);
   if (!entry || entry.gap) return group(`slot ${index}`, {}, [rect('card-slot', box, box.width < 20 ? 2 : 5)]);
@@ -182,6 +182,23 @@ export function drawCell(card, index, box) {
     ...entryMarks(entry, box, card),
     disputed && rect('card-disputed', box, 5),
   ]);
+}
+
+/** @param {Card} card @param {number} index @returns {Entry|undefined} The trail's deleted entry at an index. */
+export const deletedAt = ({ id, scene }, index) =>
+  scene.trail?.deleted.find(({ node, entry }) => node === id && entry.index === index)?.entry;
+
+/**
+ * Draws a slot, with the entry that was deleted from it if the trail has one.
+ * @param {Card} card
+ * @param {number} index
+ * @param {Box} box
+ * @returns {Marks}
+ */
+export function drawCell(card, index, box) {
+  const draw = (/** @type {Box} */ part) => drawCurrent(card, index, part);
+  const deleted = deletedAt(card, index);
+  return (deleted && card.scene.trail?.drawDeleted(card, deleted, box, draw)) ?? [draw(box)];
 }
 
 /**
@@ -248,16 +265,18 @@ function drawTermRuns(card) {
   const size = regions.fontSize;
   const termAt = (/** @type {number} */ index) => entryAt(node, index)?.term ?? 0;
   const isCovered = coveredByAlarm(card);
+  const isTaken = (/** @type {Column} */ column) => isCovered(column) || deletedAt(card, column.first);
   const narrow = runsOf(
     columns,
-    (each) => each.kind !== 'fold' && each.width < NARROW_CELL && !isCovered(each) && termAt(each.first),
+    (each) => each.kind !== 'fold' && each.width < NARROW_CELL && !isTaken(each) && termAt(each.first),
   );
   return (scene.hidden.includes('term') ? [] : narrow).map((run) => {
     const text = termText(scene.protocol, termAt(run.first), true);
     const width = measure(text, size, true);
     const { x, y, height } = columnBox(regions.log, run);
     // The last term decides elections, so its label may extend over the empty cells that follow.
-    const mayExtend = run.last === lastIndex(node) && run.x + width <= regions.log.width && !scene.violation;
+    const isFree = !scene.violation && !deletedAt(card, run.last + 1);
+    const mayExtend = run.last === lastIndex(node) && run.x + width <= regions.log.width && isFree;
     const room = mayExtend ? Math.max(run.width, width + 1) : run.width;
     const box = { x: x + (room - width) / 2 - 1, y: y + height / 2 - 6.5, width: width + 2, height: 13 };
     const marks = [
@@ -274,7 +293,7 @@ function drawTermRuns(card) {
 export function drawLog(card) {
   const { node, regions, columns } = card;
   const covered = columns.filter(({ last }) => last <= snapshotIndex(node));
-  const cells = columns.slice(covered.length).map((column) => {
+  const cells = columns.slice(covered.length).flatMap((column) => {
     const box = columnBox(regions.log, column);
     const last = Math.min(column.last, lastIndex(node));
     return column.kind === 'fold' && last >= column.first

@@ -11,7 +11,7 @@ import { hasRole, quorumKindOf, quorumSize } from '../../../lib/quorums.js';
 import { heardTerm } from '../../parts/heard_text.js';
 import { drawStore, drawStoreRegion, drawVotes, voterCount } from './fields.js';
 import { hasCaptions, termChip } from './header.js';
-import { drawCell, drawCommitLabel, isMarked } from './log.js';
+import { deletedAt, drawCell, drawCommitLabel, isMarked } from './log.js';
 import { MIN_FONT_SIZE, centered, field, firstFit, group, grow, label, measure, path, rect, round } from './marks.js';
 import { shareLine } from './regions.js';
 
@@ -129,7 +129,7 @@ function drawNonAcceptor(card, proposing) {
       group('learned', { 'data-field': 'learned' }, [
         shape !== 'mini' && captionBefore(t('card.learned.short'), cell),
         isMarked(card, 1) && rect('card-marked', grow(cell, 2.5), 7),
-        drawCell(card, 1, cell),
+        ...drawCell(card, 1, cell),
       ]),
     ];
   }
@@ -165,8 +165,9 @@ export function drawPaxos(card) {
         ? captionBefore(t('card.accepted'), accepted)
         : caption('accepted', accepted),
       isMarked(card, 1) && rect('card-marked', grow(cell, 2.5), 7),
-      drawCell(card, 1, cell),
+      ...drawCell(card, 1, cell),
       !entryAt(node, 1) &&
+        !deletedAt(card, 1) &&
         centered('card-faint', node.heard === undefined ? t('card.nothing') : '?', cell, { size: 12 }),
     ]),
     votes,

@@ -58,6 +58,9 @@ const BESIDE_LOG = Object.freeze({ width: 88, share: 0.72 });
 /** A cell of at least this height shows its term under its command. */
 export const TWO_LINE_CELL = 26;
 
+/** A cell of at least this height shows a deleted entry above its replacement, and a lower one next to it. */
+export const STACKED_CELL = 22;
+
 /** @param {number} x @param {number} y @param {number} width @param {number} height @returns {Box} */
 const box = (x, y, width, height) => ({ x, y, width, height });
 

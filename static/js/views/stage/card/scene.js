@@ -10,10 +10,10 @@ import { isStaleLeader, membershipOf } from '../../parts/roles.js';
 import { nodeStatus } from '../node_description.js';
 import { iconDescriptions } from '../node_icons.js';
 import { commandForms, commandWidth, startsTerm, termLabels } from './log.js';
-import { measure } from './marks.js';
+import { MIN_FONT_SIZE, measure } from './marks.js';
 import { rankFields } from './priority.js';
 import { progressOf } from './progress.js';
-import { TWO_LINE_CELL, regionsOf } from './regions.js';
+import { STACKED_CELL, TWO_LINE_CELL, regionsOf } from './regions.js';
 import { explainViolation } from './violation.js';
 
 /** @import { Model } from '../../../types.js' */
@@ -33,6 +33,7 @@ import { explainViolation } from './violation.js';
  * @property {boolean} hasNonVoters
  * @property {boolean} hasTwoRoles Whether the options give some Paxos node exactly two roles.
  * @property {import('./violation.js').Violation|null} violation
+ * @property {Model['trail']} trail The trail, if it has deleted entries.
  */
 
 /** The number of recent entries whose commands determine the width of a cell. */
@@ -52,7 +53,8 @@ export function createSceneCache() {
     // An observer cannot know about a violation, and a departure from Figure 2 puts nothing at stake.
     const event = model.observer || isDeparture(model.violation, model.session) ? null : model.violation;
     const step = model.lesson?.steps[model.step] ?? model.besideStep;
-    const next = [protocol, view.options, screen.hidden, screen.marked, nodes.length, event, step];
+    const trail = model.trail?.deleted.length ? model.trail : null;
+    const next = [protocol, view.options, screen.hidden, screen.marked, nodes.length, event, step, trail];
     if (next.some((each, i) => each !== inputs[i])) {
       inputs = next;
       const violation = event ? explainViolation(model, event) : null;
@@ -82,6 +84,7 @@ export function createSceneCache() {
         hasNonVoters: voterCount < nodes.length,
         hasTwoRoles: nodes.some((id) => paxosRolesOf(protocol, view.options, id).length === 2),
         violation,
+        trail,
       };
     }
     return scene;
@@ -148,15 +151,33 @@ export function columnsFor(nodes, scene, { log, shape, fontSize }) {
   const terms = recent.flatMap((entry) => termLabels(entry, scene.protocol).slice(-1));
   // A seventh of a narrow column is the gap to the next one.
   const labeled = (Math.max(0, ...terms.map((each) => measure(each, fontSize, true))) + 0.4) * (7 / 6);
-  const last = Math.max(0, ...all.map(lastIndex));
+  const deleted = scene.trail?.deleted ?? [];
+  const deletedIndexes = [...new Set(deleted.map(({ entry }) => entry.index))];
+  const last = Math.max(0, ...all.map(lastIndex), deletedIndexes.at(-1) ?? 0);
+  // A slot that shows a deleted entry next to its replacement is as wide as two.
+  const across = log.height < STACKED_CELL ? 2 : 1;
+  const cellCount = last + (across - 1) * deletedIndexes.length;
   // Cells that are a little too narrow for a label each can still share one.
-  const termWidth = Math.max(labeled - 5, Math.min(labeled, Math.floor(log.width / last)));
+  const termWidth = Math.max(labeled - 5, Math.min(labeled, Math.floor(log.width / cellCount)));
   const progress = showsProgress(scene, shape) ? Object.values(progressOf(nodes, scene).followers).flat() : [];
   /** @param {import('../../../types.js').Entry} entry @returns {number} What its term adds to a one-line cell, px. */
   function suffixWidth(entry) {
     const term =
       log.height < TWO_LINE_CELL && !scene.hidden.includes('term') && termLabels(entry, scene.protocol).at(-1);
     return term ? measure(` ${term}`, fontSize, true) : 0;
+  }
+  /**
+   * @param {number} index
+   * @returns {number[]} The widths that deleted entries and their replacements need for a term, and for a command too.
+   */
+  function deletedWidths(index) {
+    const here = deleted.filter(({ entry }) => entry.index === index);
+    const current = here.flatMap(({ node }) => entryAt(nodes[node], index) ?? []);
+    const entries = [...here.map(({ entry }) => entry), ...current];
+    const count = current.length > 0 ? across : 1;
+    const texts = entries.map((entry) => `${entryLabel(entry)} ${termLabels(entry, scene.protocol).at(-1)}`);
+    const whole = entries.some(({ bare }) => bare) ? 0 : count * commandWidth(texts, MIN_FONT_SIZE) + CELL_PADDING;
+    return here.length > 0 ? [count * labeled, whole] : [0, 0];
   }
   return logColumns({
     last,
@@ -169,7 +190,11 @@ export function columnsFor(nodes, scene, { log, shape, fontSize }) {
       ]),
       ...progress,
     ],
-    marked: [...scene.links.map(({ index = 0 }) => index), ...scene.marked.map((each) => Number(each.split(' ')[1]))],
+    marked: [
+      ...scene.links.map(({ index = 0 }) => index),
+      ...scene.marked.map((each) => Number(each.split(' ')[1])),
+      ...deletedIndexes.slice(0, 1),
+    ],
     featured: atStake ? [atStake] : [],
     width: log.width,
     cellWidth: Math.max(
@@ -187,7 +212,9 @@ export function columnsFor(nodes, scene, { log, shape, fontSize }) {
         const suffix = suffixWidth(entry);
         return [Math.min(...forms) + (startsTerm(node, entry) ? suffix : 0), forms[0] + suffix];
       });
-      return [0, 1].map((form) => Math.max(0, ...widths.map((each) => each[form])));
+      const [least, whole] = deletedWidths(index);
+      const [short, full] = [0, 1].map((form) => Math.max(0, ...widths.map((each) => each[form])));
+      return [least, short, full, whole];
     },
   });
 }
