@@ -20,6 +20,12 @@ const STRIP = Object.freeze({ clients: 38, chosen: 62 });
 /** The stage width from which clients have a column of their own, and the width of that column, px. */
 const CLIENT_COLUMN = Object.freeze({ from: 760, width: 116 });
 
+/**
+ * The gutter's width on a wide stage and its minimum, px, and its share of a narrow stage. Enlarged text gets more,
+ * because an audience cannot point at a mark to read its label.
+ */
+const GUTTER = Object.freeze({ wide: 132, min: 60, share: 0.16, enlargedShare: 0.21 });
+
 /** The minimum stage width, px. */
 const MIN_WIDTH = ROW.minWidth + 50;
 
@@ -78,7 +84,8 @@ export function placeRows(groups, stage, hasChosen, mayBeThin = false) {
   const margin = isWide ? 24 : 10;
   const column = isWide ? CLIENT_COLUMN.width + 12 : 0;
   const spare = stage.width - margin - column;
-  const gutter = Math.min(spare - ROW.minWidth, isWide ? 132 : Math.max(60, stage.width * 0.16));
+  const narrow = Math.max(GUTTER.min, stage.width * (mayBeThin ? GUTTER.enlargedShare : GUTTER.share));
+  const gutter = Math.min(spare - ROW.minWidth, isWide ? GUTTER.wide : Math.min(GUTTER.wide, narrow));
   const width = Math.floor(Math.min(ROW.maxWidth, spare - gutter));
   const x = margin + Math.floor((spare - gutter - width) / 2);
 

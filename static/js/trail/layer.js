@@ -17,7 +17,7 @@ import { sketchInRows } from './rows.js';
 function drawLabel({ form: { width, height, items }, box }, scale) {
   const { x, y } = centerOf(box);
   const transform = `translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${scale}) translate(${-width / 2} ${-height / 2})`;
-  const plate = svg('rect', { class: 'trail-plate', x: 4, y: 4, width: width - 8, height: height - 8, rx: 4 });
+  const plate = svg('rect', { class: 'trail-plate', x: 3, y: 3, width: width - 6, height: height - 6, rx: 4 });
   return svg('g', { class: 'trail-label', transform }, [plate, ...items.map(drawItem)]);
 }
 

@@ -24,7 +24,10 @@ const STOP = Object.freeze({ crash: 0.9, other: 0.6 });
 const LABEL_POSITION = 0.7;
 
 /** A label would hide a shorter arrow, px before scaling. */
-const MIN_LABELED_LENGTH = 110;
+const MIN_LABELED_LENGTH = 80;
+
+/** How far beyond its cross such an arrow's label may lie, px before scaling. */
+const LABEL_REACH = 70;
 
 /** @param {Route} route @param {number} scale */
 const isShort = ({ start, end }, scale) => distance(start, end) < MIN_LABELED_LENGTH * scale;
@@ -69,9 +72,11 @@ function labelRouteOf(exchange, space) {
   const progress = from === exchange.hub ? LABEL_POSITION : 1 - LABEL_POSITION;
   if (second) return { route: { ...space.layout.link(from, to) }, progress };
   const path = pathOf(first, space);
+  if (first.fate !== 'lost' || !isShort(path, space.scale)) return { route: { ...path }, progress };
   // The rest of a lost message's lane is free, so its label can follow the cross.
-  const followsCross = first.fate === 'lost' && isShort(path, space.scale);
-  return followsCross ? { route: { ...space.layout.route(from, to) }, progress: 0 } : { route: { ...path }, progress };
+  const lane = space.layout.route(from, to);
+  const reach = distance(path.start, path.end) + LABEL_REACH * space.scale;
+  return { route: routeUpTo(lane, Math.min(1, reach / distance(lane.start, lane.end))), progress: 0 };
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Reduces past exchanges to the few that a picture can show: one for each pair of nodes, around at most two hubs. */
 
-import { RANK, legsOf } from './exchanges.js';
+import { RANK } from './exchanges.js';
 
 /** @import { Message, Model, NodeId } from '../types.js' */
 /** @import { Exchange } from './exchanges.js' */
@@ -22,8 +22,10 @@ export const isMinor = ({ rank, request }) =>
 /** @param {Model} model @param {Exchange} exchange */
 function isDrawable({ view }, exchange) {
   const [from, to] = endsOf(exchange);
-  const last = legsOf(exchange).findLast(({ fate }) => fate !== 'flying');
-  return from !== to && from in view.nodes && to in view.nodes && Boolean(last?.isDrawn);
+  const { request, reply } = exchange;
+  // Of an exchange that a wall has cut since, only a reply that the wall stopped still says something.
+  const isDrawn = reply?.why === 'cut' || (request.isDrawn && (!reply || reply.isDrawn || reply.fate === 'flying'));
+  return isDrawn && from !== to && from in view.nodes && to in view.nodes;
 }
 
 /**

@@ -49,7 +49,7 @@ export function createLegend(root) {
       const cells = [
         item(sampleCells('solid'), solid, t(protocol.owned ? 'legend.short.chosen' : 'legend.short.committed')),
         item(sampleCells('dashed'), dashed, t('legend.short.dashed')),
-        ...(hasTerms ? [item(null, color, color)] : []),
+        ...(hasTerms ? [html('span', { class: 'legend-color', text: color })] : []),
       ];
       const blue = item(html('i', { class: 'legend-marked' }), t('legend.marked'), t('legend.short.marked'));
       const more = [t('legend.timer'), t('legend.dot'), t('legend.trail')].map((text) =>
