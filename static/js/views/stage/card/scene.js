@@ -177,7 +177,7 @@ export function columnsFor(nodes, scene, { log, shape, fontSize }) {
     const count = current.length > 0 ? across : 1;
     const texts = entries.map((entry) => `${entryLabel(entry)} ${termLabels(entry, scene.protocol).at(-1)}`);
     const whole = entries.some(({ bare }) => bare) ? 0 : count * commandWidth(texts, MIN_FONT_SIZE) + CELL_PADDING;
-    return here.length > 0 ? [count * labeled, whole] : [0, 0];
+    return here.length > 0 ? [count * (labeled + 1) - 1, whole] : [0, 0];
   }
   return logColumns({
     last,
