@@ -254,7 +254,9 @@ window.layoutChecks = (() => {
   async function visit(index) {
     raftviz.dispatch({ type: 'lessonStep', index });
     await settle();
-    for (let frames = 0; frames < 600 && !isComparisonReady(); frames += 2) await settle();
+    // The trail's code loads late, and at once only for a step that may have a trail.
+    const isReady = () => isComparisonReady() && (index === 0 || raftviz.model().trail !== undefined);
+    for (let frames = 0; frames < 600 && !isReady(); frames += 2) await settle();
     if (raftviz.model().screen.beside) await settle();
     return document.querySelector('#stage .stage-picture').dataset.arrangement;
   }

@@ -139,7 +139,7 @@ steps:
       node2's vote arrives. Counting its own, node1 now has two of the three votes. It becomes the leader for term
       {node1.term} without waiting for [node3's reply](@message.RequestVote.node3.node1).
 
-      It notifies the other nodes immediately so that they do not start elections of their own.
+      It [notifies the other nodes](@message.AppendEntries.node1) immediately so that they do not start elections of their own.
     sources: ["Raft §5.2", "Figure 2: Candidates 2, Leaders 1"]
     do:
       - deliver: {type: RequestVote, reply: true, from: node2}
@@ -163,8 +163,8 @@ steps:
     say: |
       A leader sends log entries in **AppendEntries** requests. An AppendEntries with no entries is a **heartbeat**,
       which mainly tells followers that the leader is still there. Watch a follower's [election
-      timer](@node2.timer): it runs down, and each heartbeat refills it. As long as heartbeats arrive on time, no
-      follower starts an election.
+      timer](@node2.timer): it runs down, and [each heartbeat](@message.AppendEntries.node1) refills it. As long as
+      heartbeats arrive on time, no follower starts an election.
 
       node2 and node3 now know that {node2.leader} is the leader. node3's vote has also arrived, but it no longer
       matters.

@@ -60,13 +60,13 @@ steps:
     say: |
       node2 的选票到达。加上自己的一票，node1 已有三票中的两票。它不必等 [node3 的回复](@message.RequestVote.node3.node1)，就成为任期 {node1.term} 的领导者。
 
-      它马上通知其他节点，免得它们也发起选举。
+      它马上[通知其他节点](@message.AppendEntries.node1)，免得它们也发起选举。
     notes: |
       指给大家看：node1 已经是领导者，node3 的选票却还在路上。常见的误解：领导者需要全部选票，或者需要其他节点再确认一次。
 
   - title: 心跳
     say: |
-      领导者用一种叫 **AppendEntries** 的请求发送日志条目。不带条目的 AppendEntries 就是**心跳**，主要用来表明领导者还在。请看跟随者的[选举定时器](@node2.timer)：它不断倒数，而每次心跳都把它重新填满。只要心跳按时到达，就没有跟随者发起选举。
+      领导者用一种叫 **AppendEntries** 的请求发送日志条目。不带条目的 AppendEntries 就是**心跳**，主要用来表明领导者还在。请看跟随者的[选举定时器](@node2.timer)：它不断倒数，而[每次心跳](@message.AppendEntries.node1)都把它重新填满。只要心跳按时到达，就没有跟随者发起选举。
 
       node2 和 node3 现在知道 {node2.leader} 是领导者。（node3 的选票也到了，但不再改变什么。）
     notes: |

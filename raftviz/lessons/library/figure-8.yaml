@@ -362,8 +362,9 @@ steps:
   - title: S1 counts replicas and commits
     say: |
       Now we repeat (c). S5 crashes, S1 restarts, and the network heals. S1 wins term {S1.term}. After another
-      partition, it replicates its [entry](@S3.log.5) from term 7 to S3. The entry is now on three of the five nodes.
-      Because of the bug, S1 commits the entry and applies it, so [x is {S1.stateMachine.x}](@S1.stateMachine) on S1.
+      partition, it [replicates](@message.AppendEntries.S1.S3) its [entry](@S3.log.5) from term 7 to S3. The entry is
+      now on three of the five nodes. Because of the bug, S1 commits the entry and applies it, so
+      [x is {S1.stateMachine.x}](@S1.stateMachine) on S1.
 
       raftviz checks the guarantees that Raft must never break, called safety properties. It reports a violation,
       although no data has been lost yet.

@@ -23,7 +23,7 @@ import { purposeOf, verdictOf } from '../lib/messages.js';
  * @property {number} attempt One more than the number of such requests that were rejected just before.
  */
 
-export const RANK = Object.freeze({ idle: 0, heartbeat: 1, plain: 2, decisive: 3, linked: 4 });
+export const RANK = Object.freeze({ idle: 0, heartbeat: 1, plain: 2, decisive: 3, repair: 4, linked: 5 });
 
 /** The most events that are searched for one trail. */
 export const MAX_EVENTS = 3000;

@@ -15,7 +15,8 @@ import { createTrailLayer } from './layer.js';
 import { isMinor, pairOf, selectExchanges } from './selection.js';
 
 /** @import { LinkTarget } from '../lib/link_target.js' */
-/** @import { Message, Model, StoryMoment } from '../types.js' */
+/** @import { Entry, Message, Model, StoryMoment } from '../types.js' */
+/** @import { Exchange } from './exchanges.js' */
 /** @import { Spoke } from './selection.js' */
 
 /**
@@ -51,12 +52,30 @@ function assemble(model, selected, unrelated, deleted) {
   return { exchanges, deleted, receded, description, createLayer: createTrailLayer, drawDeleted };
 }
 
-/** @param {LinkTarget} link @param {Message} message */
-const isLinkTo = ({ type, reply = false, node, to }, message) =>
-  type === message.type &&
-  reply === Boolean(message.reply) &&
-  (node ?? message.from) === message.from &&
-  (to ?? message.to) === message.to;
+/**
+ * Finds the messages that a link means: those in flight if there are any, and otherwise past ones. A request's type
+ * also names its replies, if no such request exists.
+ * @param {LinkTarget} link
+ * @param {Message[]} flying
+ * @param {Message[]} past
+ * @returns {Message[]}
+ */
+function messagesOfLink({ type, reply = false, node, to }, flying, past) {
+  const matches = (/** @type {Message} */ each) =>
+    each.type === type && (node ?? each.from) === each.from && (to ?? each.to) === each.to;
+  const choices = [reply, true].flatMap((isReply) =>
+    [flying, past].map((messages) => messages.filter((each) => matches(each) && Boolean(each.reply) === isReply)),
+  );
+  return choices.find((messages) => messages.length > 0) ?? [];
+}
+
+/** Returns whether an exchange replaced a deleted entry. @param {Exchange} exchange @param {Trail['deleted']} deleted */
+const replacesEntry = ({ request: { message, fate } }, deleted) =>
+  fate === 'delivered' &&
+  deleted.some(
+    ({ node, entry }) =>
+      node === message.to && message.entries?.some((/** @type {Entry} */ { index }) => index === entry.index),
+  );
 
 /**
  * Returns the trail of the events from `from` up to the cursor, which a lesson's text describes.
@@ -68,12 +87,15 @@ const isLinkTo = ({ type, reply = false, node, to }, message) =>
 function trailOfText(model, from, html) {
   const links = [...html.matchAll(/data-link="(message\.[^"]+)"/g)].map(([, target]) => parseTarget(target));
   const flying = Object.values(model.view.messages);
-  const linked = flying.filter((message) => links.some((link) => isLinkTo(link, message)));
-  // A link means a message in flight if there is one, and otherwise a past one.
-  const past = links.filter((link) => !linked.some((message) => isLinkTo(link, message)));
-  const all = exchangesSince(model, from).map((each) => {
-    const isLinked = legsOf(each).some(({ message }) => past.some((link) => isLinkTo(link, message)));
-    return isLinked ? { ...each, rank: RANK.linked } : each;
+  const past = exchangesSince(model, from);
+  const ended = past.flatMap(legsOf).flatMap(({ message, fate }) => (fate === 'flying' ? [] : message));
+  const meant = links.flatMap((link) => messagesOfLink(link, flying, ended));
+  const linked = flying.filter((message) => meant.includes(message));
+  const deleted = deletedIn(model, from, model.seq);
+  const all = past.map((each) => {
+    if (legsOf(each).some(({ message, fate }) => fate !== 'flying' && meant.includes(message)))
+      return { ...each, rank: RANK.linked };
+    return replacesEntry(each, deleted) ? { ...each, rank: RANK.repair } : each;
   });
   // A text that links past messages has made its choice.
   const chosen = all.filter(({ rank }) => rank === RANK.linked);
@@ -92,7 +114,7 @@ function trailOfText(model, from, html) {
       ({ request, reply }) => pairOf(request.message) === pairOf(message) && reply?.message.id !== message.id,
     );
   const unrelated = flying.filter((message) => !linked.includes(message) && (isCrowded || isInTheWay(message)));
-  return assemble(model, exchanges, unrelated, deletedIn(model, from, model.seq));
+  return assemble(model, exchanges, unrelated, deleted);
 }
 
 /**

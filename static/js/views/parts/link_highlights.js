@@ -50,10 +50,15 @@ function selectorsOf({ node, field, index, type, reply, to }) {
   if (type) {
     const message = `.message${having('type', type)}${having('from', node)}${having('to', to)}`;
     // An exchange of the trail has the direction of its request.
-    const [asker, asked] = reply ? [to, node] : [node, to];
-    const exchange = `.trail-exchange${having('type', type)}${having('from', asker)}${having('to', asked)}`;
-    const past = [`${exchange} .trail-label`, exchange];
-    return reply ? [`${message}[data-reply]`, ...past] : [`${message}:not([data-reply])`, ...past, message];
+    const [asked, answered] = [
+      [node, to],
+      [to, node],
+    ].map(([from, peer]) => {
+      const exchange = `.trail-exchange${having('type', type)}${having('from', from)}${having('to', peer)}`;
+      return [`${exchange} .trail-label`, exchange];
+    });
+    const replies = [`${message}[data-reply]`, ...answered];
+    return reply ? replies : [`${message}:not([data-reply])`, ...asked, ...replies];
   }
   const card = `.node${having('node', node)}`;
   const parts = [index ? having('index', index) : '', having('field', field), having('field', CARD_PARTS[field ?? ''])];

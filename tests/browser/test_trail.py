@@ -1,0 +1,46 @@
+"""The trail of a still picture, as a reader meets it."""
+
+from __future__ import annotations
+
+from playwright.sync_api import expect
+
+from tests.browser.layout import LAPTOP
+
+
+def test_exchanges_are_described_and_explained_and_go_with_their_step(open_room):
+    room = open_room("/lesson/partition?step=7", viewport=LAPTOP)
+    page = room.page
+    exchanges = page.locator(".trail-labels").get_by_role("button")
+    expect(exchanges).to_have_count(2)
+    expect(page.locator(".layer-trail .message-death")).to_have_count(2)
+    for name in exchanges.locator("title").all_text_contents():
+        expect(page.locator("#stage-words")).to_contain_text(name)
+
+    exchanges.first.focus()
+    page.keyboard.press("ArrowDown")
+    expect(exchanges.last).to_be_focused()
+    page.keyboard.press("Enter")
+    room.wait_for("model.tab === 'panel-why' && model.event(model.question?.seq)?.data.reply")
+    assert room.model("event(raftviz.model().question.seq).kind") == "message_dropped"
+
+    room.press("Back")  # Step 6 asks a question.
+    room.expect_step(6)
+    expect(page.locator(".trail-exchange")).to_have_count(0)
+
+
+def test_link_to_a_past_message_outlines_its_exchange(open_room):
+    room = open_room("/lesson/figure-8?step=12", viewport=LAPTOP)
+    label = room.page.locator(".trail-label")
+    expect(label).to_have_count(1)
+    room.page.locator(".lesson-text [data-link^=message]").hover()
+    room.wait_for(
+        """Math.abs(document.querySelector('.link-overlay[data-shown] rect')?.getBoundingClientRect().x
+          - document.querySelector('.trail-label').getBoundingClientRect().x) < 8"""
+    )
+
+
+def test_embedded_lesson_shows_the_trail(context, server):
+    page = context().new_page()
+    page.goto(f"{server.url}/embed/leader-crash?step=12")
+    expect(page.locator(".trail-label")).to_have_count(1)
+    expect(page.locator(".card-deleted")).to_contain_text("y=7")

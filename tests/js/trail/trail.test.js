@@ -1,0 +1,164 @@
+/** Tests which exchanges a still picture shows, and when it shows none. */
+
+import assert from 'node:assert/strict';
+
+import { lessonSections, momentSections } from '../../../static/js/handout/sections.js';
+import { wordingOf } from '../../../static/js/trail/labels.js';
+import { createTrailCache, trailOf } from '../../../static/js/trail/trail.js';
+import { openRoom, request } from '../room_page.js';
+import { frozen, playSplitBrain } from '../split_brain.js';
+import { test } from '../suite.js';
+import { modelsOf } from '../views/lesson_cards.js';
+import { faultsOf } from './faults.js';
+
+/** Returns the model at the end of a lesson's step, counted from 1, with changes to that step. */
+async function atStep(lesson, number, changes = {}) {
+  const room = await openRoom({ lesson });
+  room.showStep(number - 1);
+  const model = room.model();
+  const steps = model.lesson.steps.map((step, i) => (i === number - 1 ? { ...step, ...changes } : step));
+  return { ...model, lesson: { ...model.lesson, steps } };
+}
+
+/** Summarizes each exchange as "from to type verdict fate". */
+const summary = (model, trail = trailOf(model)) =>
+  trail.exchanges
+    .map((each) => {
+      const { from, to, type } = each.request.message;
+      return `${from} ${to} ${type} ${wordingOf(each, model).verdict} ${(each.reply ?? each.request).fate}`;
+    })
+    .sort();
+
+const link = (target) => `<span data-link="${target}">it</span>`;
+
+test.slow('a step shows its rejected requests and their lost replies', async () => {
+  assert.deepEqual(summary(await atStep('partition', 7)), [
+    'node3 node1 RequestVote no lost',
+    'node3 node2 RequestVote no lost',
+  ]);
+});
+
+test.slow("a step's links choose among its exchanges, by the request or by the reply", async () => {
+  for (const target of ['RequestVote.node3.node2', 'RequestVoteReply.node2', 'RequestVote.node2.node3']) {
+    const model = await atStep('partition', 7, { html: link(`message.${target}`) });
+    assert.deepEqual(summary(model), ['node3 node2 RequestVote no lost'], target);
+  }
+});
+
+test.slow('messages in flight recede in a crowd, unless the text links to them', async () => {
+  const model = await atStep('log-repair', 5);
+  const flying = Object.values(model.view.messages);
+  assert.ok(flying.length > 0);
+  assert.deepEqual(
+    trailOf(model).receded,
+    flying.map(({ id }) => id),
+  );
+  const linked = await atStep('partition', 20);
+  const kept = Object.values(linked.view.messages).filter(({ id }) => !trailOf(linked).receded.includes(id));
+  assert.deepEqual(
+    kept.map(({ type }) => type),
+    ['AppendEntries'],
+  );
+});
+
+test.slow('the key trail turns a trail off, or on in a first step', async () => {
+  assert.equal(trailOf(await atStep('partition', 7, { trail: false })), null);
+  assert.equal(trailOf(await atStep('leader-crash', 1)), null);
+  assert.ok(trailOf(await atStep('leader-crash', 1, { trail: true })).exchanges.length > 0);
+});
+
+test.slow('a picture that moves, asks or shows another view has no trail, and reads no event', async () => {
+  const model = await atStep('partition', 7);
+  const event = () => assert.fail('an event was read');
+  const trailIn = createTrailCache();
+  for (const state of [{ playing: true }, { isQuestionOpen: true }, { observer: 'node1' }, { compare: 'paxos' }]) {
+    assert.equal(trailIn({ ...model, ...state, event }), null, Object.keys(state).join());
+  }
+  assert.equal(trailIn(model), trailIn({ ...model, event }));
+});
+
+test.slow('a poll or a prediction hides the trail of a sandbox', async () => {
+  const room = await playSplitBrain(300);
+  assert.ok(trailOf(room.model()));
+  room.uiState.round = { score: {}, turn: null };
+  assert.equal(trailOf(room.model()), null);
+  room.uiState.round = null;
+  room.uiState.classroom = { ...room.uiState.classroom, poll: { open: true } };
+  assert.equal(trailOf(room.model()), null);
+});
+
+test.slow("a challenge's setup has no trail", async () => {
+  const model = (await playSplitBrain(300)).model();
+  const challenge = { session: { ...model.session, challenge: { start: model.seq } }, origin: { seq: model.seq } };
+  assert.equal(trailOf({ ...model, ...challenge }), null);
+  assert.equal(trailOf({ ...model, ...challenge, steppedFrom: 1 }), null);
+});
+
+test.slow('a press of Step forward shows only what it played, and fades nothing', async () => {
+  const room = await openRoom({ sandbox: { nodes: 5, seed: 1 } });
+  await room.run({ timeout: 'node1' }, { deliver: { to: 'node2' } }, { deliver: { to: 'node1' } });
+  room.uiState.steppedFrom = room.model().seq;
+  await room.run({ drop: { to: 'node3' } });
+  assert.deepEqual(summary(room.model()), ['node1 node3 RequestVote null lost']);
+  assert.deepEqual(trailOf(room.model()).receded, []);
+});
+
+test.slow('in every lesson, each exchange happened as labeled, and an open question has no trail', async () => {
+  const faults = [];
+  let count = 0;
+  for (const lesson of await request('lessons')) {
+    for await (const model of modelsOf(lesson)) {
+      const { ask, predict } = model.lesson.steps[model.step];
+      const where = `${lesson} ${model.step + 1}`;
+      if ((ask ?? predict) && !model.aside && trailOf(model)) faults.push(`${where}: a trail beside a question`);
+      const trail = trailOf({ ...model, isQuestionOpen: false });
+      count += trail?.exchanges.length ?? 0;
+      faults.push(...(trail ? faultsOf(model, trail) : []).map((fault) => `${where}: ${fault}`));
+    }
+  }
+  assert.ok(count > 500);
+  assert.deepEqual(faults, []);
+});
+
+test.slow("a lesson's handout has trails, except beside its questions", async () => {
+  const run = frozen(await openRoom({ lesson: 'two-sides' }));
+  const sections = lessonSections(run, run.model.lesson, 'ring', new Map());
+  const withTrail = sections.filter(({ pictures }) => pictures[0].model.trail?.exchanges.length > 0);
+  assert.ok(withTrail.length > 3);
+  assert.ok(withTrail.every(({ step }) => !step.ask && !step.predict));
+});
+
+for (const protocol of ['raft', 'multipaxos', 'zab']) {
+  test.slow(`in seeded runs of ${protocol}, a moment's figure shows the replies that its sentence counts`, async () => {
+    let commits = 0;
+    for (const seed of [1, 2, 3]) {
+      const run = frozen(await playSplitBrain(900, { protocol, seed }));
+      const { moments } = run.model;
+      momentSections(run, moments, 'ring').forEach(({ pictures: [{ model }] }, i) => {
+        const { kind, nodes, messages = [] } = moments[i];
+        const { exchanges } = model.trail;
+        const where = `seed ${seed}, ${kind} at ${model.seq}`;
+        assert.deepEqual(faultsOf(model, model.trail), [], where);
+        assert.ok(
+          model.flights.every(({ id, fade }) => fade || messages.includes(id) || model.trail.receded.includes(id)),
+        );
+        if (kind !== 'commit' && kind !== 'elected') return;
+        // Two replies complete a majority of five.
+        const confirmed = exchanges.filter((each) => wordingOf(each, model).verdict === 'yes');
+        assert.equal(confirmed.length, 2, where);
+        assert.ok(
+          confirmed.every(({ hub }) => hub === nodes[0]),
+          where,
+        );
+        if (kind !== 'commit') return;
+        const sentence = JSON.stringify(moments[i].say);
+        assert.ok(
+          confirmed.every(({ peer }) => sentence.includes(peer)),
+          where,
+        );
+        commits += 1;
+      });
+    }
+    assert.ok(commits >= 3);
+  });
+}
