@@ -153,12 +153,13 @@ steps:
   - title: The consistency check
     mark: [L 10, c 10, d 10, f 10]
     say: |
-      Every AppendEntries, even a heartbeat, includes the index and term of the entry that precedes the new ones. A
-      follower rejects the request unless it has that entry. This is the **consistency check**.
+      Every AppendEntries, even a heartbeat, includes **prevLogIndex** and **prevLogTerm**: the index and term of the
+      entry that precedes the new ones. A follower rejects the request unless it has that entry. This is the
+      **consistency check**.
 
-      Here the preceding entry is [index 10, term 6](@L.log.10). Nodes a, b and e have nothing at that index, and f has
-      an entry from [term 3](@f.log.10). All four reject the heartbeat, so L decrements their nextIndex. Nodes c and d
-      pass the check, so L knows that their logs match its own through index {L.matchIndex.c}.
+      Here that entry is [index 10, term 6](@L.log.10). Nodes a, b and e have nothing at that index, and f has an entry
+      from [term 3](@f.log.10). All four reject the heartbeat, so L decrements their nextIndex. Nodes c and d pass the
+      check, so L knows that their logs match its own through index {L.matchIndex.c}.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 2, Leaders 3"]
     do:
       - advance: 24

@@ -133,14 +133,14 @@ steps:
     mark: node1
     predict:
       question: |
-        node3's RequestVote for term 2 is about to reach node1, the leader for term 1. What will node1's term be
-        afterward?
+        node3's RequestVote for term 2 is about to reach node1, the leader for term 1. With leader stickiness, what will
+        node1's term be afterward?
       field: node1.term
       after: {deliver: {type: RequestVote, to: node1}}
       choices: ["1", "2", "3"]
       why: |
         node1 is the leader, so it knows there is one. With leader stickiness, it neither grants its vote nor moves to
-        term 2.
+        term 2. The Practice page and most exams assume basic Raft, where node1 would move to term 2 and step down.
       wrong:
         "2": |
           That would be right in basic Raft, where a node adopts any higher term. But leader stickiness makes node1 deny
