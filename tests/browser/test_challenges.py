@@ -142,8 +142,14 @@ def test_be_the_node_by_clicks(open_room: OpenRoom) -> None:
     question = pane(room).get_by_role("heading", level=2).inner_text()
     choices = pane(room).get_by_role("group", name=question).get_by_role("button")
     expect(choices).to_have_text(["Yes", "No"])
+    premise = pane(room).get_by_text("You are node2")
+    expect(premise).to_be_in_viewport(ratio=1)
+    tops = [
+        each.evaluate("e => e.getBoundingClientRect().top") for each in (premise, choices.first)
+    ]
+    assert tops == sorted(tops)
     press(room, "No" if answers[0] == "Yes" else "Yes")
-    expect(pane(room).get_by_text("Not quite")).to_be_visible()
+    expect(pane(room).get_by_text("Not quite")).to_be_in_viewport(ratio=1)
     expect(pane(room).get_by_role("progressbar")).to_have_attribute("aria-valuenow", "0")
     assert axe_violations(room.page, "#lesson") == []
 

@@ -90,8 +90,9 @@ export function createPane(root, challenge, { attempt, changed, showHint, stored
     page.isReplay ? html('p', { class: 'eyebrow', text: t('challenge.replaying') }) : null,
     success.root,
     stored.root,
+    task,
+    hasDecisions ? decision.root : checklist.root,
     feedback.root,
-    ...(hasDecisions ? [decision.root, task] : [task, checklist.root]),
     html('div', { 'aria-live': 'polite' }, [advice.root]),
     decided.root,
     allowed,
@@ -120,7 +121,7 @@ export function createPane(root, challenge, { attempt, changed, showHint, stored
   const foot = html('div', { class: 'challenge-foot' }, [score]);
   const pane = html('div', { class: 'challenge' }, [
     html('div', { class: 'lesson-head stack' }, [count, bar]),
-    ...(hasDecisions ? [question, buttons.root, body, foot] : [body, foot, buttons.root]),
+    ...(hasDecisions ? [body, question, buttons.root, foot] : [body, foot, buttons.root]),
   ]);
   root.append(pane);
   attr(root, 'aria-label', t('challenge.title'));
@@ -148,7 +149,7 @@ export function createPane(root, challenge, { attempt, changed, showHint, stored
       open ? decisionParts(model, open) : [],
     );
     const key = response ? `${response.decision.index} ${response.answer}` : '';
-    if (feedback.show(key, () => (response ? [feedbackPart(response)] : [])) || isNew) body.scrollTop = 0;
+    const isNewFeedback = feedback.show(key, () => (response ? [feedbackPart(response)] : []));
     const made = progress.solved || page.isReplay ? (status?.decided.slice(0, progress.goals.length) ?? []) : [];
     decided.show(made.length > 0 ? String(made.length) : '', () => [decidedList(made)]);
     text(question, open?.question ?? '');
@@ -157,6 +158,9 @@ export function createPane(root, challenge, { attempt, changed, showHint, stored
     attr(buttons.root, 'role', open && 'group');
     attr(buttons.root, 'aria-labelledby', open && question.id);
     markStage(challenge.node, open?.message.id);
+    if (isNew) body.scrollTop = 0;
+    if (isNewFeedback) reveal(feedback.root);
+    else if (isNew && open?.index) reveal(decision.root); // The premise has been read by the second decision.
     return open;
   }
 
