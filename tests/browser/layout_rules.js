@@ -4,7 +4,8 @@
  *
  * - fields: with up to five nodes, a Raft card has its role, term, votedFor, log and commitIndex.
  * - subject: what a step links to or asks about is drawn, and a prediction's outcome is at most one press away.
- * - reading: a step opens at its title, and an answer is in view without scrolling.
+ * - reading: a step opens at its title, and an answer is in view without scrolling. Except on a phone, a mistake also
+ *   keeps its question in view.
  * - labels: no message, not even a dot, touches the label of a partition's wall or of its sides.
  * - crashed: a crashed card shows nothing that its node did not know, and changes only with its disk.
  */
@@ -45,8 +46,8 @@
   const ANSWER_PARTS = {
     reader: [
       '.feedback',
-      '.correction .choice, .right-answer, .question:not(:has(.correction)) .choice[data-mark=right]',
-      ':is(.right-answer, [data-mark=right]) ~ :is(.reason, .feedback)',
+      '.question .choice[data-mark=right]',
+      '.correction .reason, [data-mark=right] ~ :is(.reason, .feedback)',
     ],
     projector: ['[data-mark=right] .class-verdict', '[data-mark=right] .class-choice-words', '.projector-note'],
     student: ['.class-answered', '[data-mark=right] .class-choice-words', '[data-mark=right] + .class-reason'],
@@ -148,11 +149,13 @@
 
   function answerFaults(question) {
     const [verdict, choice, reason] = ANSWER_PARTS[document.documentElement.dataset.screen ?? 'reader'];
-    const marked = innerWidth <= PHONE_WIDTH && find('.question .choice[data-mark=right]');
+    const mistake = innerWidth > PHONE_WIDTH && find('.question .choice[data-mark=wrong]');
     return unreadable({
       'the verdict': isReadable(find(verdict)),
       'the correct choice': isReadable(find(choice), Infinity),
-      'the marked choice': !marked || isReadable(marked, Infinity),
+      'the question': !mistake || isInView(find('.question-text')),
+      'the chosen answer': !mistake || isReadable(mistake, Infinity),
+      'the explanation': !mistake || isReadable(find(verdict), Infinity),
       'the reason': !question.why || isReadable(find(reason)),
     });
   }

@@ -37,6 +37,11 @@ def test_phone_shows_the_correct_choice_after_a_mistake(context, server) -> None
     expect(room.page.locator(".choice[data-mark=right]")).to_be_in_viewport(ratio=0.95)
 
 
+def test_laptop_shows_the_question_with_the_explanation_of_a_mistake(context, server) -> None:
+    room = open_lesson(context, server, "log-repair", "laptop")
+    assert broken_rules(room, [1, 11]) == []  # Neither answer fits the pane as a whole.
+
+
 def test_reveal_is_in_view_after_a_wrong_vote(context, server) -> None:
     projector = open_lesson(context, server, "log-repair", "small_projector")
     student = join(

@@ -126,5 +126,7 @@ test('a mistake keeps the choices in order, and its feedback names the correct o
   assert.match(root.querySelector('[role=status]').textContent, /node1/);
   assert.equal(choices[0].disabled, false);
   choices[0].click();
-  assert.deepEqual(texts('.reason', root), ['Because.']);
+  assert.match(texts('.reason', root).join(), /Because\.$/);
+  for (const hidden of all('.visually-hidden', root)) hidden.remove();
+  assert.equal(root.textContent.match(/node1/g).length, 1, 'only a screen reader gets the correct choice twice');
 });

@@ -1,4 +1,4 @@
-/** Brings a question's verdict, its correct choice and the start of the reason into view. */
+/** Brings a question's verdict and its correct choice into view, with as much of the question and the reason as fits. */
 
 /** The height of the start of a reason, which is about two lines, px. */
 export const REASON_START = 44;
@@ -12,14 +12,22 @@ const MARGIN = 4;
  * @returns {Record<'whole'|'essential', {top: number, bottom: number}>|null} null if no answer is shown.
  */
 function measureAnswer(body) {
-  const correct = body.querySelector('.right-answer') ?? body.querySelector('.choice[data-mark="right"]');
-  const right = correct?.parentElement;
-  if (!right) return null;
+  const question = body.querySelector('.question');
+  const right = question?.querySelector('.choice[data-mark="right"]')?.parentElement;
+  if (!question || !right) return null;
   const mistake = body.querySelector('.feedback[data-right="false"]');
   const origin = body.getBoundingClientRect().top - body.scrollTop;
   const topOf = (/** @type {Element} */ element) => element.getBoundingClientRect().top - origin;
+  const bottomOf = (/** @type {Element} */ element) => topOf(element) + element.clientHeight;
+  if (mistake && right.matches('.choices > li')) {
+    // The correct choice has stayed among the others, between the question and the verdict.
+    return {
+      whole: { top: topOf(question) - MARGIN, bottom: bottomOf(question) + MARGIN },
+      essential: { top: topOf(mistake), bottom: bottomOf(mistake) },
+    };
+  }
   const reason = right.querySelector(':is(.feedback, .reason):not(:empty)');
-  const bottom = topOf(right) + right.clientHeight + MARGIN;
+  const bottom = bottomOf(right) + MARGIN;
   return {
     whole: { top: topOf(mistake?.parentElement ?? right) - MARGIN, bottom },
     essential: { top: topOf(mistake ?? right), bottom: reason ? topOf(reason) + REASON_START : bottom },

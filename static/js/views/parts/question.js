@@ -14,8 +14,8 @@ const choiceClass = (choice) => (/^[\d_ ]+$/.test(choice) ? 'choice multiline di
  * Renders a multiple-choice question.
  *
  * Once it is answered, the choices keep their order. A correct answer has its reason under it. A mistake is explained
- * after all choices, together with the correct answer. A phone has no room for both, so there the correct choice itself
- * follows the explanation. The other choices keep their explanations folded until they are clicked.
+ * after all choices, and that reason follows. A phone has no room for both the choices and the explanation, so there the
+ * correct choice moves down to its reason. The other choices keep their explanations folded until they are clicked.
  * @param {import('../../types.js').Ask|import('../../types.js').Predict} question
  * @param {string} heading A label before the question; may be empty.
  * @param {number} given The index of the chosen answer in the lesson; -1 if unanswered.
@@ -29,6 +29,8 @@ export function createQuestion(question, heading, given, order, answer, isReveal
   const right = question.choices.findIndex((choice) => choice === question.answer);
   const isMistaken = given >= 0 && right >= 0 && given !== right;
   const movesRight = isMistaken && matchMedia('(width <= 760px), (height <= 500px)').matches;
+  // A playing outcome takes a row of its own, which among the choices would push the explanation out of view.
+  const isOutcomeLast = movesRight || (isMistaken && outcome?.hasAttribute('data-shown'));
 
   /** @param {number} index */
   function openChoice(index) {
@@ -54,12 +56,13 @@ export function createQuestion(question, heading, given, order, answer, isReveal
     const words = t('lesson.right.named', { choice: question.choices[right] });
     const feedback = explanationOf(given);
     feedback.append(html('span', { class: 'visually-hidden', text: ` ${words}` })); // Announced with the verdict.
-    const answerLine = movesRight
-      ? answeredChoice(right).firstElementChild
-      : html('p', { class: 'right-answer', 'aria-hidden': 'true', text: words });
+    const reason = explanationOf(right);
+    if (!movesRight && question.why)
+      reason.prepend(html('strong', { text: t('lesson.heading', { heading: t('lesson.right.reason') }) }));
+    const movedChoice = movesRight ? answeredChoice(right).firstElementChild : null;
     return html('div', { class: 'correction' }, [
       feedback,
-      html('div', {}, [answerLine, explanationOf(right), outcome]),
+      html('div', {}, [movedChoice, reason, isOutcomeLast ? outcome : null]),
     ]);
   }
 
@@ -84,12 +87,13 @@ export function createQuestion(question, heading, given, order, answer, isReveal
         'aria-expanded': mark === 'other' && explanation ? 'false' : null,
       },
     );
-    if (isMistaken && mark !== 'other') return html('li', {}, [button]);
-    return html('li', {}, [button, feedback, mark === 'right' ? outcome : null]);
+    const isExplainedBelow = isMistaken && mark !== 'other';
+    const hasOutcome = mark === 'right' && !isOutcomeLast;
+    return html('li', {}, [button, isExplainedBelow ? null : feedback, hasOutcome ? outcome : null]);
   }
 
   const listed = order.filter((index) => !movesRight || index !== right);
-  return html('section', { class: 'question' }, [
+  return html('section', { class: 'question', 'data-mistaken': isMistaken }, [
     html('p', { class: 'question-text', tabindex: -1 }, [
       heading && html('strong', { text: t('lesson.heading', { heading }) }),
       question.question,
