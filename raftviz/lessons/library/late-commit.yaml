@@ -45,7 +45,7 @@ steps:
     hides: verdicts
     say: |
       The partition shifts. Now node1 can reach only node3, and node2 can reach node4 and node5. node2 times out and
-      wins [term {node2.term}](@node2.term) with three votes out of five.
+      wins [term {node2.term}](@node2.term) with [three votes](@message.RequestVoteReply) out of five.
 
       node1 knows nothing about this. It still acts as the leader for [term {node1.term}](@node1.term).
     sources: ["Raft §5.2"]
@@ -178,8 +178,8 @@ steps:
     hides: verdicts
     say: |
       This time node2 is the leader that gets stuck. Ann sets x to 3, and only node1 and node2 store [the
-      entry](@node2.log.3). On the other side of the partition, node4 wins [term {node4.term}](@node4.term) with votes
-      from node3 and node5.
+      entry](@node2.log.3). On the other side of the partition, node4 wins [term {node4.term}](@node4.term) with
+      [votes](@message.RequestVoteReply) from node3 and node5.
 
       None of those three nodes has the entry. Can node2 still commit it?
     sources: ["Raft §5.4.1"]

@@ -13,7 +13,7 @@ steps:
 
   - title: node2 赢得任期 2
     say: |
-      链路变了：node1 现在只能联系到 node3，而 node2 能联系到 node4 和 node5。node2 超时。它以五票中的三票赢得[任期 {node2.term}](@node2.term)。
+      链路变了：node1 现在只能联系到 node3，而 node2 能联系到 node4 和 node5。node2 超时。它赢得[任期 {node2.term}](@node2.term)，得到了五票中的[三票](@message.RequestVoteReply)。
 
       node1 对此一无所知，仍在充当[任期 {node1.term}](@node1.term) 的领导者。
     notes: |
@@ -67,7 +67,7 @@ steps:
 
   - title: 没有该条目的新领导者
     say: |
-      现在轮到 node2 这个领导者被卡住：Ann 把 x 设为 3，只有 node1 和 node2 存下了[它](@node2.log.3)。在另一侧，node4 靠 node3 和 node5 的选票赢得[任期 {node4.term}](@node4.term)。
+      现在轮到 node2 这个领导者被卡住：Ann 把 x 设为 3，只有 node1 和 node2 存下了[它](@node2.log.3)。在另一侧，node4 赢得[任期 {node4.term}](@node4.term)，靠的是 node3 和 node5 的[选票](@message.RequestVoteReply)。
 
       这三个节点都没有该条目。node2 还能提交它吗？
     notes: |

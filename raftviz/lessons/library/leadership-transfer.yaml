@@ -172,7 +172,8 @@ steps:
   - title: 36 milliseconds
     say: |
       node3 is [the leader](@node3.state) for term {node3.term}. Counting from TimeoutNow, the handoff took three
-      message delays, or 36 ms. node1 stepped down as soon as it received node3's vote request.
+      message delays, or 36 ms. node1 stepped down as soon as it received node3's [vote
+      request](@message.RequestVote.node3).
 
       Ben follows the redirect to node3, and [his write](@node3.log.4) succeeds.
     sources: ["dissertation §3.10"]
@@ -201,6 +202,7 @@ steps:
     seconds: 35
 
   - title: node1 shuts down
+    trail: false
     say: |
       Now you can shut node1 down. No node times out, no new term begins, and [Ann's write](@node3.log.5) succeeds as if
       nothing had happened. After the upgrade, node1 rejoins as a follower.
@@ -306,8 +308,9 @@ steps:
 
   - title: TimeoutNow arrives late
     say: |
-      TimeoutNow finally arrives, and node2 starts an election for [term {node2.term}](@node2.term). node3 sees the
-      higher term and steps down. node2's log is up to date, so it wins.
+      [TimeoutNow](@message.TimeoutNow) finally arrives, and node2 starts an election for [term
+      {node2.term}](@node2.term). node3 sees the higher term and steps down. node2's log is up to date, so [it
+      wins](@message.RequestVoteReply.node1.node2).
 
       No entry is lost, and no safety property is violated. The failed transfer cost only some time and one extra
       election.

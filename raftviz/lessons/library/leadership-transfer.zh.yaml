@@ -68,7 +68,7 @@ steps:
 
   - title: 36 毫秒
     say: |
-      node3 成为任期 {node3.term} 的[领导者](@node3.state)。从 TimeoutNow 算起，这次交接先后传了三条消息，一共 36 ms。node1 一收到 node3 的投票请求就卸任了。
+      node3 成为任期 {node3.term} 的[领导者](@node3.state)。从 TimeoutNow 算起，这次交接先后传了三条消息，一共 36 ms。node1 一收到 node3 的[投票请求](@message.RequestVote.node3)就卸任了。
 
       Ben 按重定向去找 node3，[写入](@node3.log.4)成功了。
     notes: |
@@ -114,7 +114,7 @@ steps:
 
   - title: TimeoutNow 迟到了
     say: |
-      TimeoutNow 终于到达，node2 发起[任期 {node2.term}](@node2.term) 的选举。node3 见到更高的任期，于是卸任。node2 的日志是最新的，所以它获胜。
+      [TimeoutNow](@message.TimeoutNow) 终于到达，node2 发起[任期 {node2.term}](@node2.term) 的选举。node3 见到更高的任期，于是卸任。node2 的日志是最新的，所以[它获胜](@message.RequestVoteReply.node1.node2)。
 
       没有丢失条目，也没有违反任何安全性质。这次失败的转移只是耽误了一点时间，多了一次选举。
     notes: |

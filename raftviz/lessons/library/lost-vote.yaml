@@ -83,7 +83,8 @@ steps:
 
   - title: One leader
     say: |
-      node2 denies the request. Its original vote makes node1 [the leader](@node1.state). The link is restored, and a
+      node2 [denies the request](@message.RequestVoteReply.node2.node3). [Its original
+      vote](@message.RequestVoteReply.node2.node1) makes node1 [the leader](@node1.state). The link is restored, and a
       client sets x=0.
 
       Each node votes at most once per term, and any two majorities have a node in common. So a term has at most one

@@ -31,7 +31,7 @@ steps:
 
   - title: 一个领导者
     say: |
-      node2 拒绝。它的第一张选票使 node1 成为[领导者](@node1.state)。链路恢复，客户端设置 x=0。
+      node2 [拒绝](@message.RequestVoteReply.node2.node3)。它的[第一张选票](@message.RequestVoteReply.node2.node1)使 node1 成为[领导者](@node1.state)。链路恢复，客户端设置 x=0。
 
       每个节点在一个任期只有一票，而任意两个多数派都有共同的节点。所以一个任期最多有一个领导者。这条性质叫作**选举安全性**（Election Safety）。
     ask:

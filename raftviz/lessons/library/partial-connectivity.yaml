@@ -47,8 +47,8 @@ steps:
     say: |
       Six links fail. B, C, D and E can no longer reach one another, but each of them can still reach A.
 
-      C is still the leader, but it can reach only one follower. It appends [x=2](@C.log.2) and replicates the entry to
-      A alone. The entry is now on only two of the five nodes.
+      C is still the leader, but it can reach only one follower. It appends [x=2](@C.log.2) and [replicates the
+      entry](@message.AppendEntries.C.A) to A alone. The entry is now on only two of the five nodes.
     mark: [C 2, A 2]
     sources: ["Omni-Paxos §2: quorum-loss scenario"]
     do:
@@ -100,8 +100,9 @@ steps:
 
   - title: With only PreVote, the cluster gets stuck
     say: |
-      B, D and E get no heartbeats, so they ask A for pre-votes. But A still receives C's heartbeats, so it denies all
-      three requests. For the same reason, A never [starts an election](@A.timer) itself.
+      B, D and E get no heartbeats, so they ask A for pre-votes. But A still receives C's
+      [heartbeats](@message.AppendEntries.C.A), so it [denies all three requests](@message.PreVoteReply.A). For the same
+      reason, A never [starts an election](@A.timer) itself.
 
       A is the only node that could make progress as the leader. C cannot, yet it keeps A from taking over.
     mark: [A, C]
@@ -212,6 +213,7 @@ steps:
 
   - title: "Case 2, constrained election: A is missing an entry"
     hides: verdicts
+    trail: false
     say: |
       First, C loses its links to A and D. Its next [entry](@C.log.4) reaches B and E. The entry is now on three of the
       five nodes, so C commits it. Then C is cut off completely, and B, D and E are left with only their links to A.
@@ -266,8 +268,8 @@ steps:
 
   - title: No node can win
     say: |
-      All four nodes [ask for pre-votes](@A.state). A and D say yes to each other, and A says yes to B and E. Each node
-      gets two of the three it needs.
+      All four nodes [ask for pre-votes](@A.state). A and D say yes to each other, and A [says
+      yes](@message.PreVoteReply.A) to B and E. Each node gets two of the three it needs.
 
       Raft is stuck here, with or without its safeguards. No data is lost, but no write can be committed until a link
       heals.
@@ -302,8 +304,9 @@ steps:
 
   - title: One link is enough
     say: |
-      The link between B and E heals. B has [the entry](@B.log.4) and can now reach both A and E, so it gets three
-      votes. It becomes the leader for [term {B.term}](@B.term) and replicates the entry to A.
+      The link between B and E heals. B has [the entry](@B.log.4) and can now reach both A and E, so it gets [three
+      votes](@message.RequestVoteReply). It becomes the leader for [term {B.term}](@B.term) and replicates the entry to
+      A.
 
       Then we heal all the links to set up the last case.
     mark: B
@@ -337,8 +340,8 @@ steps:
   - title: "Case 3, chained: one bad link, endless elections"
     say: |
       We turn off both safeguards and cut only the link between B and C. C gets no heartbeats, starts an election and
-      wins the votes of A, D and E. Now B gets no heartbeats, so it starts an election and becomes the leader again, for
-      [term {B.term}](@B.term).
+      wins the votes of A, D and E. Now B gets no heartbeats, so it [starts an election](@message.RequestVote.B) and
+      becomes the leader again, for [term {B.term}](@B.term).
 
       This can repeat indefinitely. B and C never hear from each other, but each sees the other's higher term through
       the nodes in between and steps down.
@@ -399,8 +402,9 @@ steps:
 
   - title: A stable leader
     say: |
-      C remains [a precandidate](@C.state). It gets [no new entries](@C.log) as long as B is the leader and their link
-      is down. But the other four nodes keep making progress in term {B.term}.
+      C remains [a precandidate](@C.state), because its pre-votes [are denied](@message.PreVoteReply). It gets [no new
+      entries](@C.log) as long as B is the leader and their link is down. But the other four nodes keep making progress
+      in term {B.term}.
 
       PreVote solves the chained case. With PreVote on, recovering from quorum loss also requires CheckQuorum. In a
       constrained election, neither helps: the cluster has to wait for a link to heal.

@@ -188,8 +188,9 @@ steps:
       We repeat the experiment: node3 is cut off, the client writes, and node3 times out three times. This time [its
       term](@node3.term) is still {node3.term}.
 
-      node3 is now what implementations call a *precandidate*: it asks for pre-votes, gets no replies and asks again. It
-      has not cast a real vote for itself, either. [Its vote](@node3.votedFor) in term 5 is still for node1.
+      node3 is now what implementations call a *precandidate*: it [asks for pre-votes](@message.PreVote.node3), gets no
+      replies and asks again. It has not cast a real vote for itself, either. [Its vote](@node3.votedFor) in term 5 is
+      still for node1.
     mark: node3
     sources: ["dissertation §9.6"]
     do:
@@ -318,8 +319,8 @@ steps:
   - title: When the leader is really gone
     say: |
       The cluster must still be able to elect a leader when it needs one. node1 crashes, and the followers hear nothing
-      for 150 ms. node3 therefore grants node2 a pre-vote, and node2 wins the real election for [term
-      {node2.term}](@node2.term).
+      for 150 ms. node3 therefore grants node2 [a pre-vote](@message.PreVoteReply.node3.node2), and node2 wins the real
+      election for [term {node2.term}](@node2.term).
 
       PreVote adds one round trip to every election. In return, a node that a majority would turn down does not start an
       election at all.

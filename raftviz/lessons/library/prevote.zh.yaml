@@ -66,7 +66,7 @@ steps:
     say: |
       我们把实验重做一遍：node3 断开，客户端写入，node3 超时三次。这一次，[它的任期](@node3.term)仍然是 {node3.term}。
 
-      node3 现在是一些实现所说的预候选人（precandidate）：它请求预投票，收不到回复，就再次请求。它也没有改投自己：它在任期 5 的[那一票](@node3.votedFor)仍是投给 node1 的。
+      node3 现在是一些实现所说的预候选人（precandidate）：它[请求预投票](@message.PreVote.node3)，收不到回复，就再次请求。它也没有改投自己：它在任期 5 的[那一票](@node3.votedFor)仍是投给 node1 的。
     differs:
       document: 被隔离的节点每次超时，都必须增加自己的任期。
       paper: |
@@ -119,7 +119,7 @@ steps:
 
   - title: 领导者真的不在了
     say: |
-      真正需要领导者时，集群必须仍能选出一个。node1 崩溃，跟随者有 150 ms 没有收到任何消息。于是 node3 同意 node2 的预投票请求，node2 随后赢得[任期 {node2.term}](@node2.term) 的正式选举。
+      真正需要领导者时，集群必须仍能选出一个。node1 崩溃，跟随者有 150 ms 没有收到任何消息。于是 node3 同意 node2 的[预投票请求](@message.PreVoteReply.node3.node2)，node2 随后赢得[任期 {node2.term}](@node2.term) 的正式选举。
 
       PreVote 让每次选举多一次往返。换来的是：会被多数派拒绝的节点，不再发起选举。
     notes: |

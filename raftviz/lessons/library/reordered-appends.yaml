@@ -159,7 +159,8 @@ steps:
       everything after the matching entry, even without a conflict. Then it appends the entries in the request.
 
       node3 is cut off, and we repeat the scenario. [The message carrying index 3](@message.AppendEntries.node1.node2)
-      (apples=6) is delayed. The next one, carrying indexes 3 and 4, overtakes it.
+      (apples=6) is delayed. The next one, carrying indexes 3 and 4, overtakes it and [is
+      acknowledged](@message.AppendEntriesReply.node2.node1).
 
       As long as messages arrive in order, no committed entry is lost, because any message that deletes one also
       restores it.
@@ -267,8 +268,8 @@ steps:
   - title: But node1 crashes first
     say: |
       This time, node1 crashes before its next heartbeat. node3 is reachable again, and node2 starts an election. Both
-      logs end in the same term and node2's is longer, so node3 votes for it. node2 becomes [the leader](@node2.state)
-      for term {node2.term}.
+      logs end in the same term and node2's is longer, so node3 [votes for it](@message.RequestVoteReply.node3.node2).
+      node2 becomes [the leader](@node2.state) for term {node2.term}.
 
       A new leader must have every committed entry, a property that the paper calls Leader Completeness. node2 is
       missing [index 4](@node1.log.4), so the property is violated.

@@ -59,7 +59,7 @@ steps:
     say: |
       我们注入缺陷 `truncate-always`。现在，请求只要通过一致性检查，不管有没有冲突，跟随者都先删除匹配条目之后的一切，再存入消息带来的条目。
 
-      node3 被切断，同样的故事重演。[带索引 3（apples=6）的消息](@message.AppendEntries.node1.node2)延迟了，后发的那条带着索引 3 和 4，超过了它。
+      node3 被切断，同样的故事重演。[带索引 3（apples=6）的消息](@message.AppendEntries.node1.node2)延迟了，后发的那条带着索引 3 和 4，超过了它，并[得到确认](@message.AppendEntriesReply.node2.node1)。
 
       只要消息按次序到达，就不会丢失已提交的条目：删掉它的那条消息，也会把它重新带来。
     notes: |
@@ -95,7 +95,7 @@ steps:
 
   - title: 但 node1 先崩溃了
     say: |
-      这一次，node1 在下一次心跳之前就崩溃了。node3 恢复联系，node2 发起选举。两份日志最后的任期相同，而 node2 的更长，所以 node3 投票给它。node2 成为任期 {node2.term} 的[领导者](@node2.state)。
+      这一次，node1 在下一次心跳之前就崩溃了。node3 恢复联系，node2 发起选举。两份日志最后的任期相同，而 node2 的更长，所以 node3 [投票给它](@message.RequestVoteReply.node3.node2)。node2 成为任期 {node2.term} 的[领导者](@node2.state)。
 
       新领导者必须拥有每一个已提交的条目，论文把这称为领导者完备性（Leader Completeness）。node2 没有[索引 4](@node1.log.4)，所以违反了这条性质。
     notes: |

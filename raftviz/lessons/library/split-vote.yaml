@@ -107,6 +107,7 @@ steps:
 
   - title: First come, first served
     mark: [node3, node4]
+    trail: false
     say: |
       node3 hears from node1 first and [votes for node1](@node3.votedFor). node4 hears from node2 first and [votes for
       node2](@node4.votedFor). Each rejects the second request because it has already voted in term {node3.term}.

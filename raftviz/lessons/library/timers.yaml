@@ -128,6 +128,7 @@ steps:
 
   - title: The network slows down
     mark: node3
+    trail: false
     say: |
       node2 is back, but each message now takes 200 ms instead of 12 ms. A round trip takes 400 ms, and the longest
       timeout is 300 ms.
@@ -205,6 +206,7 @@ steps:
 
   - title: The network recovers
     mark: node3
+    trail: false
     say: |
       Messages take 12 ms again. About 60 ms later, node3 wins [term {node3.term}](@node3.term), and the elections stop.
       For liveness, Raft assumes **partial synchrony**: delays can be arbitrary for a while, but eventually they stay
@@ -265,8 +267,8 @@ steps:
     mark: node1
     say: |
       Now node1's clock runs five times too fast. Its election timer expires after 30 to 60 ms of real time, but
-      heartbeats come only every 50 ms. It soon starts an unnecessary election and wins [term
-      {node1.term}](@node1.term).
+      heartbeats come only every 50 ms. It soon starts [an unnecessary election](@message.RequestVote.node1) and wins
+      [term {node1.term}](@node1.term).
 
       node3 did nothing wrong. It had to step down because of another node's clock.
     sources: ["Raft §5.2, §5.6"]

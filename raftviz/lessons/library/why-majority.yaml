@@ -130,8 +130,8 @@ steps:
 
   - title: The seat is sold twice
     say: |
-      Bob books the same seat through node5, which commits [his entry](@node5.log.1) at index 1. node1 has already
-      applied [Ann's entry](@node1.log.1) at that index.
+      Bob books the same seat through node5, which commits [his entry](@node5.log.1) at index 1 on [its side of the
+      partition](@message.AppendEntriesReply). node1 has already applied [Ann's entry](@node1.log.1) at that index.
 
       This is **split brain**: both sides have confirmed a booking. Healing the network cannot keep both at index 1.
     sources: ["Raft §5.4.3"]

@@ -57,7 +57,7 @@ steps:
 
   - title: 座位卖了两次
     say: |
-      Bob 通过 node5 预订同一个座位，node5 在索引 1 提交了[他的条目](@node5.log.1)。而 node1 早已在这个索引应用了 [Ann 的条目](@node1.log.1)。
+      Bob 通过 node5 预订同一个座位，node5 在索引 1 提交了[他的条目](@node5.log.1)，只用到了[它这一侧的节点](@message.AppendEntriesReply)。而 node1 早已在这个索引应用了 [Ann 的条目](@node1.log.1)。
 
       这就是**脑裂**：两侧各自确认了一次预订。即使网络恢复，索引 1 也容不下两个条目。
 
