@@ -41,6 +41,6 @@ def test_link_to_a_past_message_outlines_its_exchange(open_room):
 
 def test_embedded_lesson_shows_the_trail(context, server):
     page = context().new_page()
-    page.goto(f"{server.url}/embed/leader-crash?step=12")
+    page.goto(f"{server.url}/embed?lesson=leader-crash&step=12")
     expect(page.locator(".trail-label")).to_have_count(1)
     expect(page.locator(".card-deleted")).to_contain_text("y=7")

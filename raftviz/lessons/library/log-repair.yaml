@@ -124,6 +124,7 @@ steps:
     seconds: 60
 
   - title: L starts with a guess
+    trail: false
     say: |
       L is now the leader for term {L.term}. For each follower it tracks **nextIndex**, the index of the next entry to
       send. L cannot see the other logs, so it optimistically assumes that they match [its own](@L.log). Every nextIndex
@@ -230,8 +231,8 @@ steps:
   - title: One index at a time
     mark: [b, e, f]
     say: |
-      Each rejection lowers nextIndex by one. For b, e and f, it is now {L.nextIndex.f}. [The
-      requests](@message.AppendEntries.L.f) keep getting longer, because L sends every entry from nextIndex onward.
+      [Each rejection](@message.AppendEntriesReply) lowers nextIndex by one. For b, e and f, it is now {L.nextIndex.f}.
+      The requests keep getting longer, because L sends every entry from nextIndex onward.
 
       Followers never ask for entries. They simply reject requests, and the leader does the searching.
     sources: ["Raft §5.3", "Figure 2: Leaders 3"]
@@ -254,7 +255,7 @@ steps:
     say: |
       L and e match at [index 5](@e.log.5), where both have term 4. At [index 6](@e.log.6), e had term 4 and L has
       term 5. Two entries with the same index but different terms are in **conflict**. So e deleted entries 6 and 7 and
-      stored the ones L sent.
+      stored [the ones L sent](@message.AppendEntriesReply.e).
 
       A follower truncates its log at the first conflict. It keeps the entries that match.
     sources: ["Raft §5.3", "Figure 2: AppendEntries receiver 3 and 4"]

@@ -94,7 +94,7 @@ steps:
 
   - title: 一步一步
     say: |
-      每次拒绝都让 nextIndex 退一步。b、e 和 f 的 nextIndex 现在都是 {L.nextIndex.f}。[消息](@message.AppendEntries.L.f)越来越长，因为 L 要把从那里起的所有条目都发过去。
+      [每次拒绝](@message.AppendEntriesReply)都让 nextIndex 退一步。b、e 和 f 的 nextIndex 现在都是 {L.nextIndex.f}。消息越来越长，因为 L 要把从那里起的所有条目都发过去。
 
       跟随者并不索要什么。它们只是拒绝，由领导者来寻找相同的地方。
     notes: |
@@ -102,7 +102,7 @@ steps:
 
   - title: e 删除两个条目
     say: |
-      在[索引 5](@e.log.5)，L 和 e 一致，都是任期 4。在[索引 6](@e.log.6)，e 原来是任期 4，而 L 是任期 5。这就是**冲突**：索引相同，任期不同。于是 e 删除了索引 6 和 7 的条目，存下 L 发来的条目。
+      在[索引 5](@e.log.5)，L 和 e 一致，都是任期 4。在[索引 6](@e.log.6)，e 原来是任期 4，而 L 是任期 5。这就是**冲突**：索引相同，任期不同。于是 e 删除了索引 6 和 7 的条目，存下 [L 发来的条目](@message.AppendEntriesReply.e)。
 
       跟随者只从第一处冲突开始删除。一致的条目都会保留。
     notes: |

@@ -55,7 +55,7 @@ steps:
   - title: node1 wins term 1
     say: |
       Both nodes vote for node1, and the first reply gives it a majority. node1 is [the leader](@node1.state) for term
-      {node1.term}, and [its first heartbeats](@message.AppendEntries.node1.node2) are on their way.
+      {node1.term}, and [its first heartbeats](@message.AppendEntries.node1) are on their way.
     sources: ["Raft §5.2", "Figure 2: Candidates 2"]
     do:
       - advance: 12
@@ -430,7 +430,7 @@ steps:
     mark: node1
     say: |
       node2's vote gives node1 a majority again. As the leader for term {node1.term}, node1 sends
-      [AppendEntries](@message.AppendEntries.node1.node3) to both nodes.
+      [AppendEntries](@message.AppendEntries.node1) to both nodes.
 
       A new leader assumes that its followers have all of its entries, so these messages carry none. They just identify
       node1's last entry, at [index 1](@node1.log.1), and each receiver checks whether it has that entry.
@@ -454,8 +454,8 @@ steps:
   - title: node3 steps down
     mark: node3
     say: |
-      The heartbeat overtakes the delayed RequestVote. It carries [term 4](@node3.term), so node3 adopts that term and
-      becomes a follower.
+      The heartbeat overtakes [the delayed RequestVote](@message.RequestVote.node1.node3). It carries
+      [term 4](@node3.term), so node3 adopts that term and becomes a follower.
 
       But node3 still rejects the AppendEntries. The message assumes an entry at index 1, and [node3's log](@node3.log)
       is empty.

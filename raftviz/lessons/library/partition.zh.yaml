@@ -17,7 +17,7 @@ steps:
 
   - title: node1 赢得任期 1
     say: |
-      两个节点都投票给 node1，而第一个回复就已构成多数派。node1 是任期 {node1.term} 的[领导者](@node1.state)，它的[第一批心跳](@message.AppendEntries.node1.node2)正在路上。
+      两个节点都投票给 node1，而第一个回复就已构成多数派。node1 是任期 {node1.term} 的[领导者](@node1.state)，它的[第一批心跳](@message.AppendEntries.node1)正在路上。
 
   - title: node3 收不到消息了
     say: |
@@ -166,7 +166,7 @@ steps:
 
   - title: node1 赢得任期 4
     say: |
-      node2 投票给 node1，这又是一个多数派。node1 是任期 {node1.term} 的领导者，并向两个节点发送 [AppendEntries](@message.AppendEntries.node1.node3)。
+      node2 投票给 node1，这又是一个多数派。node1 是任期 {node1.term} 的领导者，并向两个节点发送 [AppendEntries](@message.AppendEntries.node1)。
 
       它起初假定：自己有的条目，别人也都有。所以这些消息不带条目，只说明 node1 的最后一个条目在[索引 1](@node1.log.1)，由对方检查自己有没有它。
     notes: |
@@ -174,7 +174,7 @@ steps:
 
   - title: node3 卸任
     say: |
-      心跳比延迟的 RequestVote 先到。它的[任期是 4](@node3.term)，比 node3 的更高，所以 node3 采用该任期并成为跟随者。
+      心跳比[延迟的 RequestVote](@message.RequestVote.node1.node3) 先到。它的[任期是 4](@node3.term)，比 node3 的更高，所以 node3 采用该任期并成为跟随者。
 
       但 node3 拒绝这个 AppendEntries。这条消息要接在索引 1 的条目之后，而 [node3 的日志](@node3.log)是空的。
     differs:

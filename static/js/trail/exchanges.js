@@ -11,6 +11,7 @@ import { purposeOf, verdictOf } from '../lib/messages.js';
  * @property {Message} message
  * @property {'delivered'|'lost'|'flying'} fate
  * @property {string|null} why Why it was lost.
+ * @property {boolean} isCut Whether its link is cut now.
  * @property {boolean} isDrawn Whether it has ended, and its arrow would cross no wall that came later.
  */
 
@@ -68,9 +69,9 @@ function requestOf(model, { message, sentSeq }) {
 
 /** @param {Model} model @param {Arrow} arrow @returns {Leg} */
 function legOf({ seq, view }, { message, end, endSeq, why }) {
-  if (endSeq === null || endSeq > seq) return { message, fate: 'flying', why: null, isDrawn: false };
-  const isDrawn = why === 'cut' || !view.links[`${message.from}>${message.to}`]?.cut;
-  return { message, fate: end === 'dropped' ? 'lost' : 'delivered', why, isDrawn };
+  const isCut = Boolean(view.links[`${message.from}>${message.to}`]?.cut);
+  if (endSeq === null || endSeq > seq) return { message, fate: 'flying', why: null, isCut, isDrawn: false };
+  return { message, fate: end === 'dropped' ? 'lost' : 'delivered', why, isCut, isDrawn: why === 'cut' || !isCut };
 }
 
 /**

@@ -41,8 +41,9 @@ function drawPart(exchange, model, shapes) {
 }
 
 /** @param {Sketch} sketch @param {number} scale */
-const drawArrows = ({ line, heads, crosses }, scale) => [
-  svg('path', { class: 'trail-line', d: line }),
+const drawArrows = ({ line, replyLine, heads, crosses }, scale) => [
+  ...(line ? [svg('path', { class: 'trail-line', d: line })] : []),
+  ...(replyLine ? [svg('path', { class: 'trail-line trail-reply', d: replyLine })] : []),
   ...(heads ? [svg('path', { class: 'trail-head', d: heads })] : []),
   ...crosses.map((end) => svg('path', { class: 'message-death', d: crossPath({ end }, 4.5 * scale) })),
 ];

@@ -17,8 +17,8 @@ import { HEAD, drawnLegs, isAtWall } from './sketch.js';
 /** The last resort of a label. @type {Form} */
 const NO_LABEL = Object.freeze({ width: 0, height: 0, items: [] });
 
-/** How far along its lane a lost message stops without a wall: at a node that is down, or on the way. */
-const STOP = Object.freeze({ crash: 0.9, other: 0.6 });
+/** How far along its lane a lost message stops without a wall: at a cut, at a node that is down, or on the way. */
+const STOP = Object.freeze({ cut: 0.45, crash: 0.9, other: 0.6 });
 
 /** Where a label would like to be on its arrow, from the hub. Near the hub, the arrows converge. */
 const LABEL_POSITION = 0.7;
@@ -37,7 +37,7 @@ function pathOf(leg, { layout, wall }) {
   const whole = layout.route(leg.message.from, leg.message.to);
   if (leg.fate !== 'lost') return whole;
   if (wall && isAtWall(leg, wall)) return routeUpTo(whole, stopFraction(whole, wall, layout.scale));
-  return routeUpTo(whole, leg.why === 'crash' ? STOP.crash : STOP.other);
+  return routeUpTo(whole, leg.isCut ? STOP.cut : leg.why === 'crash' ? STOP.crash : STOP.other);
 }
 
 /** @param {Spoke} exchange @param {Space} space @returns {Sketch} */
@@ -47,14 +47,13 @@ function sketchArrows(exchange, space) {
   const head = HEAD * space.scale;
   for (const leg of drawnLegs(exchange)) {
     const route = pathOf(leg, space);
-    if (leg.fate === 'lost') {
-      sketch.line += routePath(route);
-      sketch.crosses.push(route.end);
-    } else {
-      // A wide line would blunt the arrowhead's tip.
-      sketch.line += routePath(routeUpTo(route, 1 - Math.min(0.3, (0.7 * head) / distance(route.start, route.end))));
-      sketch.heads += headPath(route, head);
-    }
+    const isLost = leg.fate === 'lost';
+    // A wide line would blunt the arrowhead's tip.
+    const end = isLost ? 1 : 1 - Math.min(0.3, (0.7 * head) / distance(route.start, route.end));
+    sketch[leg.message.reply ? 'replyLine' : 'line'] = routePath(routeUpTo(route, end));
+    if (!isLost) sketch.heads += headPath(route, head);
+    // A cut link that is not part of a wall has its own cross.
+    else if (!leg.isCut || isAtWall(leg, space.wall)) sketch.crosses.push(route.end);
   }
   return sketch;
 }

@@ -95,12 +95,14 @@ export function sketchInRows(exchanges, vocabulary, space) {
   const edge = layout.obstacles[0].x + layout.obstacles[0].width;
   const trunkOf = (/** @type {number} */ index) => edge + (TRUNK.first + TRUNK.next * index) * scale;
   const left = trunkOf(hubs.length - 1) + 7 * scale;
-  // The requests that a wall stopped share one label, next to their sender.
+  // The requests that a wall stopped share one label, next to their sender. Beside a sender whose other requests
+  // arrived, that label would mislead.
   const isStopped = (/** @type {Spoke} */ { request }) => isAtWall(request, wall);
   const rowOf = (/** @type {Spoke} */ each) => (isStopped(each) ? each.request.message.from : each.peer);
-  const labeled = exchanges.filter(
-    (each) => !isStopped(each) || each === exchanges.find((other) => isStopped(other) && rowOf(other) === rowOf(each)),
-  );
+  const labeled = exchanges.filter((each) => {
+    const sent = exchanges.filter(({ request }) => request.message.from === each.request.message.from);
+    return !isStopped(each) || (each === sent[0] && sent.every(isStopped));
+  });
   return exchanges.map((exchange) => {
     const index = hubs.indexOf(exchange.hub);
     const offset = (index - (hubs.length - 1) / 2) * BRANCH_GAP * scale;

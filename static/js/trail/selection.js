@@ -28,6 +28,15 @@ function isDrawable({ view }, exchange) {
   return isDrawn && from !== to && from in view.nodes && to in view.nodes;
 }
 
+/** Returns whether a request was repeated in a later term. @param {Exchange} exchange @param {Exchange[]} all */
+const isOutdated = ({ rank, request: { message } }, all) =>
+  all.some((other) => {
+    const { from, to, type, term } = other.request.message;
+    return (
+      from === message.from && to === message.to && type === message.type && term > message.term && other.rank >= rank
+    );
+  });
+
 /**
  * Separates the exchanges of the busiest node from the rest. Among equals, the latest sender wins.
  * @param {Exchange[]} exchanges Latest first.
@@ -53,7 +62,7 @@ function splitAtHub(exchanges) {
  * @returns {Spoke[]}
  */
 export function selectExchanges(model, exchanges) {
-  const drawable = exchanges.filter((each) => isDrawable(model, each));
+  const drawable = exchanges.filter((each) => isDrawable(model, each) && !isOutdated(each, exchanges));
   const shown = drawable.every(isMinor) ? drawable : drawable.filter(({ rank }) => rank > RANK.idle);
   shown.sort((a, b) => a.rank - b.rank || a.seq - b.seq);
   const byPair = new Map(shown.map((each) => [pairOf(each.request.message), each]));

@@ -9,7 +9,8 @@ import { legsOf } from './exchanges.js';
 /**
  * @typedef {object} Sketch The shapes of an exchange, in stage px.
  * @property {import('./selection.js').Spoke} exchange
- * @property {string} line Path data.
+ * @property {string} line The path data of the request.
+ * @property {string} [replyLine] That of the reply, which is dashed, so that the picture shows who asked.
  * @property {string} heads Path data of the filled shapes.
  * @property {Array<{x: number, y: number}>} crosses Where a message was lost.
  * @property {{form: import('../views/stage/envelopes.js').Form, box: Box}|null} label Null if there is no room.

@@ -61,6 +61,15 @@ test.slow('messages in flight recede in a crowd, unless the text links to them',
   );
 });
 
+test.slow('a slow reply from an earlier term does not replace the vote that won', async () => {
+  const model = await atStep('timers', 9, { trail: true, html: '' });
+  const { term } = model.view.nodes.node3;
+  const votes = trailOf(model)
+    .exchanges.map(({ request }) => request.message)
+    .filter(({ from }) => from === 'node3');
+  assert.ok(votes.length > 0 && votes.every((message) => message.term === term));
+});
+
 test.slow('the key trail turns a trail off, or on in a first step', async () => {
   assert.equal(trailOf(await atStep('partition', 7, { trail: false })), null);
   assert.equal(trailOf(await atStep('leader-crash', 1)), null);
