@@ -162,8 +162,8 @@ steps:
       node1 starts adding node5, but a partition cuts both of them off midway. Only those two have the five-node
       [configuration](@node1.log.3).
 
-      Meanwhile, node2 wins the election for [term {node2.term}](@node2.term) with votes from node3 and node4. That is
-      three of the four members in its configuration. It knows nothing about node5.
+      Meanwhile, node2 wins the election for [term {node2.term}](@node2.term) with [votes](@message.RequestVoteReply)
+      from node3 and node4. That is three of the four members in its configuration. It knows nothing about node5.
     sources: ["dissertation §4.1", "Raft §5.2"]
     mark: [node1 3, node5 3]
     do:
@@ -253,7 +253,7 @@ steps:
   - title: The removed node comes back
     say: |
       The partition heals. node1 sees term 2 and steps down. It gets no heartbeats because it is no longer a member, but
-      it does not know that. So it times out and starts an election.
+      it does not know that. So it times out and [starts an election](@message.RequestVote.node1).
 
       It cannot win, but [its higher term](@node1.term) forces node2 to step down, and the cluster needs another
       election. This can repeat until you shut node1 down.
@@ -348,6 +348,7 @@ steps:
     seconds: 35
 
   - title: Replay without the 2015 rule
+    trail: false
     say: |
       Now we replay the story with the pre-2015 bug injected. node1 has rejoined and is the leader of four members in
       term {node1.term}. It adds node5 and is cut off, so only those two have the five-node
@@ -437,7 +438,8 @@ steps:
   - title: node1 wins without Ann's write
     say: |
       The partition shifts, and node1 can now reach node4 and node5. Their logs are no more up to date than its own, so
-      it wins the election for term {node1.term} with votes from three of the five members in its configuration.
+      it wins the election for term {node1.term} with [votes](@message.RequestVoteReply) from three of the five members
+      in its configuration.
 
       But Ann was told that her write of [x=5](@node2.log.9) succeeded, and [the new leader](@node1) does not have that
       entry. This violates Leader Completeness.
@@ -469,6 +471,7 @@ steps:
     seconds: 40
 
   - title: Two clusters
+    trail: false
     say: |
       Ben [sets x to {node1.stateMachine.x}](@node1.stateMachine) through node1 and is told that his write succeeded.
       Then Carol reads x from node2. Even though node2 checks with a majority first, she still [gets

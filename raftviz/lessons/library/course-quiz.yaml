@@ -337,7 +337,7 @@ steps:
   - title: A late acknowledgment
     say: |
       Messages to S1 now take 500 ms. Ben asked S1 to write key w. All the other nodes stored it, but [their
-      replies](@message.AppendEntries.S3.S1) are still in flight. Since then, S2 has won [term {S2.term}](@S2.term)
+      replies](@message.AppendEntriesReply.S3.S1) are still in flight. Since then, S2 has won [term {S2.term}](@S2.term)
       without S1's knowledge.
     predict:
       question: |
@@ -374,6 +374,7 @@ steps:
     seconds: 65
 
   - title: Is that a problem?
+    trail: false
     say: |
       The replies have reached S1, and S1 has responded to Ben. S2 is the leader for term {S2.term}, and [its
       commitIndex](@S2.commitIndex) is still {S2.commitIndex}.

@@ -155,7 +155,7 @@ steps:
 
   - title: 迟到的确认
     say: |
-      现在发往 S1 的消息很慢，要走 500 ms。Ben 向 S1 写入了 w。其他节点都存下了它，[它们的回复](@message.AppendEntries.S3.S1)还在路上。然后 S2 赢得了[任期 {S2.term}](@S2.term)，而 S1 还不知道。
+      现在发往 S1 的消息很慢，要走 500 ms。Ben 向 S1 写入了 w。其他节点都存下了它，[它们的回复](@message.AppendEntriesReply.S3.S1)还在路上。然后 S2 赢得了[任期 {S2.term}](@S2.term)，而 S1 还不知道。
     predict:
       question: 对 Ben 那个条目的回复到达了 S1，而任期 5 的消息一条都还没有到。这时 S1 的 commitIndex 是多少？
       why: |

@@ -65,6 +65,7 @@ steps:
     seconds: 25
 
   - title: Two configurations at once
+    trail: false
     hides: verdicts
     say: |
       The new nodes have caught up. node1 appends an entry that contains both configurations and starts using it

@@ -213,8 +213,8 @@ steps:
   - title: The slowest of five
     say: |
       Back to Ann. Messages from node1 to node5 now take 100 ms instead of 12. She sells [another
-      lamp](@node1.stateMachine). It takes all five remaining nodes to form a majority, so node1 has to wait for node5,
-      and the latency rises to 112 ms.
+      lamp](@node1.stateMachine). It takes all five remaining nodes to form a majority, so node1 has to [wait for
+      node5](@message.AppendEntriesReply.node5.node1), and the latency rises to 112 ms.
 
       A leader waits for the fastest majority. If all nine nodes were up, one slow follower would not matter, because
       enough other followers would reply sooner.

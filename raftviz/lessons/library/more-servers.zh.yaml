@@ -81,7 +81,7 @@ steps:
 
   - title: 五个中最慢的一个
     say: |
-      回到 Ann 这里。从 node1 到 node5 的消息现在要走 100 ms，而不是 12 ms。她又卖出[一盏灯](@node1.stateMachine)。剩下的五个节点缺一不可，所以 node1 必须等 node5，延迟升到 112 ms。
+      回到 Ann 这里。从 node1 到 node5 的消息现在要走 100 ms，而不是 12 ms。她又卖出[一盏灯](@node1.stateMachine)。剩下的五个节点缺一不可，所以 node1 必须[等 node5](@message.AppendEntriesReply.node5.node1)，延迟升到 112 ms。
 
       领导者等的是最快的那个多数派。假如九个节点都在运行，一个慢的跟随者就没有影响，因为会有足够多的其他跟随者更早回复。
     notes: |

@@ -217,6 +217,7 @@ steps:
     seconds: 45
 
   - title: What to tell Ben
+    trail: false
     say: |
       Ben sends [a write](@S3.log.5) to S3, which can reach only S5. Carol sends [a write](@S1.log.5) to S1 and is told
       that it succeeded.
@@ -374,6 +375,7 @@ steps:
     seconds: 50
 
   - title: A removed node
+    trail: false
     say: |
       Now `pre_vote` is off again. S5 has been removed, so S4's configuration is {S4.members}. S5 does not know that it
       was removed.

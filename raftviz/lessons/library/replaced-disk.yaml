@@ -250,8 +250,8 @@ steps:
       node3 is now the leader for term {node3.term}, and it has never seen [Ann's write](@node1.log.4). That violates
       Leader Completeness, which says that a leader must have every committed entry.
 
-      Any two majorities have a node in common, and Raft relies on that node to remember. Here it was node4, which
-      forgot everything when it lost its disk.
+      Any two majorities have a node in common, and Raft relies on that node to remember. Here it was node4, which lost
+      its disk, forgot everything and [voted for node3](@message.RequestVoteReply.node4.node3).
     sources: ["Raft §5.4.1, §5.4.3, Figure 3: Leader Completeness", "dissertation §3.8"]
     mark: [node1 4, node3 3, node4 3]
     do:

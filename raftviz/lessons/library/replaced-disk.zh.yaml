@@ -99,7 +99,7 @@ steps:
     say: |
       node3 是任期 {node3.term} 的领导者，却从未见过 [Ann 的写入](@node1.log.4)。这违反了领导者完备性（Leader Completeness）：领导者必须拥有每一个已提交的条目。
 
-      任意两个多数派都有共同的节点，Raft 依赖这个节点记住发生过的事。这里那个节点就是 node4，而它的记忆随磁盘一起丢了。
+      任意两个多数派都有共同的节点，Raft 依赖这个节点记住发生过的事。这里那个节点就是 node4，而它的记忆随磁盘一起丢了，于是[投票给了 node3](@message.RequestVoteReply.node4.node3)。
     notes: |
       画出两个多数派：node1 和 node4 存下了写入，node3 和 node4 选出了领导者。Raft 的证明靠的就是同在两边的那个节点。
 

@@ -48,7 +48,8 @@ steps:
   - title: A partition
     say: |
       node3 is cut off. It still accepts two writes, at indexes 4 and 5, but cannot commit them. The other two nodes
-      elect node1, which commits two different writes at the same indexes. The score is now {node1.stateMachine.score}.
+      [elect](@message.RequestVoteReply.node2.node1) node1, which commits two different writes at the same indexes. The
+      score is now {node1.stateMachine.score}.
 
       Keep [node3's log](@node3.log) in mind. Its entries at indexes 4 and 5 are from term 1, while the other nodes' are
       from term 2.

@@ -13,7 +13,7 @@ steps:
 
   - title: 网络分区
     say: |
-      node3 被切断。它仍接受了两次写入，在索引 4 和 5，但无法提交。其他节点选出 node1，它在同样的索引处提交了另外两次写入。得分是 {node1.stateMachine.score}。
+      node3 被切断。它仍接受了两次写入，在索引 4 和 5，但无法提交。其他节点[选出](@message.RequestVoteReply.node2.node1) node1，它在同样的索引处提交了另外两次写入。得分是 {node1.stateMachine.score}。
 
       请记住 [node3 的日志](@node3.log)：它的索引 4 和 5 属于任期 1。其他节点那里是任期 2。
     notes: |

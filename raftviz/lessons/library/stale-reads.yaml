@@ -154,12 +154,12 @@ steps:
 
   - title: node1 finds out
     say: |
-      The links heal. The other nodes reject node1's heartbeat and report term {node2.term}. node1 steps down and
-      rejects Bob's read, so he tries node2.
+      The links heal. The other nodes [reject](@message.AppendEntries.node1) node1's heartbeat and report term
+      {node2.term}. node1 steps down and rejects Bob's read, so he tries node2.
 
-      node2 follows the same procedure. It records [commitIndex {node2.commitIndex}](@node2.commitIndex), sends a round
-      of heartbeats and hears back from a majority. Bob [reads {node2.stateMachine.seats}](@node2.stateMachine). This
-      read costs one round trip and no disk writes.
+      node2 follows the same procedure. It records [commitIndex {node2.commitIndex}](@node2.commitIndex), [sends a round
+      of heartbeats](@message.AppendEntries.node2.node3) and hears back from a majority. Bob [reads
+      {node2.stateMachine.seats}](@node2.stateMachine). This read costs one round trip and no disk writes.
     sources: ["dissertation §6.4, steps 2 to 4"]
     mark: node2
     do:
@@ -205,6 +205,7 @@ steps:
     seconds: 40
 
   - title: The first read of a term
+    trail: false
     say: |
       node3 is now the leader for term {node3.term}. [Its state machine](@node3.stateMachine) still says
       {node3.stateMachine.seats}, even though Ann's write of 1 has completed. At this moment, Bob sends a read.
@@ -275,7 +276,8 @@ steps:
       leader. [A leader](@node3) that has just heard back from a majority can then serve reads on its own for almost
       that long. This temporary permission is called a **lease**.
 
-      Bob's read returns immediately, without any messages between nodes.
+      node3's [last heartbeats](@message.AppendEntries.node3) earned it a lease, so Bob's read returns immediately,
+      without any further messages.
     sources: ["dissertation §6.4.1, §4.2.3"]
     mark: node3
     do:

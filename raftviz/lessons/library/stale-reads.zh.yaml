@@ -55,9 +55,9 @@ steps:
 
   - title: node1 得知实情
     say: |
-      链路恢复。其他节点拒绝 node1 的心跳，并在回复中带上任期 {node2.term}。node1 卸任，拒绝了 Bob 的读取，Bob 于是改问 node2。
+      链路恢复。其他节点[拒绝](@message.AppendEntries.node1) node1 的心跳，并在回复中带上任期 {node2.term}。node1 卸任，拒绝了 Bob 的读取，Bob 于是改问 node2。
 
-      node2 按同样的流程处理：记下 [commitIndex {node2.commitIndex}](@node2.commitIndex)，发出一轮心跳，得到多数派的回复。Bob [读到 {node2.stateMachine.seats}](@node2.stateMachine)。这次读取只需一次往返，不必写磁盘。
+      node2 按同样的流程处理：记下 [commitIndex {node2.commitIndex}](@node2.commitIndex)，[发出一轮心跳](@message.AppendEntries.node2.node3)，得到多数派的回复。Bob [读到 {node2.stateMachine.seats}](@node2.stateMachine)。这次读取只需一次往返，不必写磁盘。
     notes: |
       几次读取可以共用一轮心跳。读取很多时，代价也就不高。
 
@@ -98,7 +98,7 @@ steps:
     say: |
       领导者能不能省掉这一次往返？假设跟随者在收到领导者消息后的 150 ms 内拒绝投票。那么，刚得到多数派回复的[领导者](@node3)，就可以在差不多同样长的时间里独自处理读取。这种临时的许可叫作**租约**。
 
-      Bob 的读取立即返回，节点之间不需要任何消息。
+      node3 靠[上一轮心跳](@message.AppendEntries.node3)取得了租约，所以 Bob 的读取立即返回，不需要再发任何消息。
     notes: |
       租约从心跳*发出*时算起，而不是从收到回复时算起，因为跟随者可能马上就开始计时。这里的租约是 135 ms，即跟随者那 150 ms 的 90%，为时钟快慢的微小差别留出余量。
 

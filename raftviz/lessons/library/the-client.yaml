@@ -259,6 +259,7 @@ steps:
     seconds: 45
 
   - title: The same failure again
+    trail: false
     say: |
       We repeat the experiment. Ann opens the door, and node3 stores the entry. The leader, node2, crashes before it can
       reply. node3 becomes the leader for term {node3.term} and commits the entry. Bob sees the door open and closes it.
@@ -319,6 +320,7 @@ steps:
     seconds: 35
 
   - title: Executed once
+    trail: false
     say: |
       node3 checks Ann's session and finds that command {node3.sessions.ann} has already been executed. It appends
       nothing and returns the saved response. Filtering out repeated requests like this is called **deduplication**.

@@ -143,9 +143,9 @@ steps:
     say: |
       Claim: *A new leader may have only some of the committed entries.*
 
-      node2's log is as up to date as any, and it wins term {node2.term}. It has both committed entries, x=1 and
-      [x=2](@node2.log.2). Leader Completeness guarantees that a new leader has *all* committed entries. Otherwise, it
-      could overwrite the ones it lacked.
+      node2's log is as up to date as any, and it [wins](@message.RequestVoteReply) term {node2.term}. It has both
+      committed entries, x=1 and [x=2](@node2.log.2). Leader Completeness guarantees that a new leader has *all*
+      committed entries. Otherwise, it could overwrite the ones it lacked.
 
       Meanwhile, node1 still thinks it is the leader and appends Ben's [x=9](@node1.log.3).
     sources: ["Raft §5.4.3, Figure 3: Leader Completeness"]
