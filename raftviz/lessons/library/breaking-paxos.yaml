@@ -85,8 +85,8 @@ steps:
   - title: A chosen value is lost
     mark: [B 1, C 1]
     say: |
-      C overwrites x=2. A rejects the request, so P1 retries with ballot 3 and gets promises from A and C. The only value
-      that they report is x=1.
+      C overwrites x=2. A rejects the request, so P1 retries with ballot 3 and gets [promises](@message.Promise) from A
+      and C. The only value that they report is x=1.
 
       P1 follows the rules and proposes [x=1](@P1.log.1). It is chosen for a slot in which x=2 was already chosen.
     sources: ["Paxos Made Simple §2.2"]
@@ -137,7 +137,7 @@ steps:
   - title: The promises are ignored
     mark: [P1 2, B 2]
     say: |
-      P1 returns with ballot 5. The promises report y=2, but P1 proposes [y=1](@P1.log.2) anyway.
+      P1 returns with ballot 5. The [promises](@message.Promise) report y=2, but P1 proposes [y=1](@P1.log.2) anyway.
 
       The acceptors cannot protect the chosen value, because they accept any ballot that is high enough. Only the
       proposer's choice of value protects it.

@@ -58,8 +58,8 @@ steps:
   - title: The majority moves on
     mark: [node2, node3]
     say: |
-      The network splits. node1 and node2 time out and elect node2 for [epoch 2](@node2.epoch). Ann writes x=2 there,
-      and is told that it succeeded.
+      The network splits. node1 and node2 time out and elect node2 for [epoch 2](@node2.epoch). Ann
+      [writes x=2](@message.Proposal.node2.node1) there, and is told that it succeeded.
 
       node3 has not checked on its followers yet, so it [still thinks it is the leader](@node3.state). node4 still
       observes it. Both have x=1.
@@ -152,6 +152,7 @@ steps:
     seconds: 50
 
   - title: Now, a real bug
+    trail: false
     mark: [node1 2, node2 2]
     say: |
       A node that joins a new leader must save two things: the leader's history, and then the new epoch. We inject a bug
@@ -227,7 +228,7 @@ steps:
     mark: [node2, node1 2]
     say: |
       node1 and node3 crash, and node2 and node3 restart. node3 wins, and its history becomes the official one. It tells
-      node2 to truncate, and [node2](@node2.log) deletes x=2.
+      node2 to [truncate](@message.NewLeader.node3.node2), and [node2](@node2.log) deletes x=2.
 
       The only remaining copy of [x=2](@node1.log.2) is on node1, which will delete it too when it rejoins. No disk
       failed, and no node acknowledged anything that it had not saved.

@@ -25,7 +25,7 @@ steps:
 
   - title: 多数派继续前进
     say: |
-      网络发生分区。node1 和 node2 超时，选出 node2 作为[纪元 2](@node2.epoch) 的领导者。Ann 向它写入 x=2，并得到成功的回复。
+      网络发生分区。node1 和 node2 超时，选出 node2 作为[纪元 2](@node2.epoch) 的领导者。Ann 向它[写入 x=2](@message.Proposal.node2.node1)，并得到成功的回复。
 
       node3 还没有检查自己的跟随者，所以[仍以为自己是领导者](@node3.state)。node4 也仍在观察它。两者的值都是 x=1。
     notes: |
@@ -90,7 +90,7 @@ steps:
 
   - title: 已提交的写入被删除
     say: |
-      node1 和 node3 崩溃，node2 和 node3 重启。node3 获胜，它的历史成了正式的历史。它让 node2 截断，于是 [node2](@node2.log) 删除了 x=2。
+      node1 和 node3 崩溃，node2 和 node3 重启。node3 获胜，它的历史成了正式的历史。它让 node2 [截断](@message.NewLeader.node3.node2)，于是 [node2](@node2.log) 删除了 x=2。
 
       [x=2](@node1.log.2) 仅存的副本在 node1 上，而 node1 重新加入时也会把它删除。没有磁盘损坏，也没有节点确认过自己尚未保存的内容。
     notes: |

@@ -229,8 +229,8 @@ steps:
   - title: Coffee is chosen
     mark: [node1 1, node2 1, node3 1]
     say: |
-      All three nodes [accept coffee](@node1.accepted) in ballot 21, so it is chosen. Bob gets his coffee, thanks to
-      Ann's proposer. Ann learns that another value was chosen.
+      All three nodes [accept coffee](@node1.accepted) in [ballot 21](@message.Accept.node1), so it is chosen. Bob gets
+      his coffee, thanks to Ann's proposer. Ann learns that another value was chosen.
 
       Even after a value is chosen, a minority that missed the higher ballot can still accept a different value from a
       lower one. That is harmless, because the lower ballot cannot reach a majority.

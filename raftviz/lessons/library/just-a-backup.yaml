@@ -43,6 +43,7 @@ steps:
     seconds: 35
 
   - title: Failover works
+    trail: false
     say: |
       node1 crashes, and its heartbeats stop. node2 times out and [takes over](@node2.state). It asks no other node
       for permission. Like a term in Raft, its higher epoch marks it as the newer primary.
@@ -66,8 +67,8 @@ steps:
 
   - title: An acknowledged write is lost
     say: |
-      node1 restarts as a backup. Then Ann writes x=2, and node2 tells her that it succeeded. But its messages to the
-      backups are lost, and it crashes.
+      node1 restarts as a backup. Then Ann writes x=2, and node2 tells her that it succeeded. But
+      [its messages](@message.Forward.node2) to the backups are lost, and it crashes.
 
       node1 takes over. It still has [x=1](@node1.stateMachine), so Ann's write is lost. It was acknowledged while only
       one node had it.
@@ -119,7 +120,7 @@ steps:
       node2 is a backup again, and x=2 is gone. Now change one rule: the primary replies only after all of its backups
       have acknowledged the write. This is **synchronous replication**.
 
-      Ann writes x=3. Her reply takes a round trip longer, but by then [the backups have the
+      Ann [writes x=3](@message.Forward.node1). Her reply takes a round trip longer, but by then [the backups have the
       value](@node2.stateMachine). If node1 crashed now, either one could take over without losing it.
     sources: ["PostgreSQL manual, Synchronous Replication"]
     do:
@@ -188,8 +189,9 @@ steps:
       node3 reconnects, and Ann's write completes. Then node1 is cut off. To node2, this looks just like a crash, so it
       takes over and stops waiting for node1.
 
-      Ann writes [x=5](@node2.stateMachine) through node2, which needs only node3's acknowledgment. But node1 is still
-      running, and it [still thinks it is the primary](@node1.state).
+      Ann writes [x=5](@node2.stateMachine) through node2, which needs only node3's
+      [acknowledgment](@message.Forward.node2.node3). But node1 is still running, and it
+      [still thinks it is the primary](@node1.state).
     sources: ["Scales et al. 2010, §2.3", "PostgreSQL manual, Failover"]
     mark: [node1, node2]
     do:

@@ -21,7 +21,7 @@ steps:
 
   - title: 已确认的写入丢失了
     say: |
-      node1 重启，成为备份节点。随后 Ann 写入 x=2，node2 告诉她写入成功。但它发给备份节点的消息丢失了，接着它崩溃了。
+      node1 重启，成为备份节点。随后 Ann 写入 x=2，node2 告诉她写入成功。但它发给备份节点的[消息](@message.Forward.node2)丢失了，接着它崩溃了。
 
       node1 接管。它存的仍是 [x=1](@node1.stateMachine)，所以 Ann 的写入丢失了。这次写入得到确认时，只有一个节点存有它。
     notes: |
@@ -42,7 +42,7 @@ steps:
     say: |
       node2 又成了备份节点，x=2 不见了。现在改一条规则：主节点要等所有备份节点都确认了写入才回复。这叫作**同步复制**。
 
-      Ann 写入 x=3。她要多等一次往返，但收到回复时[备份节点已经有了这个值](@node2.stateMachine)。假如 node1 此刻崩溃，无论哪个备份节点接管都不会丢失它。
+      Ann [写入 x=3](@message.Forward.node1)。她要多等一次往返，但收到回复时[备份节点已经有了这个值](@node2.stateMachine)。假如 node1 此刻崩溃，无论哪个备份节点接管都不会丢失它。
     notes: |
       问一问：除了多一次往返，这条规则还有什么代价？
 
@@ -73,7 +73,7 @@ steps:
     say: |
       node3 重新连上，Ann 的写入完成。随后 node1 被断开。在 node2 看来这和崩溃一模一样，于是它接管，并且不再等待 node1。
 
-      Ann 通过 node2 写入 [x=5](@node2.stateMachine)，只需要 node3 的确认。但 node1 还在运行，而且[仍以为自己是主节点](@node1.state)。
+      Ann 通过 node2 写入 [x=5](@node2.stateMachine)，只需要 node3 的[确认](@message.Forward.node2.node3)。但 node1 还在运行，而且[仍以为自己是主节点](@node1.state)。
     notes: |
       新的主节点必须停止等待旧的主节点。否则在真正的崩溃之后，它就无法完成写入。
 

@@ -206,8 +206,9 @@ steps:
 
   - title: The lie outlives the liar
     say: |
-      node2 is down, and node3 wins term {node3.term}. Its heartbeat passes node1's consistency check, because the
-      index and the term match. Every running node is honest, and neither sees anything wrong.
+      node2 is down, and node3 wins term {node3.term}. Its heartbeat [passes](@message.AppendEntries.node3.node1)
+      node1's consistency check, because the index and the term match. Every running node is honest, and neither sees
+      anything wrong.
 
       Ann reads x from node3's store and gets [{node3.stateMachine.x}](@node3.stateMachine), a value that no client ever wrote.
     sources: ["Raft §5.3"]

@@ -84,7 +84,7 @@ steps:
 
   - title: 说谎者走了，谎言还在
     say: |
-      node2 停机了。node3 赢得任期 {node3.term}。它的心跳通过了 node1 的一致性检查，因为索引和任期都一致。运行着的节点都是诚实的，谁也看不出问题。
+      node2 停机了。node3 赢得任期 {node3.term}。它的心跳[通过了](@message.AppendEntries.node3.node1) node1 的一致性检查，因为索引和任期都一致。运行着的节点都是诚实的，谁也看不出问题。
 
       Ann 从 node3 的存储中读取 x，得到 [{node3.stateMachine.x}](@node3.stateMachine)。没有任何客户端写过这个值。
     notes: |

@@ -79,6 +79,7 @@ steps:
     seconds: 35
 
   - title: node1 proposes tea
+    trail: false
     mark: node1
     say: |
       The promise arrives. Neither node1 nor node2 has accepted a value yet, so node1 is free to propose Ann's.
@@ -201,8 +202,8 @@ steps:
   - title: node3 adopts Ann's value
     mark: node3
     say: |
-      node3 [proposes tea](@node3.accepted) even though its own client wants coffee. It has to, because a reported value
-      might already be chosen.
+      node3 [proposes tea](@node3.accepted) even though its own client wants coffee. It has to, because a
+      [reported value](@message.Promise) might already be chosen.
 
       The majority that chose tea and the majority that promised ballot 13 must have a node in common. So a chosen value
       is always reported.
@@ -220,8 +221,8 @@ steps:
   - title: Bob learns the outcome
     mark: node3
     say: |
-      The acceptors [accept tea again](@node1.accepted), this time in ballot 13. node3 learns that tea is chosen and
-      tells Bob. No later ballot can change the outcome.
+      The acceptors [accept tea again](@node1.accepted), this time [in ballot 13](@message.Accept.node3). node3 learns
+      that tea is chosen and tells Bob. No later ballot can change the outcome.
 
       Consensus has three requirements. **Agreement** means that only one value is ever chosen. **Validity** means that
       the chosen value was actually proposed. **Termination** means that every working node eventually learns a

@@ -124,6 +124,7 @@ steps:
     seconds: 30
 
   - title: Ballot 11 has failed
+    trail: false
     mark: [node2, node3]
     say: |
       node2 and node3 both reject the request, and [their replies](@message.Accept.node2.node1) report ballot 12. Only
@@ -203,8 +204,8 @@ steps:
   - title: Coffee is chosen
     mark: node1
     say: |
-      All three nodes [accept coffee](@node1.accepted) in ballot 12, and Bob gets his reply. Ann learns that another
-      value was chosen, even though she asked first and node1 had promises from a majority.
+      All three nodes [accept coffee](@node1.accepted) in [ballot 12](@message.Accept.node2), and Bob gets his reply.
+      Ann learns that another value was chosen, even though she asked first and node1 had promises from a majority.
 
       A promise is not a vote for a value. It only rules out lower ballots. Accepting a value in ballot n also counts as
       a promise for n, even if the node missed the Prepare.

@@ -56,6 +56,7 @@ steps:
     seconds: 30
 
   - title: P1 sends Accept(2, tea)
+    trail: false
     mark: P1
     say: |
       Two promises are a majority, and neither reports a value. So P1 is free to propose tea, and sends
@@ -156,8 +157,8 @@ steps:
   - title: Accepted, but not chosen
     mark: [A 1, B 1, C 1]
     say: |
-      P2 gets its two replies and learns that coffee is chosen. Then P1's requests arrive. A [accepts tea](@A.accepted),
-      while B and C reject it.
+      P2 gets its two replies and learns that coffee is chosen. Then P1's [requests](@message.Accept.P1) arrive. A
+      [accepts tea](@A.accepted), while B and C reject it.
 
       The acceptors now hold different values, and that is harmless. Proposal 2 can never reach a majority.
     sources: ["Paxos Made Simple §2.2"]
