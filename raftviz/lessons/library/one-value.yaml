@@ -79,7 +79,6 @@ steps:
     seconds: 35
 
   - title: node1 proposes tea
-    trail: false
     mark: node1
     say: |
       The promise arrives. Neither node1 nor node2 has accepted a value yet, so node1 is free to propose Ann's.

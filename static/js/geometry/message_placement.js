@@ -23,6 +23,7 @@ import { routePoint } from './routes.js';
  * @property {number} progress From 0 at the start of the route to 1 at its end.
  * @property {number} priority
  * @property {Size[]} forms Its possible sizes before scaling, largest first. The last one is used if nothing fits.
+ * @property {number[]} [offsets] The sideways offsets to try, in place of those for an envelope.
  */
 
 /**
@@ -167,7 +168,7 @@ export function advanceOnTrack(before, progress) {
  * @param {boolean} underway Whether the message is already moving, and so must not jump along its route.
  * @returns {Placement}
  */
-function place({ route, progress, forms }, taken, stage, before, underway) {
+function place({ route, progress, forms, offsets = SIDES.envelope }, taken, stage, before, underway) {
   const wanted = before ? advance(before, progress) : progress;
   const current = before ? forms.indexOf(before.form) : -1;
   const last = forms.length - 1;
@@ -177,7 +178,7 @@ function place({ route, progress, forms }, taken, stage, before, underway) {
     const form = forms[index];
     const size = { width: form.width * stage.scale, height: form.height * stage.scale };
     const reduced = underway && Boolean(before?.reduced || (current >= 0 && index > current));
-    const all = index < last ? SIDES.envelope : underway ? [0] : SIDES.dot;
+    const all = index < last ? offsets : underway ? [0] : SIDES.dot;
     const sides = before && index === current ? new Set([before.side, ...(underway ? [] : all)]) : all;
     for (const side of sides) {
       const track = trackOf(route, size, side, stage, index === last);

@@ -78,16 +78,16 @@ function rangeOf(entries, protocol) {
  * Returns the forms of an exchange's label, largest first.
  * @param {Exchange} exchange
  * @param {Vocabulary} vocabulary
- * @param {string} [prefix] The hub, where the label's position does not tell it.
+ * @param {string} [otherEnd] Such as "to node3", where the label's position does not tell it.
  * @returns {Form[]}
  */
-export function labelForms(exchange, vocabulary, prefix = '') {
+export function labelForms(exchange, vocabulary, otherEnd = '') {
   const { protocol } = vocabulary;
   const wording = wordingOf(exchange, vocabulary);
   const { entries, isReported, verdict, fate } = wording;
   const text = (/** @type {Parameters<typeof label>[0]} */ kind, /** @type {string} */ words) =>
     words ? [label(kind, words)] : [];
-  const hub = text('detail', prefix);
+  const end = text('detail', otherEnd);
   const name = text('detail', wording.name);
   const range = rangeOf(entries, protocol);
   const cells = entries.length > MAX_CELLS ? range : entries.map((entry) => cellOf(entry, protocol));
@@ -96,19 +96,23 @@ export function labelForms(exchange, vocabulary, prefix = '') {
   const ending = text(exchange.reply?.fate === 'flying' ? 'detail' : 'reason', fate);
   const outcome = [...mark, ...answer];
   const [sent, reported] = isReported ? [[], cells] : [cells, []];
-  const subject = [...hub, ...(sent.length > 0 ? sent : name)];
+  const subject = sent.length > 0 ? sent : name;
+  const result = [...outcome, ...reported];
   const layouts = [
     [
-      [...hub, ...name, ...sent],
-      [...outcome, ...reported, ...ending],
+      [...name, ...sent, ...end],
+      [...result, ...ending],
     ],
-    [[...hub, ...name], [...sent, ...outcome, ...reported], ending],
-    [subject, [...outcome, ...reported, ...ending]],
-    [subject, [...outcome, ...reported], ending],
-    [[...subject, ...outcome, ...reported, ...ending]],
-    [subject, outcome, ending],
-    [[...hub, ...cells, ...outcome, ...ending]],
-    [[...hub, ...outcome], ending],
+    [[...name, ...end], [...sent, ...result], ending],
+    [
+      [...subject, ...end],
+      [...result, ...ending],
+    ],
+    [subject, end, result, ending],
+    [[...subject, ...end, ...result, ...ending]],
+    [subject, end, outcome, ending],
+    [[...cells, ...end, ...outcome, ...ending]],
+    [end, outcome, ending],
     [[...outcome, ...ending]],
     // Entries without a mark would look delivered.
     ...(verdict || !fate ? [[[...cells, ...mark]], [[...range, ...mark]], [mark, answer], [mark]] : []),

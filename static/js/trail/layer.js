@@ -83,7 +83,7 @@ export function createTrailLayer(arrows, air, isInteractive) {
   function draw(model, space) {
     const { scale, layout } = space;
     const sketch = layout.arrangement === 'rows' ? sketchInRows : sketchInRing;
-    const sketches = model.trail ? sketch(model.trail.exchanges, model, space) : [];
+    const sketches = model.trail?.exchanges.length ? sketch(model.trail.exchanges, model, space) : [];
     arrows.replaceChildren(...sketches.map((each) => drawPart(each.exchange, model, drawArrows(each, scale))));
     labels.replaceChildren(
       ...sketches.flatMap(({ exchange, label }) => (label ? drawPart(exchange, model, [drawLabel(label, scale)]) : [])),

@@ -23,6 +23,9 @@ const STOP = Object.freeze({ cut: 0.45, crash: 0.9, other: 0.6 });
 /** Where a label would like to be on its arrow, from the hub. Near the hub, the arrows converge. */
 const LABEL_POSITION = 0.7;
 
+/** An envelope may fill a lane, so a label can then lie beside it. In half sizes of the label. */
+const OFFSETS_AMONG_ENVELOPES = [0, 0.7, -0.7, 1.5, -1.5, 2.2, -2.2];
+
 /** A label would hide a shorter arrow, px before scaling. */
 const MIN_LABELED_LENGTH = 80;
 
@@ -87,10 +90,12 @@ function labelRouteOf(exchange, space) {
 export function sketchInRing(exchanges, vocabulary, space) {
   const { layout, scale, obstacles } = space;
   const sketches = exchanges.map((each) => sketchArrows(each, space));
+  const envelopes = space.placeEnvelopes();
   const travelers = exchanges.map((exchange, id) => ({
     id,
     ...labelRouteOf(exchange, space),
     priority: 0,
+    offsets: envelopes.length > 0 ? OFFSETS_AMONG_ENVELOPES : undefined,
     forms: [...labelForms(exchange, vocabulary), NO_LABEL],
   }));
   const margin = 6 * scale;
@@ -104,8 +109,9 @@ export function sketchInRing(exchanges, vocabulary, space) {
       height: 2 * margin,
     }));
   });
+  const taken = [...obstacles, ...ends, ...envelopes];
   const stage = { width: layout.width, height: layout.height, obstacles: layout.obstacles, scale };
-  for (const [id, { form, box }] of placeMessages(travelers, stage, [...obstacles, ...ends])) {
+  for (const [id, { form, box }] of placeMessages(travelers, stage, taken)) {
     if (form !== NO_LABEL) sketches[id].label = { form: /** @type {Form} */ (form), box };
   }
   return sketches;

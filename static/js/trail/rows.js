@@ -3,6 +3,7 @@
 import { overlap } from '../geometry/labels.js';
 import { routePoint } from '../geometry/routes.js';
 import { stopFraction } from '../geometry/wall.js';
+import { t } from '../lib/i18n.js';
 import { headPath } from '../views/stage/message_arrows.js';
 import { labelForms } from './labels.js';
 import { HEAD, drawnLegs, isAtWall } from './sketch.js';
@@ -103,6 +104,14 @@ export function sketchInRows(exchanges, vocabulary, space) {
     const sent = exchanges.filter(({ request }) => request.message.from === each.request.message.from);
     return !isStopped(each) || (each === sent[0] && sent.every(isStopped));
   });
+  /** Names the other end of an exchange, if a label's position does not tell it. @param {Spoke} exchange */
+  function otherEndOf(exchange) {
+    const { from, to } = exchange.request.message;
+    if (!isStopped(exchange) && hubs.length === 1) return '';
+    if (!isStopped(exchange)) return from === exchange.hub ? t('trail.from', { from }) : t('trail.to', { to });
+    const count = exchanges.filter(({ request }) => request.message.from === from).length;
+    return count > 1 ? t('trail.to.several', { count }) : t('trail.to', { to });
+  }
   return exchanges.map((exchange) => {
     const index = hubs.indexOf(exchange.hub);
     const offset = (index - (hubs.length - 1) / 2) * BRANCH_GAP * scale;
@@ -118,7 +127,6 @@ export function sketchInRows(exchanges, vocabulary, space) {
       width: layout.width - left,
       height,
     };
-    const prefix = hubs.length > 1 && id !== exchange.hub ? `${exchange.hub}:` : '';
-    return { ...sketch, label: fitLabel(labelForms(exchange, vocabulary, prefix), place, space) };
+    return { ...sketch, label: fitLabel(labelForms(exchange, vocabulary, otherEndOf(exchange)), place, space) };
   });
 }

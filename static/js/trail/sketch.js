@@ -21,6 +21,7 @@ import { legsOf } from './exchanges.js';
  * @property {import('../views/stage/layout.js').Layout} layout
  * @property {Wall|null} wall
  * @property {Box[]} obstacles What no label may cover.
+ * @property {() => Box[]} placeEnvelopes Places the messages in flight, and returns the boxes of their envelopes.
  * @property {number} scale The scale of labels and marks.
  */
 

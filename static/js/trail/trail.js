@@ -30,7 +30,7 @@ import { isMinor, pairOf, selectExchanges } from './selection.js';
  */
 
 /** With more exchanges and messages in flight than this, one of the two gives way. */
-const MAX_LABELS = 6;
+const MAX_LABELS = 5;
 
 /**
  * Completes a trail.
@@ -78,6 +78,23 @@ const replacesEntry = ({ request: { message, fate } }, deleted) =>
   );
 
 /**
+ * Lists the messages in flight that would crowd a lesson's exchanges, or distract from those that its text links to.
+ * @param {Message[]} flying
+ * @param {Spoke[]} exchanges
+ * @returns {Message[]}
+ */
+function inTheWay(flying, exchanges) {
+  if (exchanges.length > 0 && exchanges.length + flying.length > MAX_LABELS) return flying;
+  const others = flying.filter(({ id }) => !exchanges.some(({ reply }) => reply?.message.id === id));
+  if (exchanges.some(({ rank }) => rank === RANK.linked)) return others;
+  const pairs = exchanges.flatMap((each) => (isMinor(each) ? [] : pairOf(each.request.message)));
+  // The copies of a broadcast recede together, or the rest would seem to be all that was sent.
+  const copiesOf = (/** @type {Message} */ { from, type, sent }) =>
+    others.filter((each) => each.from === from && each.type === type && each.sent === sent);
+  return others.filter((message) => copiesOf(message).every((each) => pairs.includes(pairOf(each))));
+}
+
+/**
  * Returns the trail of the events from `from` up to the cursor, which a lesson's text describes.
  * @param {Model} model
  * @param {number} from
@@ -106,14 +123,9 @@ function trailOfText(model, from, html) {
   if (html && !exchanges.every(isMinor))
     exchanges = exchanges.filter((each) => !isMinor(each) || named.includes(each.peer));
 
-  // Messages in flight give way in a crowd, or between the nodes of an exchange, unless the text links to them.
+  // In a crowd, the past gives way if the text links only to messages in flight.
   if (linked.length > 0 && chosen.length === 0 && exchanges.length + linked.length > MAX_LABELS) exchanges = [];
-  const isCrowded = exchanges.length > 0 && exchanges.length + flying.length > MAX_LABELS;
-  const isInTheWay = (/** @type {Message} */ message) =>
-    exchanges.some(
-      ({ request, reply }) => pairOf(request.message) === pairOf(message) && reply?.message.id !== message.id,
-    );
-  const unrelated = flying.filter((message) => !linked.includes(message) && (isCrowded || isInTheWay(message)));
+  const unrelated = inTheWay(flying, exchanges).filter((message) => !linked.includes(message));
   return assemble(model, exchanges, unrelated, deleted);
 }
 

@@ -101,9 +101,16 @@ export function composeStage(root, nameOf, interaction) {
       ...partition.wallAreas,
       ...links.boxes(),
     ];
+    const { wall } = partition;
+    const drawMessages = () =>
+      messages.update(stops(model, wall, layout), layout, obstacles, nodes.cellAt, partition.boxes);
+    function placeEnvelopes() {
+      drawMessages();
+      return messages.envelopes();
+    }
     drawTrail ??= model.trail?.createLayer(layers.trail, air, Boolean(interaction));
-    if (drawTrail) obstacles.push(...drawTrail(model, { layout, wall: partition.wall, obstacles }));
-    messages.update(stops(model, partition.wall, layout), layout, obstacles, nodes.cellAt, partition.boxes);
+    if (drawTrail) obstacles.push(...drawTrail(model, { layout, wall, obstacles, placeEnvelopes }));
+    drawMessages();
     return { layout, partition };
   }
 

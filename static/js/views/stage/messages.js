@@ -107,6 +107,7 @@ function moveOnTrack(element, { track, at }) {
  *   update: (
  *     model: Model, layout: Layout, obstacles: Box[], cellAt: import('./entry_transfers.js').CellAt, labels?: Box[]
  *   ) => void,
+ *   envelopes: () => Box[],
  *   at: (id: string) => {x: number, y: number}|null,
  * }} A message does not rest on `obstacles`, and stays clear of `labels` even while it moves.
  */
@@ -353,6 +354,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       drawTransfers(transfers);
       drawArrows(arrowsOf(shown, model, layout), scale);
     },
+    envelopes: () => [...placements.values()].flatMap(({ form, box }) => (form === DOT ? [] : box)),
     at: (id) => drawings.get(Number(id))?.center ?? null,
   };
 }

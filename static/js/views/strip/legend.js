@@ -35,13 +35,14 @@ const item = (sample, long, short) =>
 export function createLegend(root) {
   let shown = '';
   return {
-    update({ protocol, screen, lesson, step, trail }) {
+    update({ protocol, screen, lesson, step, trail, violation }) {
       const hasLogs = !screen.hidden.includes('logs');
       const hasTerms = !screen.hidden.includes('term');
       const hasBlue = screen.marked.length > 0 || Boolean(lesson?.steps[step]?.html.includes('data-link'));
       hide(root, screen.hidden.includes('signs'));
       // Outside a lesson, the trail comes and goes too often for the line under the stage.
-      const [hasPast, hasDeleted] = [trail?.exchanges, trail?.deleted].map((each) => Boolean(lesson && each?.length));
+      const hasPast = Boolean(lesson && trail?.exchanges.length);
+      const hasDeleted = Boolean(lesson && trail?.deleted.length && !violation); // A violation has its own note.
       const key = [protocol.name, hasLogs, hasTerms, hasBlue, hasPast, hasDeleted].join();
       if (key === shown) return;
       shown = key;
