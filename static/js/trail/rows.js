@@ -124,7 +124,7 @@ export function sketchInRows(exchanges, vocabulary, space) {
     const place = {
       x: left,
       y: layout.boxes[id].y + height * mates.indexOf(exchange),
-      width: layout.width - left,
+      width: layout.width - left - 2 * scale,
       height,
     };
     return { ...sketch, label: fitLabel(labelForms(exchange, vocabulary, otherEndOf(exchange)), place, space) };
