@@ -14,7 +14,7 @@ import { cellOf, envelope, label, markOf, tile } from '../views/stage/envelopes.
 
 /**
  * @typedef {object} Wording
- * @property {string} name The request's type; empty until a lesson has introduced the types.
+ * @property {string} name The request's type, once a lesson has introduced the types.
  * @property {Entry[]} entries Those of the request, or else those that the reply reports.
  * @property {boolean} isReported Whether the entries are the reply's.
  * @property {ReturnType<typeof verdictOf>} verdict
@@ -30,9 +30,10 @@ const entriesOf = (message) => (message?.entries ?? []).filter((/** @type {Entry
 
 /** @param {Message} message @param {Vocabulary} vocabulary */
 function nameOf(message, { protocol, screen }) {
-  if (screen.hidden.includes('messages')) return '';
+  const asks = purposeOf(message, protocol) === 'asks';
+  if (screen.hidden.includes('messages')) return asks || message.entries?.length ? '' : t('trail.message');
   if (isHeartbeat(message, protocol)) return t('message.heartbeat');
-  const showsTerm = purposeOf(message, protocol) === 'asks' && message.term > 0 && !screen.hidden.includes('term');
+  const showsTerm = asks && message.term > 0 && !screen.hidden.includes('term');
   return showsTerm ? `${message.type} ${termText(protocol, message.term, true)}` : message.type;
 }
 
@@ -97,6 +98,7 @@ export function labelForms(exchange, vocabulary, otherEnd = '') {
   const outcome = [...mark, ...answer];
   const [sent, reported] = isReported ? [[], cells] : [cells, []];
   const subject = sent.length > 0 ? sent : name;
+  const withoutTerm = text('detail', wording.name.split(' ')[0]);
   const result = [...outcome, ...reported];
   const layouts = [
     [
@@ -111,6 +113,7 @@ export function labelForms(exchange, vocabulary, otherEnd = '') {
     [subject, end, result, ending],
     [[...subject, ...end, ...result, ...ending]],
     [subject, end, outcome, ending],
+    [withoutTerm, end, outcome, ending],
     [[...cells, ...end, ...outcome, ...ending]],
     [end, outcome, ending],
     [[...outcome, ...ending]],

@@ -84,6 +84,7 @@ export function createTrailLayer(arrows, air, isInteractive) {
     const { scale, layout } = space;
     const sketch = layout.arrangement === 'rows' ? sketchInRows : sketchInRing;
     const sketches = model.trail?.exchanges.length ? sketch(model.trail.exchanges, model, space) : [];
+    const focused = [...labels.children].findIndex((each) => each === document.activeElement);
     arrows.replaceChildren(...sketches.map((each) => drawPart(each.exchange, model, drawArrows(each, scale))));
     labels.replaceChildren(
       ...sketches.flatMap(({ exchange, label }) => (label ? drawPart(exchange, model, [drawLabel(label, scale)]) : [])),
@@ -95,6 +96,8 @@ export function createTrailLayer(arrows, air, isInteractive) {
         attr(each, 'tabindex', each === labels.firstChild ? 0 : -1);
       }
     }
+    // Why? opens the drawer, which resizes the stage.
+    /** @type {SVGElement|undefined} */ (labels.children[focused])?.focus();
     return sketches.flatMap(({ label }) => label?.box ?? []);
   }
 

@@ -6,7 +6,7 @@
 import { findNodeNames, parseTarget } from '../lib/link_target.js';
 import { purposeOf } from '../lib/messages.js';
 import { toldMoments } from '../lib/moments.js';
-import { findStep } from '../lib/steps.js';
+import { eventsOfPress, findStep, idleLeader } from '../lib/steps.js';
 import { deletedIn } from './deleted.js';
 import { drawDeleted } from './deleted_cells.js';
 import { MAX_EVENTS, RANK, exchangeUpTo, exchangesSince, legsOf } from './exchanges.js';
@@ -130,28 +130,34 @@ function trailOfText(model, from, html) {
 }
 
 /**
- * Returns the trail of the events from `from` up to the cursor, which one press of a step button has played. Nothing
- * recedes, because the next press may concern any message.
- * @param {Model} model
- * @param {number} from
- */
-const trailOfPress = (model, from) =>
-  assemble(model, selectExchanges(model, exchangesSince(model, from)), [], deletedIn(model, from, model.seq));
-
-/**
  * Returns the trail of a moment at or before the cursor: the messages that counted.
  * @param {Model} model
  * @param {StoryMoment} moment
+ * @param {boolean} mayRecede Whether the other messages in flight may give way.
  * @returns {Trail}
  */
-function trailOfMoment(model, { seq, messages = [], loss }) {
+function trailOfMoment(model, { seq, messages = [], loss }, mayRecede) {
   const counted = messages.flatMap((id) => model.arrow(id) ?? []).map((arrow) => exchangeUpTo(model, arrow));
-  const exchanges = selectExchanges(model, counted);
-  // Unless playback holds, the user may want to act on any message.
-  const unrelated = model.hold ? Object.values(model.view.messages).filter(({ id }) => !messages.includes(id)) : [];
+  const unrelated = mayRecede ? Object.values(model.view.messages).filter(({ id }) => !messages.includes(id)) : [];
   // A loss sums up the deletions on all nodes since the user's last action.
   const from = loss ? model.actions.findLast((each) => each <= seq) : findStep(model, seq, -1)?.start;
-  return assemble(model, exchanges, unrelated, deletedIn(model, Math.max(from ?? 0, seq - MAX_EVENTS), seq));
+  const deleted = deletedIn(model, Math.max(from ?? 0, seq - MAX_EVENTS), seq);
+  return assemble(model, selectExchanges(model, counted), unrelated, deleted);
+}
+
+/**
+ * Returns the trail of the step that a press has reached, or of its round of heartbeats. Nothing recedes, because the
+ * next press may concern any message.
+ * @param {Model} model
+ * @returns {Trail|null}
+ */
+function trailOfPress(model) {
+  const step = findStep(model, model.seq, -1);
+  if (!step) return null;
+  const moment = toldMoments(model).at(-1);
+  if (moment?.messages && moment.seq >= step.start) return trailOfMoment(model, moment, false);
+  const from = idleLeader(model, step) ? eventsOfPress(model, step)[0].seq : step.start;
+  return assemble(model, selectExchanges(model, exchangesSince(model, from)), [], deletedIn(model, from, model.seq));
 }
 
 /** Returns whether the picture stands still, and may show more than the state. @param {Model} model */
@@ -165,16 +171,18 @@ const mayShowTrail = ({ playing, hold, waiting, isQuestionOpen, ended, observer,
  */
 export function trailOf(model) {
   if (!mayShowTrail(model)) return null;
-  const { aside, partway, seq, steppedFrom } = model;
+  const { aside, hold, partway, seq, session, steppedFrom } = model;
   const step = model.lesson?.steps[model.step];
   if (aside) return seq >= aside.end ? trailOfText(model, aside.from + 1, '') : null;
   // By default, a first step only sets the scene.
   if (step && !partway) return (step.trail ?? step.index > 0) ? trailOfText(model, step.start, step.html) : null;
   // A challenge shows the outcome of each move, and its setup is not the student's doing.
-  if (steppedFrom !== null && !model.live && !model.session.challenge && seq > model.origin.seq)
-    return trailOfPress(model, steppedFrom < seq ? steppedFrom + 1 : (findStep(model, seq, -1)?.start ?? seq));
-  const moment = model.lesson ? null : (model.hold ?? toldMoments(model).at(-1));
-  return moment ? trailOfMoment(model, moment) : null;
+  if (steppedFrom !== null && !model.live && !session.challenge) return trailOfPress(model);
+  const moment = model.lesson ? null : (hold ?? toldMoments(model).at(-1));
+  if (!moment) return null;
+  // With manual timers, the user chooses among the messages in flight.
+  const isPausedOnIt = moment.seq === seq && session.timers === 'auto' && !session.challenge;
+  return trailOfMoment(model, moment, Boolean(hold) || isPausedOnIt);
 }
 
 /** @returns {(model: Model) => Trail|null} A function that returns the same trail while its inputs are unchanged. */

@@ -112,6 +112,17 @@ test.slow('a press of Step forward shows only what it played, and fades nothing'
   assert.deepEqual(trailOf(room.model()).receded, []);
 });
 
+test.slow('a pause on a moment fades the messages that did not count, unless the user is stepping', async () => {
+  const room = await playSplitBrain(300);
+  const { seq, messages } = room.model().moments.find(({ kind }) => kind === 'elected');
+  await room.seekSeq(seq);
+  const { exchanges, receded } = trailOf(room.model());
+  assert.deepEqual(exchanges.map(({ reply }) => reply.message.id).sort(), [...messages].sort());
+  assert.deepEqual(receded, Object.keys(room.model().view.messages).map(Number));
+  const stepped = trailOf({ ...room.model(), steppedFrom: seq - 1 });
+  assert.deepEqual([stepped.exchanges, stepped.receded], [exchanges, []]);
+});
+
 test.slow('in every lesson, each exchange happened as labeled, and an open question has no trail', async () => {
   const faults = [];
   let count = 0;
