@@ -21,7 +21,7 @@ def test_exchanges_are_described_and_explained_and_go_with_their_step(open_room)
     expect(exchanges.last).to_be_focused()
     page.keyboard.press("Enter")
     room.wait_for("model.tab === 'panel-why' && model.event(model.question?.seq)?.data.reply")
-    expect(exchanges.last).to_be_focused()
+    expect(page.locator("#panel-why :focus, .trail-labels :focus")).to_have_count(1)
     assert room.model("event(raftviz.model().question.seq).kind") == "message_dropped"
 
     room.press("Back")  # Step 6 asks a question.

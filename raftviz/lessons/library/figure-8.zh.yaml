@@ -108,7 +108,7 @@ steps:
 
   - title: S1 清点，然后提交
     say: |
-      再来一遍 (c)。S5 崩溃，S1 重启，网络恢复。S1 赢得任期 {S1.term}。网络再次分区后，它把任期 7 的[条目](@S3.log.5)[发给 S3](@message.AppendEntries.S1.S3)。现在五个节点中有三个持有它。由于这个缺陷，S1 提交并应用了它：在 S1 上，[x 为 {S1.stateMachine.x}](@S1.stateMachine)。
+      再来一遍 (c)。S5 崩溃，S1 重启，网络恢复。S1 赢得任期 {S1.term}。网络再次分区后，它向 S3 [复制](@message.AppendEntries.S1.S3)任期 7 的[条目](@S3.log.5)。现在五个节点中有三个持有它。由于这个缺陷，S1 提交并应用了它：在 S1 上，[x 为 {S1.stateMachine.x}](@S1.stateMachine)。
 
       Raft 绝不能违背的保证叫做安全性质。raftviz 检查这些性质，并报告了违规，不过眼下还没有丢失数据。
     notes: |
