@@ -133,6 +133,10 @@ class Firefox(Window):
             self.command("browsingContext.captureScreenshot", context=self._page)["data"]
         )
 
+    def print(self) -> bytes:
+        """Print the page, and return the PDF."""
+        return base64.b64decode(self.command("browsingContext.print", context=self._page)["data"])
+
     def close(self) -> None:
         """Quit Firefox and delete its profile."""
         self.command("browser.close")

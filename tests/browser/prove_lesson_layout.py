@@ -17,6 +17,7 @@ from tests.browser.screen_fit import (
     assert_rules_hold,
     open_lesson,
 )
+from tests.browser.slides import assert_slides_are_readable
 
 SHORT_CASE = "test_every_step_follows_the_rules[laptop-en-election]"
 
@@ -35,6 +36,11 @@ def test_every_step_fits(context, server, lesson) -> None:
 @pytest.mark.parametrize("lesson", [each.id for each in lessons.library()])
 def test_every_slide_fits_the_projector(open_room, lesson) -> None:
     assert_every_slide_fits(open_room, lesson)
+
+
+@pytest.mark.parametrize("lesson", [each.id for each in lessons.library()])
+def test_every_printed_slide_is_readable(open_room, lesson) -> None:
+    assert_slides_are_readable(open_room, lesson)
 
 
 @pytest.mark.parametrize("challenge", list(challenges.builtin()))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import zlib
 from pathlib import Path
 
 from playwright.sync_api import Locator, Page, expect
@@ -43,10 +44,18 @@ def open_handout(room: Room) -> Locator:
     return handout_dialog(room.page)
 
 
-def printed_pages(page: Page, paper: str) -> list[tuple[float, float]]:
-    """Print to a PDF, and return the width and height of each of its pages."""
-    boxes = re.findall(rb"/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]", page.pdf(format=paper))
+def page_sizes(pdf: bytes) -> list[tuple[float, float]]:
+    """Return the width and height of each of a PDF's pages."""
+    # Firefox keeps its pages in compressed streams of objects.
+    streams = re.findall(rb"/ObjStm.*?stream\r?\n(.*?)endstream", pdf, re.DOTALL)
+    objects = pdf + b"".join(zlib.decompressobj().decompress(each) for each in streams)
+    boxes = re.findall(rb"/MediaBox \[ ?0 0 ([\d.]+) ([\d.]+) ?\]", objects)
     return [(float(width), float(height)) for width, height in boxes]
+
+
+def printed_pages(page: Page) -> list[tuple[float, float]]:
+    """Print to a PDF, on the paper that the page asks for, and return the sizes of its pages."""
+    return page_sizes(page.pdf(prefer_css_page_size=True))
 
 
 SAMPLES = ROOT / "tests" / "fixtures" / "links"

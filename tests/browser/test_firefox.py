@@ -1,4 +1,4 @@
-"""Playing a whole lesson and exporting video in Firefox."""
+"""Playing a whole lesson, exporting video and printing slides in Firefox."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ import pytest
 
 from raftviz import lessons
 from tests.browser.firefox import Firefox
+from tests.browser.sharing import page_sizes
 from tests.server.process import Server
 
 LESSON = lessons.run(lessons.find("election"))
@@ -45,6 +46,16 @@ def test_lesson_plays_and_exports_video(window: Firefox, server: Server) -> None
     window.evaluate("delete window.VideoEncoder")
     assert b"webm" in export_video(window)[:64]
     assert window.console_errors == []
+
+
+def test_each_slide_is_one_wide_page(window: Firefox, server: Server) -> None:
+    window.open(f"{server.url}/lesson/{LESSON.lesson.id}?screen=handout")
+    window.expect("document.querySelector('.handout-preview section') !== null", True)
+    window.evaluate("document.querySelector('[name=handout-format][value=slides]').click()")
+    window.expect("document.querySelector('.handout-preview > *').dataset.format", "slides")
+    slides = window.evaluate("document.querySelectorAll('.handout-preview .handout-page').length")
+    aspects = [width / height for width, height in page_sizes(window.print())]
+    assert aspects == [pytest.approx(16 / 9, abs=0.01)] * slides
 
 
 def export_video(window: Firefox) -> bytes:

@@ -4,12 +4,17 @@ from __future__ import annotations
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.classroom import close_dialog, join, start_class
 from tests.browser.layout import PHONE
 from tests.browser.room import Room, elected
 from tests.browser.sharing import dialog, handout_dialog, open_handout, printed_pages
+from tests.browser.slides import assert_slides_are_readable
+from tests.campaigns import swept
+
+SLIDE_SAMPLE = ("highest-ballot", "two-phase-commit")
 
 CARD_COLUMNS = """(figure) => new Set([...figure.querySelectorAll('text')]
   .filter((each) => each.textContent === 'Follower')
@@ -44,9 +49,43 @@ def test_lesson_prints_one_slide_per_step_and_answers_only_on_request(open_room)
     expect(right).to_contain_text([each["answer"] for each in questions])
     slides = sheet.locator(".handout-page").count()
     assert slides >= 1 + steps + len(questions) + 2  # With the title, the recap and the diagram.
-    for paper in ("A4", "Letter"):
-        sizes = printed_pages(room.page, paper)
-        assert len(sizes) == slides and all(width > height for width, height in sizes)
+    for paper, aspect in (("16:9", 16 / 9), ("A4", 297 / 210), ("Letter", 11 / 8.5)):
+        sheet.get_by_role("radio", name=paper).check()
+        slides = handout_dialog(room.page).locator(".handout-page").count()
+        aspects = [width / height for width, height in printed_pages(room.page)]
+        assert aspects == [pytest.approx(aspect, abs=0.01)] * slides
+
+
+@pytest.mark.parametrize("lesson", ["two-sides", *(swept(each) for each in SLIDE_SAMPLE)])
+def test_slides_are_readable_and_keep_all_text(open_room, lesson):
+    assert_slides_are_readable(open_room, lesson)
+
+
+def test_notes_have_checkboxes_and_numbers_but_no_bare_links(open_room):
+    room = open_room("/lesson/partition?screen=handout")
+    sheet = handout_dialog(room.page)
+    expect(sheet.locator(".print-question li").first).to_have_css("list-style-type", "none")
+    expect(sheet.locator(".handout-text a")).to_have_count(0)
+    steps = room.model("lesson.steps")
+    expect(sheet.locator(".print-line")).to_have_text([x for step in steps for x in step["lines"]])
+    figures = range(1, sheet.locator("figure").count() + 1)
+    numbers = [re.compile(rf"\b{number}$") for number in figures]
+    expect(sheet.locator("footer span")).to_have_text(numbers)
+    sheet.get_by_label("Title").fill("<b>Week 3</b>")
+    expect(sheet.locator("h1")).to_have_text("<b>Week 3</b>")
+    assert all(width < height for width, height in printed_pages(room.page))
+
+
+def test_browser_that_ignores_the_page_size_gets_a_hint_and_lower_slides(context, server):
+    page = context().new_page()
+    page.add_init_script("Object.defineProperty(navigator, 'vendor', {value: 'Apple Computer'})")
+    page.goto(f"{server.url}/lesson/election?screen=handout")
+    handout_dialog(page).get_by_role("radio", name="Slides").check()
+    handout_dialog(page).get_by_role("radio", name="A4").check()
+    sheet = handout_dialog(page)
+    expect(sheet.locator("fieldset .hint")).to_be_visible()
+    box = sheet.locator(".handout-title").bounding_box()
+    assert box["height"] / box["width"] < 0.65
 
 
 def test_sandbox_handout_follows_the_checked_moments_and_the_layout_on_screen(open_room):
@@ -58,12 +97,13 @@ def test_sandbox_handout_follows_the_checked_moments_and_the_layout_on_screen(op
     room.page.keyboard.press("Escape")
     sheet = open_handout(room)
     figures, checked = sheet.locator("figure"), sheet.get_by_role("checkbox", checked=True)
-    expect(checked).to_have_count(3)
-    expect(figures).to_have_count(4)
+    moments = room.model("moments.length")
+    expect(checked).to_have_count(moments)
+    expect(figures).to_have_count(moments + 1)
     assert figures.nth(2).evaluate(CARD_COLUMNS) == 1
     expect(figures.last).to_contain_text("x=<b>1</b>")
     checked.first.uncheck()
-    expect(figures).to_have_count(3)
+    expect(figures).to_have_count(moments)
 
 
 def test_step_that_compares_protocols_has_both_figures(open_room):

@@ -31,7 +31,8 @@ import { FONT_FAMILIES, shorten, svgElement, svgText, toXml, widthOf } from './s
  * @property {number} seen The last event in the diagram.
  * @property {boolean} [isStory] Whether the diagram folds idle stretches and labels what happened.
  * @property {'ring'|'rows'} [arrangement] The layout of the cards; the model's by default.
- * @property {{width: number, stageHeight: number}} [inset] The size of a figure within a text, px. It has no heading.
+ * @property {{width: number, stageHeight: number, scale?: number, margin?: number}} [inset] The size of a figure within a
+ *   text, px, with the scale of its stage's text and the margin beside its stage. It has no heading.
  * @property {string} [name] The name that distinguishes the run in a side-by-side figure.
  */
 
@@ -42,6 +43,8 @@ import { FONT_FAMILIES, shorten, svgElement, svgText, toXml, widthOf } from './s
 /**
  * @typedef {{parts: Part[], height: number, title: string, description: string}} Contents A figure without its legend.
  */
+
+const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 
 /** The width of a figure, px. */
 const WIDTH = 1120;
@@ -108,7 +111,7 @@ export function describeFigure(model, sheet) {
     .filter(Boolean)
     .join('. ');
   const kind = sheet.what === 'diagram' ? t('takeaway.figure.diagram') : '';
-  return [kind, nodes].filter(Boolean).join(' ');
+  return [kind, nodes, sheet.what !== 'diagram' && model.trail?.description].filter(Boolean).join(' ');
 }
 
 /**
@@ -135,7 +138,7 @@ function assembleSvg({ parts, height: high, title, description }, width, symbols
   const root = svgElement(
     'svg',
     {
-      xmlns: 'http://www.w3.org/2000/svg',
+      xmlns: SVG_NAMESPACE,
       width,
       height,
       viewBox: `0 0 ${width} ${height}`,
@@ -172,7 +175,7 @@ export function createFigureRenderer(journal, sheet) {
   const stage = createOffscreenStage(sheet.theme);
   const colors = readColors(stage.root);
   const hasStage = sheet.what !== 'diagram';
-  const { width, stageHeight } = sheet.inset ?? { width: WIDTH, stageHeight: STAGE_HEIGHT };
+  const { width = WIDTH, stageHeight = STAGE_HEIGHT, scale, margin = MARGIN } = sheet.inset ?? {};
   const lineWidth = width - 2 * MARGIN - NAMES_WIDTH;
 
   /** @param {Model} model */
@@ -189,7 +192,7 @@ export function createFigureRenderer(journal, sheet) {
   /** @param {Model} model @returns {Block} */
   function drawStage(model) {
     const screen = sheet.arrangement ? { ...model.screen, arrangement: sheet.arrangement } : model.screen;
-    stage.draw({ ...model, screen }, { width: width - 2 * MARGIN, height: stageHeight });
+    stage.draw({ ...model, screen }, { width: width - 2 * margin, height: stageHeight, scale });
     return { parts: copyStage(stage), height: stageHeight };
   }
 
@@ -216,7 +219,7 @@ export function createFigureRenderer(journal, sheet) {
     const parts = sheet.inset ? [] : drawHeading(heading, colors);
     let y = sheet.inset ? 4 : 76;
     for (const block of blocks) {
-      parts.push(svgElement('g', { transform: `translate(${MARGIN} ${y})` }, block.parts));
+      parts.push(svgElement('g', { transform: `translate(${margin} ${y})` }, block.parts));
       y += block.height + 12;
     }
     const title = `${heading.title}: ${heading.where}, ${heading.when}`;
@@ -252,6 +255,21 @@ export function drawFigure({ model, journal, sheet }) {
   } finally {
     renderer.close();
   }
+}
+
+/**
+ * Draws a legend on its own, in the light theme.
+ * @param {Set<string>} symbols
+ * @param {number} width px.
+ * @param {Model['protocol']} protocol
+ * @returns {Figure}
+ */
+export function drawLegend(symbols, width, protocol) {
+  const stage = createOffscreenStage('light');
+  const { part, height } = legend(symbols, width, readColors(stage.root), protocol);
+  stage.close();
+  const attributes = { xmlns: SVG_NAMESPACE, width, height, 'font-family': FONT_FAMILIES.sans };
+  return { svg: toXml(svgElement('svg', attributes, [part])), width, height };
 }
 
 /** Returns a figure as an element of the page. @param {Figure} figure */

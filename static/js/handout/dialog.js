@@ -1,5 +1,6 @@
 /** The Handout dialog, which previews a lesson or a run as notes or slides, and prints it. */
 
+import { headline } from '../export/figure.js';
 import { freezeRun } from '../export/model_at.js';
 import { shownArrangement } from '../export/offscreen_stage.js';
 import { layoutOptions, radioGroup } from '../export/options.js';
@@ -12,8 +13,11 @@ import { mayMakeHandout } from '../lib/teaching.js';
 import { urlOf } from '../lib/urls.js';
 import { iconButton } from '../views/parts/icons.js';
 import { createMomentPicker } from './moment_picker.js';
-import { closingPages, fitSlide, sectionPages, titlePage } from './pages.js';
+import { closingNotes, sectionNotes } from './notes.js';
+import { addNumbers, titlePage } from './pages.js';
+import { createPageRule, ignoresPageSize, sizeSlides } from './paper.js';
 import { fetchRunsBeside, lessonSections, momentSections } from './sections.js';
+import { addClosingSlides, addSectionSlides } from './slides.js';
 
 /** @import { Section } from './sections.js' */
 /** @import { FrozenRun } from '../export/whole_run.js' */
@@ -35,6 +39,9 @@ const UNTOUCHED = Object.freeze({
   partway: false,
 });
 
+/** The most characters in a title, which then still fits its slide. */
+const MAX_TITLE = 200;
+
 /** Lets the browser draw and handle input. */
 const nextTask = () => new Promise((resolve) => void setTimeout(resolve));
 
@@ -44,8 +51,8 @@ const nextTask = () => new Promise((resolve) => void setTimeout(resolve));
  * @returns {Handout}
  */
 export function createHandout(source) {
-  /** @type {import('./pages.js').Options & {arrangement: Arrangement}} */
-  const options = { format: 'notes', answers: false, arrangement: 'ring' };
+  /** @type {{format: 'notes'|'slides', paper: import('./paper.js').Paper, answers: boolean, arrangement: Arrangement}} */
+  const options = { format: 'notes', paper: 'wide', answers: false, arrangement: 'ring' };
   /** @type {{run: FrozenRun, sections: () => Section[]}|null} */
   let content = null;
   /** The latest drawing of the pages, which may be under way. @type {Generator<void>|null} */
@@ -60,6 +67,14 @@ export function createHandout(source) {
     ['notes', t('handout.format.notes')],
     ['slides', t('handout.format.slides')],
   ]);
+  const paper = option('paper', t('handout.paper'), [
+    ['wide', '16:9'],
+    ['a4', 'A4'],
+    ['letter', 'Letter'],
+  ]);
+  if (ignoresPageSize()) paper.append(html('p', { class: 'hint', text: t('handout.paper.landscape') }));
+  const titleField = html('input', { type: 'text', maxlength: MAX_TITLE, oninput: () => showTitle(pages) });
+  const title = html('label', { class: 'handout-name' }, [html('span', { text: t('handout.title') }), titleField]);
   const layout = option('arrangement', t('arrange.title'), layoutOptions());
   const answersBox = html('input', { type: 'checkbox', onchange: () => change({ answers: answersBox.checked }) });
   const answers = html('label', { class: 'tick' }, [answersBox, html('span', { text: t('handout.answers') })]);
@@ -69,6 +84,9 @@ export function createHandout(source) {
   const errorMessage = html('p', { class: 'complaint', role: 'alert' });
   const pickerSlot = html('div');
   const pages = html('article', { class: 'handout-pages', 'data-scheme': 'light' });
+  /** The pages that are being drawn. They are invisible, but have their real size. */
+  const draft = html('article', { class: 'handout-pages handout-draft', 'data-scheme': 'light', inert: true });
+  const setPage = createPageRule();
   const preview = html(
     'div',
     { class: 'handout-preview', tabindex: 0, role: 'group', 'aria-label': t('edit.preview') },
@@ -82,15 +100,28 @@ export function createHandout(source) {
       iconButton(t('takeaway.close'), 'close', () => dialog.close(), { class: 'icon quiet' }),
     ]),
     html('div', { class: 'handout-body' }, [
-      html('div', { class: 'takeaway-form' }, [format, layout, answers, signIn, status, errorMessage, pickerSlot]),
+      html('div', { class: 'takeaway-form' }, [
+        format,
+        paper,
+        layout,
+        title,
+        answers,
+        signIn,
+        status,
+        errorMessage,
+        pickerSlot,
+      ]),
       preview,
     ]),
+    draft,
   ]);
   dialog.addEventListener('close', () => {
     if (dialog.open) return; // The event is late, and the dialog has been opened again.
     version += 1;
     content = drawing = null;
     pages.replaceChildren();
+    draft.replaceChildren();
+    setPage(null);
     const url = new URL(location.href);
     if (url.searchParams.get('screen') === 'handout') url.searchParams.delete('screen');
     history.replaceState(history.state, '', url);
@@ -117,20 +148,34 @@ export function createHandout(source) {
     text(errorMessage, failure && t('handout.failed', { why: failure }));
   }
 
+  /** @param {HTMLElement} container */
+  function showTitle(container) {
+    const heading = container.querySelector('h1');
+    if (heading) text(heading, titleField.value);
+  }
+
   /** Draws the pages, and yields after each section. @param {NonNullable<typeof content>} shown */
   function* drawPages({ run, sections }) {
-    const made = [titlePage(run.model)];
+    const areSlides = options.format === 'slides';
     const explained = new Set();
+    draft.dataset.format = options.format;
+    sizeSlides(draft, options.paper);
+    draft.replaceChildren(titlePage(run.model));
     for (const section of sections()) {
       yield;
-      made.push(...sectionPages(section, options, explained));
+      if (areSlides) addSectionSlides(draft, section, options.answers);
+      else draft.append(sectionNotes(section, options.answers, explained));
     }
-    made.push(...closingPages(run, options));
+    if (areSlides) addClosingSlides(draft, run);
+    else draft.append(...closingNotes(run));
+    addNumbers(draft, areSlides);
+    showTitle(draft);
+
     const { scrollTop } = preview;
     pages.dataset.format = options.format;
-    pages.replaceChildren(...made);
-    style(pages, 'zoom', 1);
-    if (options.format === 'slides') made.forEach(fitSlide);
+    sizeSlides(pages, options.paper);
+    setPage(areSlides ? options.paper : 'notes');
+    pages.replaceChildren(...draft.children);
     zoomToFit();
     preview.scrollTop = scrollTop;
   }
@@ -144,6 +189,7 @@ export function createHandout(source) {
   /** @param {Partial<typeof options>} [changes] */
   function change(changes) {
     Object.assign(options, changes);
+    paper.hidden = options.format !== 'slides';
     if (content) void whileBusy(draw);
   }
 
@@ -170,10 +216,11 @@ export function createHandout(source) {
       if (dialog.open || !mayMakeHandout(model)) return;
       const steps = model.lesson?.steps ?? [];
       // The dialog may be on a projector, so it never opens with the answers.
-      Object.assign(options, { answers: false, arrangement: shownArrangement(model) });
+      change({ answers: false, arrangement: shownArrangement(model) });
+      titleField.value = headline(model).title;
       for (const radio of dialog.querySelectorAll('input[type=radio]'))
         Object.assign(radio, {
-          checked: [options.format, options.arrangement].some((each) => each === radio.getAttribute('value')),
+          checked: Object.values(options).some((each) => each === radio.getAttribute('value')),
         });
       answers.hidden = !steps.some(({ ask, predict }) => ask ?? predict);
       answersBox.checked = false;

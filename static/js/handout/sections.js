@@ -42,18 +42,21 @@ function withTrail(model, isQuestionOpen) {
 }
 
 /**
- * Returns the moments that a run's handout starts with: the first actions and their outcomes.
+ * Returns the moments that a run's handout starts with: all of them, or else the actions, their outcomes and the
+ * ending.
  * @param {FrozenRun} run
  * @param {StoryMoment[]} moments
  * @returns {StoryMoment[]}
  */
 export function defaultMoments({ model, journal }, moments) {
+  if (moments.length <= MAX_MOMENTS) return moments;
   const run = runOf(journal, model.protocol);
   const isOfAction = (/** @type {StoryMoment} */ { seq }) => {
     const first = journal.event(findStep(run, seq, -1)?.start ?? 0);
     return first !== undefined && isAction(first);
   };
-  return moments.filter((moment) => moment.outcome || isOfAction(moment)).slice(0, MAX_MOMENTS);
+  const earlier = moments.slice(0, -1).filter((moment) => moment.outcome || isOfAction(moment));
+  return [...earlier.slice(0, MAX_MOMENTS - 1), ...moments.slice(-1)];
 }
 
 /**

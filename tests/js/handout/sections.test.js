@@ -8,15 +8,9 @@ import { openRoom } from '../room_page.js';
 import { frozen, playSplitBrain } from '../split_brain.js';
 import { test } from '../suite.js';
 
-test.slow('a run starts with its actions and their outcomes checked', async () => {
-  const picker = createMomentPicker(frozen(await playSplitBrain(700)), () => {});
-  assert.equal(
-    picker
-      .checked()
-      .map(({ kind }) => kind)
-      .join(' '),
-    'elected append commit cut elected append heal step_down append lost commit',
-  );
+test.slow('a short run starts with all its moments checked', async () => {
+  const run = frozen(await playSplitBrain(700));
+  assert.deepEqual(createMomentPicker(run, () => {}).checked(), run.model.moments);
 });
 
 test.slow('a handout does not offer stage directions', async () => {
@@ -29,18 +23,29 @@ test.slow('a handout does not offer stage directions', async () => {
   assert.ok(checked().every(({ direction }) => !direction));
 });
 
-test.slow('no more moments can be checked than the limit', async () => {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
-  await room.run({ run_until: { leader: true } });
-  for (let value = 0; value < MAX_MOMENTS; value += 1) await room.run({ write: { key: 'x', value } }, { advance: 60 });
-  const { root, checked } = createMomentPicker(frozen(room), () => {});
-  const boxes = [...root.querySelectorAll('input')];
-  const offered = () => boxes.filter((box) => !box.checked && !box.disabled);
-  assert.deepEqual([checked().length, offered().length], [MAX_MOMENTS, 0]);
-  boxes.find((box) => box.checked).click();
-  offered().at(-1).click();
-  assert.deepEqual([checked().length, offered().length], [MAX_MOMENTS, 0]);
-});
+test.slow(
+  'a long run starts with its actions, outcomes and ending, and no more can be checked than the limit',
+  async () => {
+    const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+    await room.run({ run_until: { leader: true } });
+    for (let value = 0; value < MAX_MOMENTS; value += 1)
+      await room.run({ write: { key: 'x', value } }, { advance: 60 });
+    const { root, checked } = createMomentPicker(frozen(room), () => {});
+    const boxes = [...root.querySelectorAll('input')];
+    const offered = () => boxes.filter((box) => !box.checked && !box.disabled);
+    assert.deepEqual([checked().length, offered().length], [MAX_MOMENTS, 0]);
+    const kinds = new Set(
+      checked()
+        .slice(0, -1)
+        .map(({ kind }) => kind),
+    );
+    assert.deepEqual([...kinds], ['elected', 'append', 'commit']);
+    assert.equal(checked().at(-1).seq, room.model().moments.at(-1).seq);
+    boxes.find((box) => box.checked).click();
+    offered().at(-1).click();
+    assert.deepEqual([checked().length, offered().length], [MAX_MOMENTS, 0]);
+  },
+);
 
 test.slow("a question's figure shows its step's end, without verdicts unless the step asks for them", async () => {
   const seen = new Set();

@@ -1,0 +1,83 @@
+/** Draws the cluster as large as the space on a slide allows. */
+
+import { drawFigure, toElement } from '../export/figure.js';
+import { attr } from '../lib/dom.js';
+import { regionsOf } from '../views/stage/card/regions.js';
+import { createLayoutCache } from '../views/stage/layout.js';
+
+/** @import { Model } from '../types.js' */
+/** @import { Layout } from '../views/stage/layout.js' */
+
+/** @typedef {{width: number, height: number}} Space In px. */
+/** @typedef {{scale: number, arrangement: 'ring'|'rows', isRoomy: boolean}} Fit `isRoomy` if cards show all fields. */
+
+/** The scales to try, largest first. At the smallest, text of 11 px has 9 points. */
+const SCALES = [2, 1.8, 1.6, 1.5, 1.4, 1.3, 1.25, 1.2, 1.15, 1.1];
+
+/** The size of a node's name at 12 points, px. */
+const MIN_NAME_SIZE = 16;
+
+/** The smallest row that shows all its fields, px before scaling. */
+const ROOMY_ROW = Object.freeze({ width: 480, height: 54 });
+
+/** The narrowest ring that has room for the labels of its messages, below five nodes and from five, px before scaling. */
+const ROOMY_RING = Object.freeze({ small: 700, large: 880 });
+
+/** The space that a cropped figure keeps around its content, px. */
+const CROP_MARGIN = 4;
+
+/** @param {HTMLElement} figure A displayed one. @returns {Space} The space for its stage. */
+export function spaceOf(figure) {
+  const caption = figure.querySelector('figcaption')?.offsetHeight ?? 0;
+  return { width: figure.clientWidth - 2 * CROP_MARGIN, height: figure.clientHeight - caption - 2 * CROP_MARGIN };
+}
+
+/** @param {Layout} layout @param {number} scale */
+const isReadable = (layout, scale) =>
+  layout.scale >= scale && regionsOf(layout.card).name.size * layout.scale >= MIN_NAME_SIZE;
+
+/** @param {Layout} layout */
+function isRoomy({ card, ids, width, scale }) {
+  if (card.shape === 'row') return card.width >= ROOMY_ROW.width && card.height >= ROOMY_ROW.height;
+  return card.shape !== 'mini' && width / scale >= (ids.length < 5 ? ROOMY_RING.small : ROOMY_RING.large);
+}
+
+/**
+ * Finds the largest scale at which the cards show all their fields, in the model's arrangement or else in rows. If
+ * there is none, it finds the smallest readable one.
+ * @param {Model} model
+ * @param {Space} space
+ * @returns {Fit}
+ */
+export function fitCluster(model, space) {
+  const fits = [...new Set([model.screen.arrangement, /** @type {const} */ ('rows')])].flatMap((wanted) =>
+    SCALES.flatMap((scale) => {
+      const screen = { ...model.screen, arrangement: wanted };
+      const layout = createLayoutCache()({ ...model, screen }, { ...space, scale });
+      const { arrangement } = layout;
+      return arrangement === wanted && isReadable(layout, scale)
+        ? { scale, arrangement, isRoomy: isRoomy(layout) }
+        : [];
+    }),
+  );
+  return fits.find((each) => each.isRoomy) ?? fits.at(-1) ?? { scale: 1, arrangement: 'rows', isRoomy: false };
+}
+
+/**
+ * Draws a picture into a slide's figure, and crops it to its content, which then grows to fill the figure.
+ * @param {HTMLElement} figure It must be displayed.
+ * @param {import('../export/whole_run.js').FrozenRun} picture
+ * @param {Space} space
+ * @param {Fit} fit
+ */
+export function drawCluster(figure, { model, journal }, space, { scale, arrangement }) {
+  const inset = { width: space.width, stageHeight: space.height, scale, margin: 0 };
+  const range = { span: { p0: model.p, p1: model.p }, seen: model.seq };
+  /** @type {import('../export/figure.js').FigureOptions} */
+  const sheet = { what: 'stage', theme: 'light', legend: false, arrangement, inset, ...range };
+  const svg = /** @type {SVGSVGElement} */ (/** @type {Element} */ (toElement(drawFigure({ model, journal, sheet }))));
+  figure.append(svg);
+  svg.querySelector(':scope > rect')?.remove(); // The background would count as content.
+  const { x, y, width, height } = svg.getBBox();
+  attr(svg, 'viewBox', [x - CROP_MARGIN, y - CROP_MARGIN, width + 2 * CROP_MARGIN, height + 2 * CROP_MARGIN].join(' '));
+}
