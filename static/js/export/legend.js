@@ -25,6 +25,7 @@ const MESSAGE_SYMBOLS = /** @type {const} */ ([
   'deleted',
   'open',
   'cut',
+  'partitioned',
   'action',
   'outcome',
   'stretched',
@@ -98,6 +99,27 @@ const ROW_HEIGHT = 26;
 /** The font size, px. */
 const FONT_SIZE = 12.5;
 
+/** The opacity of the shade of each side that is cut off. Further sides repeat them. */
+const SHADE_OPACITIES = [0.12, 0.3, 0.03];
+
+/**
+ * Draws the shade on a lane that is cut off. Sides differ in lightness, so that they can be told apart in grayscale.
+ * @param {{x: number, y: number, width: number, height: number}} box
+ * @param {number} side The side's index among those that are cut off.
+ * @param {Colors} colors
+ * @returns {Part}
+ */
+export function drawShade(box, side, colors) {
+  const opacity = SHADE_OPACITIES[side % SHADE_OPACITIES.length];
+  return svgElement('rect', {
+    ...box,
+    fill: colors.ink,
+    'fill-opacity': opacity,
+    stroke: colors['ink-3'],
+    'stroke-width': 0.6,
+  });
+}
+
 /**
  * Draws a legend symbol as SVG shapes relative to its center.
  * @param {string} symbol
@@ -157,6 +179,8 @@ function drawSymbol(symbol, colors) {
       return [svgElement('circle', { r: 4, fill: symbol === 'action' ? colors.card : colors.ink, stroke: colors.ink })];
     case 'cut':
       return [path('M-11 0H11', colors.danger, 3, { 'stroke-linecap': 'round' })];
+    case 'partitioned':
+      return [drawShade({ x: -11, y: -7, width: 22, height: 14 }, 0, colors)];
     default:
       return [];
   }

@@ -4,7 +4,9 @@ import { firstAtLeast, toX } from '../geometry/time_scale.js';
 import { milliseconds, withThousands } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { AXIS_FONT_SIZE, NAMES_WIDTH, areApart, drawAxis, drawLanes, tick } from './figure_diagram.js';
+import { drawShade } from './legend.js';
 import { LABEL_FONT_SIZE, placeLabels } from './story_labels.js';
+import { findPartitions } from './story_partitions.js';
 import { decimals, svgElement, svgText } from './svg_markup.js';
 
 /** @import { Model } from '../types.js' */
@@ -22,6 +24,9 @@ const HEADROOM = 26;
 
 /** The height and the depth of a tooth in a fold's edge, px. */
 const TOOTH = Object.freeze({ height: 7, depth: 3 });
+
+/** The height of the shade on the lane of a node that is cut off, px. */
+const SHADE_HEIGHT = 30;
 
 /** @param {PlacedLabel[]} labels @returns {number} The height of their lanes, px. */
 const heightOf = (labels) => Math.max(0, ...labels.map(({ lane }) => lane + 1)) * LABEL_HEIGHT;
@@ -115,11 +120,22 @@ export function drawStoryRow(model, journal, { window, labels, seen, width }, co
     const next = tick(xOf(p0), Math.round(journal.timeAt(p0) / 1000) * 1000, width);
     if (p0 >= window.p0 && areApart([...ticks.slice(-1), next])) ticks.push(next);
   }
+  const shades = findPartitions(journal, seen).flatMap(({ p0, p1, cutOff }) => {
+    const [from, to] = [Math.max(p0, window.p0), Math.min(p1, window.p1)];
+    if (from >= to) return [];
+    const box = { x: xOf(from), width: xOf(to) - xOf(from), height: SHADE_HEIGHT };
+    return cutOff.flatMap((ids, side) =>
+      ids
+        .flatMap((id) => lanes.lineY.get(id) ?? [])
+        .map((y) => drawShade({ ...box, y: y - SHADE_HEIGHT / 2 }, side, colors)),
+    );
+  });
   const overlay = [
     ...folds.map(({ p0, p1 }) => {
       const box = { left: xOf(p0), right: xOf(p1), top: HEADROOM + 8, bottom: lanes.height - 4 };
       return drawFold(box, journal.timeAt(p1) - journal.timeAt(p0), colors);
     }),
+    ...shades,
     ...drawn.flatMap(({ stem }) => stem),
     ...drawn.flatMap(({ text }) => text),
     omitted > 0 ? svgText(t('takeaway.label.omitted', { count: omitted }), 0, bottom - 8, 12, colors['ink-2']) : null,

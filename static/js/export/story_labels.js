@@ -8,6 +8,7 @@ import { momentText, momentsAt } from '../lib/moments.js';
 import { termText } from '../lib/protocol.js';
 import { stepMove } from '../lib/step_move.js';
 import { findStep, runOf } from '../lib/steps.js';
+import { sidesAfter } from './story_partitions.js';
 import { shorten, widthOf } from './svg_markup.js';
 
 /** @import { Model, WireEvent } from '../types.js' */
@@ -25,8 +26,8 @@ import { shorten, widthOf } from './svg_markup.js';
 
 export const LABEL_FONT_SIZE = 14;
 
-/** The longest label, px. */
-const MAX_WIDTH = 300;
+/** The longest label, px. Three sides of nine nodes fit. */
+const MAX_WIDTH = 340;
 
 /** The space between two labels in a lane, px. */
 const GAP = 10;
@@ -41,16 +42,29 @@ const STAGGERED_LANES = 3;
 const MAX_NAMED_ENTRIES = 3;
 
 /**
+ * Names the sides of a partition. Default names are reduced to their numbers, so that a large cluster fits.
+ * @param {string[][]} sides
+ */
+function partitionText(sides) {
+  if (sides.length < 2) return t('lesson.move.partition');
+  const names = sides.map((side) => side.map((id) => id.replace(/^node(?=\d+$)/, '')).join(', '));
+  return t('takeaway.label.partition', { sides: names.join(' | ') });
+}
+
+/**
  * Labels each action as *Next step* would name it, or else as the timeline does. Stage directions get no label.
  * @param {Journal} journal
  * @returns {Label[]}
  */
-function actionLabels({ story, marks, event, pOf }) {
+function actionLabels(journal) {
+  const { story, marks, event, pOf } = journal;
   const commandMarks = marks.filter(({ kind }) => JUMP_MARKS.command.includes(kind));
   const directions = new Set(story.moments.filter(({ direction }) => direction).map(({ about }) => about));
   return story.actions.flatMap((seq) => {
     if (directions.has(seq)) return [];
-    if (event(seq)?.data.command.split) return { kind: 'action', seq, text: t('lesson.move.partition'), nodes: [] };
+    const command = event(seq)?.data.command;
+    if (command?.split || command?.partition)
+      return { kind: 'action', seq, text: partitionText(sidesAfter(journal, seq).sides), nodes: [] };
     const move = stepMove({ start: seq, end: seq }, event);
     const mark = move ? null : commandMarks.find(({ from, p }) => from >= seq && p === pOf(seq));
     const text = move ? t(move.key, move.params) : mark && [mark.label, mark.node].filter(Boolean).join(' ');

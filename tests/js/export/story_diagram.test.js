@@ -3,7 +3,9 @@
 import assert from 'node:assert/strict';
 import { wholeSpan } from '../../../static/js/export/model_at.js';
 import { storyWindows } from '../../../static/js/export/story_axis.js';
+import { drawStoryRow } from '../../../static/js/export/story_diagram.js';
 import { placeLabels, storyLabels } from '../../../static/js/export/story_labels.js';
+import { findPartitions } from '../../../static/js/export/story_partitions.js';
 import { withStart } from '../../../static/js/export/whole_run.js';
 import { toX } from '../../../static/js/geometry/time_scale.js';
 import { createJournal } from '../../../static/js/store/journal.js';
@@ -68,6 +70,47 @@ test.slow('a busy run wraps into rows that cover it without gaps', async () => {
     [run.model.span[0], ...windows.map(({ p1 }) => p1)],
   );
   assert.equal(labelsOf(run).filter(({ kind }) => kind === 'commit').length, 30);
+});
+
+test.slow('a partition names its sides, and shades their lanes in every row until the heal', async () => {
+  const room = await openRoom({ sandbox: { nodes: 9, seed: 1 } });
+  const sides = [
+    [1, 5],
+    [2, 3, 4, 6],
+    [7, 8, 9],
+  ].map((side) => side.map((number) => `node${number}`));
+  const actions = [{ cut: ['node1', 'node2'] }, { partition: sides }, { heal: true }, { isolate: 'node3' }];
+  await room.run(...actions.flatMap((action) => [action, { advance: 400 }]));
+  const run = frozen(room);
+  const { model, journal } = run;
+  const [, split, heal, isolate] = labelsOf(run).filter(({ kind }) => kind === 'action');
+  assert.equal(split.text.replace(/[^\d|]/g, ''), '15|2346|789');
+  assert.equal(placeLabels([split], () => 0, WIDTH)[0].text, split.text);
+
+  const partitions = findPartitions(journal, model.last);
+  assert.deepEqual(
+    partitions.map(({ cutOff }) => cutOff),
+    [[sides[2], sides[0]], [['node3']]],
+  );
+  const [{ p0, p1 }, unhealed] = partitions;
+  assert.deepEqual(
+    [p0, p1, unhealed.p0].map(journal.timeAt),
+    [split, heal, isolate].map(({ seq }) => journal.event(seq).time),
+  );
+  assert.equal(unhealed.p1, Infinity);
+  assert.deepEqual(findPartitions(journal, split.seq - 1), []);
+
+  const colors = new Proxy({ edges: [] }, { get: (known, name) => known[name] ?? name });
+  const flatten = (part) => [part, ...(part.children ?? []).flatMap(flatten)];
+  const row = { window: { p0: p0 + 1, p1: p1 - 1, pieces: [] }, labels: [], seen: model.last, width: WIDTH };
+  const shades = drawStoryRow(model, journal, row, colors)
+    .parts.flatMap(flatten)
+    .flatMap(({ name, attributes }) => (name === 'rect' && attributes.fill === 'ink' ? attributes : []));
+  assert.deepEqual(
+    shades.map(({ x, width }) => [x, width]),
+    Array(5).fill([0, WIDTH]),
+  );
+  assert.equal(new Set(shades.map((each) => each['fill-opacity'])).size, 2);
 });
 
 test('a run without messages has an axis', async () => {
