@@ -13,6 +13,7 @@ from raftviz.lessons.format.starter import starter_challenge, starter_lesson
 from tests.browser.axe import axe_violations
 from tests.browser.classroom import PHONE, forward_button, open_projector
 from tests.browser.room import Room
+from tests.browser.sharing import handout_dialog
 from tests.server.network_helpers import start_with_button, token_url
 from tests.server.process import Server
 
@@ -173,6 +174,14 @@ def test_single_lesson_is_built_in_or_comes_from_a_file(server: Server, context:
     expect(dialog).to_be_visible()
     assert open_projector(page).model("lesson.id") == "partition-paper"
     assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+
+    page.keyboard.press("Escape")
+    handouts = page.get_by_role("link", name="Handout")
+    expect(handouts).to_have_attribute("href", "/lesson/partition-paper?screen=handout")
+    page.goto(f"{server.url}/teach")
+    expect(handouts).to_have_count(page.get_by_role("link", name="Preview").count())
+    handouts.first.click()
+    handout_dialog(page)
 
 
 def test_question_bank_downloads_and_shows_its_seed(personal: Server, context: Context) -> None:

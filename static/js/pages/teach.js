@@ -131,8 +131,10 @@ async function startChosenClass(event, loadStarter) {
 
 function showSingleLesson() {
   if (file.files?.length) lesson.value = '';
-  attr(byId('single-preview'), 'href', urlOf(`/lesson/${encodeURIComponent(lesson.value)}`));
-  hide(byId('single-preview'), !lesson.value);
+  for (const [id, query] of Object.entries({ 'single-preview': '', 'single-handout': '?screen=handout' })) {
+    attr(byId(id), 'href', urlOf(`/lesson/${encodeURIComponent(lesson.value)}${query}`));
+    hide(byId(id), !lesson.value);
+  }
   hide(present, !lesson.value && isSingle()); // Only a class can open a file here.
 }
 
