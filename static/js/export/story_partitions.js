@@ -35,7 +35,8 @@ export function findPartitions(journal, seen) {
     // The state before the first stored event may already have a partition.
     if (seq >= journal.first && kind !== 'link_changed' && kind !== 'node_added') continue;
     const { sides, end } = sidesAfter(journal, seq);
-    const cutOff = sides.sort((a, b) => b.length - a.length).slice(1);
+    const largest = sides.reduce((a, b) => (b.length > a.length ? b : a), []);
+    const cutOff = sides.filter((side) => side !== largest);
     const [last, p0] = [spans.at(-1), journal.pOf(seq)];
     if (JSON.stringify(cutOff) !== JSON.stringify(last?.cutOff)) {
       if (last) last.p1 = p0;

@@ -90,7 +90,7 @@ test.slow('a partition names its sides, and shades their lanes in every row unti
   const partitions = findPartitions(journal, model.last);
   assert.deepEqual(
     partitions.map(({ cutOff }) => cutOff),
-    [[sides[2], sides[0]], [['node3']]],
+    [[sides[0], sides[2]], [['node3']]],
   );
   const [{ p0, p1 }, unhealed] = partitions;
   assert.deepEqual(
