@@ -8,7 +8,7 @@ from tests.browser.room import Room
 from tests.browser.sharing import handout_dialog
 
 SLIDE_FAULTS = """(dialog) => {
-  const { nodes, lesson } = raftviz.model();
+  const { nodes, roles, lesson } = raftviz.model();
   const slides = [...dialog.querySelectorAll('.handout-preview section')];
   const faults = slides.flatMap((slide) => {
     const zoom = slide.getBoundingClientRect().width / slide.offsetWidth;
@@ -16,7 +16,7 @@ SLIDE_FAULTS = """(dialog) => {
       const { a, b } = text.getScreenCTM();
       return (parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b) / zoom) * 0.75;
     }
-    const texts = nodes.length <= 5 ? [...slide.querySelectorAll('svg text')] : [];
+    const texts = Object.keys(roles).length <= 5 ? [...slide.querySelectorAll('svg text')] : [];
     const names = slide.dataset.text ? texts.filter((text) => text.textContent === nodes[0]) : [];
     const text = slide.querySelector('.handout-text');
     return [

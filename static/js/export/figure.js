@@ -14,6 +14,7 @@ import { copyStage } from './stage_copy.js';
 import { storyWindows } from './story_axis.js';
 import { drawStoryRow } from './story_diagram.js';
 import { storyLabels } from './story_labels.js';
+import { findPartitions } from './story_partitions.js';
 import { FONT_FAMILIES, shorten, svgElement, svgText, toXml, widthOf } from './svg_markup.js';
 
 /** @import { Model } from '../types.js' */
@@ -186,6 +187,9 @@ export function createFigureRenderer(journal, sheet) {
       ...(sheet.what !== 'stage' ? symbolsInDiagram(model, sheet.span, sheet.seen) : []),
       ...(sheet.what !== 'stage' && isStretched ? ['stretched'] : []),
       ...(sheet.what !== 'stage' && sheet.isStory ? ['action', 'outcome'] : []),
+      ...(sheet.what !== 'stage' && sheet.isStory && findPartitions(journal, sheet.seen).length > 0
+        ? ['partitioned']
+        : []),
     ]);
   }
 

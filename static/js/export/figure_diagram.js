@@ -25,7 +25,7 @@ export const NAMES_WIDTH = 84;
 const AXIS_HEIGHT = 30;
 
 /** The font size of the axis, px. */
-export const AXIS_FONT_SIZE = 11;
+export const AXIS_FONT_SIZE = 12;
 
 /** The minimum gap between two axis labels, px. */
 const MIN_LABEL_GAP = 12;

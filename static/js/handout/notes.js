@@ -58,5 +58,5 @@ export function sectionNotes(section, answers, explained) {
  */
 export function closingNotes(run) {
   const { title, blocks } = recapOf(run.model);
-  return [...(blocks.length > 0 ? [page(title, { text: blocks })] : []), ...diagramPages(run, WIDTH)];
+  return [...(blocks.length > 0 ? [page(title, { text: blocks })] : []), ...diagramPages(run, WIDTH, true).pages];
 }

@@ -67,13 +67,14 @@ export function titlePage(model) {
  * Returns a page for each row of the diagram of the whole run.
  * @param {import('../export/whole_run.js').FrozenRun} run
  * @param {number} width px.
- * @returns {HTMLElement[]}
+ * @param {boolean} legend Whether each row has one.
+ * @returns {{pages: HTMLElement[], symbols: Set<string>}}
  */
-export function diagramPages({ model, journal }, width) {
+export function diagramPages({ model, journal }, width, legend) {
   const renderer = createFigureRenderer(journal, {
     what: 'diagram',
     theme: 'light',
-    legend: true,
+    legend,
     isStory: true,
     inset: { width, stageHeight: 0 },
     span: wholeSpan(model),
@@ -83,11 +84,12 @@ export function diagramPages({ model, journal }, width) {
   renderer.close();
   const isCompared = model.lesson?.steps.some(({ beside }) => beside);
   const caption = () => (isCompared ? [html('figcaption', { text: protocolName(model) })] : []);
-  return rows.map((row, i) =>
+  const pages = rows.map((row, i) =>
     page(rows.length > 1 ? t('handout.diagram.part', { number: i + 1, of: rows.length }) : t('handout.diagram'), {
       figures: [html('figure', {}, [...caption(), toElement(row)])],
     }),
   );
+  return { pages, symbols: renderer.symbolsOf(model) };
 }
 
 /**

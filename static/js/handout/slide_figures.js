@@ -17,6 +17,9 @@ const SCALES = [2, 1.8, 1.6, 1.5, 1.4, 1.3, 1.25, 1.2, 1.15, 1.1];
 /** The size of a node's name at 12 points, px. */
 const MIN_NAME_SIZE = 16;
 
+/** A row whose header shows votedFor has the smallest name. */
+const WITH_VOTE = { cited: [], required: [], wanted: ['votedFor'], storeWidth: 0, hasLongRoles: false };
+
 /** The smallest row that shows all its fields, px before scaling. */
 const ROOMY_ROW = Object.freeze({ width: 480, height: 54 });
 
@@ -34,7 +37,7 @@ export function spaceOf(figure) {
 
 /** @param {Layout} layout @param {number} scale */
 const isReadable = (layout, scale) =>
-  layout.scale >= scale && regionsOf(layout.card).name.size * layout.scale >= MIN_NAME_SIZE;
+  layout.scale >= scale && regionsOf(layout.card, WITH_VOTE).name.size * layout.scale >= MIN_NAME_SIZE;
 
 /** @param {Layout} layout */
 function isRoomy({ card, ids, width, scale }) {
@@ -63,8 +66,20 @@ export function fitCluster(model, space) {
   return fits.find((each) => each.isRoomy) ?? fits.at(-1) ?? { scale: 1, arrangement: 'rows', isRoomy: false };
 }
 
+/** Crops a displayed figure to its content, which then grows to fill it. @param {HTMLElement} figure */
+export function crop(figure) {
+  const svg = /** @type {SVGSVGElement} */ (figure.querySelector('svg'));
+  svg.querySelector(':scope > rect')?.remove(); // The background would count as content.
+  const content = svg.getBBox();
+  const { y, height } = content;
+  // A diagram's box includes the arrows that its edges clip.
+  const x = Math.max(0, content.x);
+  const width = Math.min(svg.viewBox.baseVal.width, content.x + content.width) - x;
+  attr(svg, 'viewBox', [x - CROP_MARGIN, y - CROP_MARGIN, width + 2 * CROP_MARGIN, height + 2 * CROP_MARGIN].join(' '));
+}
+
 /**
- * Draws a picture into a slide's figure, and crops it to its content, which then grows to fill the figure.
+ * Draws a picture into a slide's figure.
  * @param {HTMLElement} figure It must be displayed.
  * @param {import('../export/whole_run.js').FrozenRun} picture
  * @param {Space} space
@@ -75,9 +90,6 @@ export function drawCluster(figure, { model, journal }, space, { scale, arrangem
   const range = { span: { p0: model.p, p1: model.p }, seen: model.seq };
   /** @type {import('../export/figure.js').FigureOptions} */
   const sheet = { what: 'stage', theme: 'light', legend: false, arrangement, inset, ...range };
-  const svg = /** @type {SVGSVGElement} */ (/** @type {Element} */ (toElement(drawFigure({ model, journal, sheet }))));
-  figure.append(svg);
-  svg.querySelector(':scope > rect')?.remove(); // The background would count as content.
-  const { x, y, width, height } = svg.getBBox();
-  attr(svg, 'viewBox', [x - CROP_MARGIN, y - CROP_MARGIN, width + 2 * CROP_MARGIN, height + 2 * CROP_MARGIN].join(' '));
+  figure.append(toElement(drawFigure({ model, journal, sheet })));
+  crop(figure);
 }

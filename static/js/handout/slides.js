@@ -4,7 +4,7 @@ import { drawLegend, toElement } from '../export/figure.js';
 import { symbolsOnStage } from '../export/legend.js';
 import { attr, html } from '../lib/dom.js';
 import { blocksOf, diagramPages, page, questionOf, recapOf, stateLines } from './pages.js';
-import { drawCluster, fitCluster, spaceOf } from './slide_figures.js';
+import { crop, drawCluster, fitCluster, spaceOf } from './slide_figures.js';
 
 /** @import { Section } from './sections.js' */
 
@@ -14,7 +14,7 @@ const MIN_GAIN = 1.1;
 /** How much of its size the cluster keeps if there is room for the state lines. */
 const MIN_SHARE = 0.9;
 
-/** The scale of the whole run's diagram, at which text of 11 px has more than 9 points. */
+/** The scale of the whole run's diagram. A tall one must shrink a little, and its text still has 9 points. */
 const DIAGRAM_SCALE = 1.12;
 
 /** The share of a slide's width that its legend may take. The numbers have the rest. */
@@ -72,6 +72,12 @@ function arrange(slide, { pictures, lines }) {
   if (sizeOf(slide, pictures) < size * MIN_SHARE) state.replaceChildren();
 }
 
+/** @param {HTMLElement} slide @param {Set<string>} symbols @param {import('../types.js').Model} model */
+function addLegend(slide, symbols, { protocol }) {
+  const foot = partOf(slide, 'footer');
+  foot.prepend(toElement(drawLegend(symbols, foot.clientWidth * LEGEND_SHARE, protocol)));
+}
+
 /**
  * Adds slides with only text. A paragraph that is longer than a slide continues on further pages.
  * @param {HTMLElement} deck
@@ -96,9 +102,7 @@ function addIllustrated(deck, section, blocks, continues) {
   const { title, pictures } = section;
   const figures = pictures.map(({ name }) => html('figure', {}, name ? [html('figcaption', { text: name })] : []));
   const slide = deck.appendChild(page(title, { figures }));
-  const foot = partOf(slide, 'footer');
-  const symbols = new Set(pictures.flatMap(({ model }) => [...symbolsOnStage(model)]));
-  foot.prepend(toElement(drawLegend(symbols, foot.clientWidth * LEGEND_SHARE, pictures[0].model.protocol)));
+  addLegend(slide, new Set(pictures.flatMap(({ model }) => [...symbolsOnStage(model)])), pictures[0].model);
   attr(slide, 'data-text', 'beside');
   attr(slide, 'data-continues', continues);
   if (!fill(slide, blocks)) {
@@ -132,5 +136,9 @@ export function addSectionSlides(deck, section, answers) {
 export function addClosingSlides(deck, run) {
   const recap = recapOf(run.model);
   addText(deck, recap.title, recap.blocks);
-  deck.append(...diagramPages(run, partOf(deck, 'h1').clientWidth / DIAGRAM_SCALE));
+  const { pages, symbols } = diagramPages(run, partOf(deck, 'h1').clientWidth / DIAGRAM_SCALE, false);
+  for (const slide of pages) {
+    addLegend(deck.appendChild(slide), symbols, run.model);
+    crop(partOf(slide, 'figure'));
+  }
 }
