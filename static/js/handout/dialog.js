@@ -217,7 +217,7 @@ export function createHandout(source) {
       const steps = model.lesson?.steps ?? [];
       // The dialog may be on a projector, so it never opens with the answers.
       change({ answers: false, arrangement: shownArrangement(model) });
-      titleField.value = headline(model).title;
+      titleField.defaultValue = headline(model).title; // An edited title stays.
       for (const radio of dialog.querySelectorAll('input[type=radio]'))
         Object.assign(radio, {
           checked: Object.values(options).some((each) => each === radio.getAttribute('value')),
@@ -229,7 +229,7 @@ export function createHandout(source) {
       signIn.href = urlOf('/teacher');
       pickerSlot.replaceChildren();
       dialog.showModal();
-      format.querySelector('input')?.focus();
+      /** @type {HTMLElement|null} */ (format.querySelector('input:checked'))?.focus();
       void whileBusy(load);
     },
     sheet() {

@@ -93,7 +93,8 @@ export function diagramPages({ model, journal }, width, legend) {
 }
 
 /**
- * Numbers the figures, and the pages if each section is one. A figure keeps its number when a section repeats it.
+ * Numbers the figures, and the pages if each section is one. A figure keeps its number when a section repeats it. It is
+ * called a diagram, because lessons cite the figures of papers.
  * @param {HTMLElement} pages
  * @param {boolean} arePages
  */

@@ -38,7 +38,9 @@ const FLOWN = 0.6;
  */
 function withTrail(model, isQuestionOpen) {
   const atRest = { aside: null, partway: false, ended: false, steppedFrom: null, observer: null, compare: null };
-  return { ...model, trail: trailOf({ ...model, ...atRest, isQuestionOpen }) };
+  // A lost message fades out on the screen, and would stay half transparent on paper.
+  const flights = model.flights.filter(({ fade }) => fade === 0);
+  return { ...model, flights, trail: trailOf({ ...model, ...atRest, isQuestionOpen }) };
 }
 
 /**

@@ -18,13 +18,19 @@ const SCALES = [2, 1.8, 1.6, 1.5, 1.4, 1.3, 1.25, 1.2, 1.15, 1.1];
 const MIN_NAME_SIZE = 16;
 
 /** A row whose header shows votedFor has the smallest name. */
-const WITH_VOTE = { cited: [], required: [], wanted: ['votedFor'], storeWidth: 0, hasLongRoles: false };
+const WITH_VOTE = {
+  cited: [],
+  required: [],
+  wanted: [/** @type {const} */ ('votedFor')],
+  storeWidth: 0,
+  hasLongRoles: false,
+};
 
 /** The smallest row that shows all its fields, px before scaling. */
 const ROOMY_ROW = Object.freeze({ width: 480, height: 54 });
 
 /** The narrowest ring that has room for the labels of its messages, below five nodes and from five, px before scaling. */
-const ROOMY_RING = Object.freeze({ small: 700, large: 880 });
+const ROOMY_RING = Object.freeze({ small: 730, large: 880 });
 
 /** The space that a cropped figure keeps around its content, px. */
 const CROP_MARGIN = 4;

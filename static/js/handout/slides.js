@@ -11,11 +11,8 @@ import { crop, drawCluster, fitCluster, spaceOf } from './slide_figures.js';
 /** How much larger the cluster must become for the text to move from its usual place, beside it, to above it. */
 const MIN_GAIN = 1.1;
 
-/** How much of its size the cluster keeps if there is room for the state lines. */
-const MIN_SHARE = 0.9;
-
 /** The scale of the whole run's diagram. A tall one must shrink a little, and its text still has 9 points. */
-const DIAGRAM_SCALE = 1.12;
+const DIAGRAM_SCALE = 1.15;
 
 /** The share of a slide's width that its legend may take. The numbers have the rest. */
 const LEGEND_SHARE = 0.84;
@@ -69,7 +66,7 @@ function arrange(slide, { pictures, lines }) {
   const size = sizeOf(slide, pictures);
   const state = partOf(slide, '.print-state');
   state.append(...stateLines(lines));
-  if (sizeOf(slide, pictures) < size * MIN_SHARE) state.replaceChildren();
+  if (sizeOf(slide, pictures) < size) state.replaceChildren();
 }
 
 /** @param {HTMLElement} slide @param {Set<string>} symbols @param {import('../types.js').Model} model */
