@@ -29,8 +29,8 @@ const WITH_VOTE = {
 /** The smallest row that shows all its fields, px before scaling. */
 const ROOMY_ROW = Object.freeze({ width: 480, height: 54 });
 
-/** The narrowest ring that has room for the labels of its messages, below five nodes and from five, px before scaling. */
-const ROOMY_RING = Object.freeze({ small: 730, large: 880 });
+/** The space across a ring that its messages' labels need, below five nodes and from five, px before scaling. */
+const RING_GAP = Object.freeze({ small: 250, large: 400 });
 
 /** The space that a cropped figure keeps around its content, px. */
 const CROP_MARGIN = 4;
@@ -46,9 +46,11 @@ const isReadable = (layout, scale) =>
   layout.scale >= scale && regionsOf(layout.card, WITH_VOTE).name.size * layout.scale >= MIN_NAME_SIZE;
 
 /** @param {Layout} layout */
-function isRoomy({ card, ids, width, scale }) {
+function isRoomy({ card, obstacles, scale }) {
   if (card.shape === 'row') return card.width >= ROOMY_ROW.width && card.height >= ROOMY_ROW.height;
-  return card.shape !== 'mini' && width / scale >= (ids.length < 5 ? ROOMY_RING.small : ROOMY_RING.large);
+  const lefts = obstacles.map(({ x }) => x / scale);
+  const gap = Math.max(...lefts) - Math.min(...lefts) - card.width;
+  return card.shape !== 'mini' && gap >= (obstacles.length < 5 ? RING_GAP.small : RING_GAP.large);
 }
 
 /**
