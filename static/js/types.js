@@ -668,6 +668,7 @@
  *   | {type: 'arrange', arrangement: import('./store/lesson_screen.js').Arrangement}
  *   | {type: 'inspect', open?: boolean}
  *   | {type: 'editRule', rule: string|null}
+ *   | {type: 'showBug', name: string}
  *   | {type: 'clearUndo'}
  *   | {type: 'tryIt'}
  *   | {type: 'replay'}

@@ -36,6 +36,7 @@ MAY_IMPORT: dict[str, list[str]] = {
     "views": ["geometry", "lib"],
     "ui": ["lib"],
     "opening": ["lib", "views"],
+    "bugs": ["compare", "export", "lib", "rules", "views"],
     "catalog": ["lib", "npm", "ui"],
     "challenge": ["export", "geometry", "lib", "store", "ui", "views"],
     "classroom": ["export", "lib", "practice", "ui", "views"],
@@ -50,6 +51,7 @@ MAY_IMPORT: dict[str, list[str]] = {
     "rules": ["export", "lib", "net", "views"],
     "trail": ["geometry", "lib", "views"],
     "controllers": [
+        "bugs",
         "challenge",
         "handout",
         "publish",

@@ -18,6 +18,7 @@ from typing import NotRequired, TypedDict
 from raftviz.engine.core.events import Event
 from raftviz.engine.stats import Counter, Counts
 from raftviz.errors import LimitError
+from raftviz.protocols import bugs
 from raftviz.protocols.description import Description
 from raftviz.server.core.errors import ErrorCode, RequestError, serialize_error
 from raftviz.server.core.jobs import set_progress, wait_for
@@ -36,6 +37,9 @@ from raftviz.variants import Rerun, rule_set
 
 EVENTS_PER_YIELD = 200
 """Number of events to process between two yields."""
+
+NO_BUGS = "no-bugs"
+"""The comparison that clears the run's initial bugs, and keeps its other options."""
 
 PROTOCOL_PREFIX = "protocol:"
 """Prefix that marks a variant name as a protocol instead of a rule set."""
@@ -255,12 +259,14 @@ class VariantCache:
 
 
 def _rerun_options(rules: str) -> _RerunOptions:
-    """Convert a rule set name or "protocol:NAME" into keyword arguments for `Rerun`.
+    """Convert a rule set name, "no-bugs" or "protocol:NAME" into keyword arguments for `Rerun`.
 
     Raises OptionError for an unknown rule set.
     """
     if rules.startswith(PROTOCOL_PREFIX):
         return {"options": {}, "protocol": rules.removeprefix(PROTOCOL_PREFIX)}
+    if rules == NO_BUGS:
+        return {"options": {bugs.OPTION: []}}
     return {"options": rule_set(rules).options}
 
 

@@ -18,6 +18,7 @@ import {
   protocolTarget,
   parseBranchTarget,
   isRuleSet,
+  NO_BUGS,
   otherProtocols,
   parseProtocolTarget,
   ruleSetsOf,
@@ -111,6 +112,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
   function validateTarget(what, now) {
     const known = [
       ...ruleSetsOf(now.protocol),
+      ...(now.session.cluster?.options?.bugs?.length ? [NO_BUGS] : []),
       ...otherProtocols(now.protocol).map(({ name }) => protocolTarget(name)),
       ...now.branches.filter(({ id }) => id !== now.branch).map(({ id }) => branchTarget(id)),
     ];
@@ -302,6 +304,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
   function namesOf({ what }, now, there) {
     if (isCrossProtocol()) return [protocolName(now), protocolName(there)];
     const nameOf = (/** @type {string|null} */ id) => now.branches.find((each) => each.id === id)?.name ?? '';
+    if (what === NO_BUGS) return [t('compare.bugs.with'), t('compare.bugs.without')];
     const theirs = isRuleSet(what) ? ruleSetName(what, now, there) : runName(nameOf(parseBranchTarget(what)), there);
     return [runName(nameOf(now.branch), now), theirs];
   }

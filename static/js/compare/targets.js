@@ -1,4 +1,4 @@
-/** The targets of a comparison, as a URL names them: a branch, a protocol or a rule set. */
+/** The targets of a comparison, as a URL names them: a branch, a protocol, a rule set, or the run without its bugs. */
 
 import { PROTOCOLS } from '../lib/protocols.js';
 
@@ -8,6 +8,9 @@ import { PROTOCOLS } from '../lib/protocols.js';
 export const RULE_SETS = /** @type {const} */ (['paper', 'document', 'prevote', 'checkquorum', 'careful']);
 
 /** @typedef {typeof RULE_SETS[number]} RuleSetName */
+
+/** The target that replays the same commands with only the bugs cleared, as in raftviz/server/room/variants.py. */
+export const NO_BUGS = 'no-bugs';
 
 /** The prefix of a comparison target that names a branch. */
 const BRANCH_PREFIX = 'branch:';

@@ -54,7 +54,7 @@ export function wireRoom(context, link, address, page, listen) {
      * @param {Omit<Parameters<typeof createHandlers>[0] & Parameters<typeof withLessonActions>[0] &
      *   Parameters<typeof withClassActions>[0], keyof Context|'room'>} services
      * @param {Parameters<typeof createHandlers>[1]} dialogHandlers
-     * @param {Pick<Handlers, 'resumeRun'|'saveRun'|'discardRun'|'detour'|'endDetour'>} pageHandlers
+     * @param {Pick<Handlers, import('../lib/dispatch.js').RunAction>} pageHandlers
      */
     createActions(services, dialogHandlers, pageHandlers) {
       const all = { ...context, room, ...services };

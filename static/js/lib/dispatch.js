@@ -8,8 +8,8 @@
  */
 
 /**
- * @typedef {'resumeRun'|'saveRun'|'discardRun'|'detour'|'endDetour'} RunAction The actions handled in
- *   controllers/run_autosave.js and controllers/class/detour.js.
+ * @typedef {'resumeRun'|'saveRun'|'discardRun'|'detour'|'endDetour'|'showBug'} RunAction The actions handled in
+ *   controllers/run_autosave.js, controllers/class/detour.js and controllers/bug_slot.js.
  */
 
 /**

@@ -10,16 +10,18 @@ import { urlOf } from './urls.js';
 export const RULE_LIST = 'rules';
 
 /**
- * Returns whether the run is a sandbox whose rules can be changed. An exported page has no server to start a cluster.
- * @param {Pick<Model, 'protocol'|'session'>} model
+ * Returns whether the run is a sandbox that another can replace. An exported page has no server to start a cluster.
+ * @param {Model['session']} session
  */
-export const hasRulesPane = ({ protocol, session }) =>
-  Boolean(protocol.rulebook) &&
+export const isSandbox = (session) =>
   session.nodes.length > 0 &&
   !session.lesson &&
   !session.challenge &&
   !session.program &&
   !('recorded' in (globalThis.document?.body?.dataset ?? {}));
+
+/** Returns whether the run is a sandbox whose rules can be changed. @param {Pick<Model, 'protocol'|'session'>} model */
+export const hasRulesPane = ({ protocol, session }) => Boolean(protocol.rulebook) && isSandbox(session);
 
 /** Returns the URL of a sandbox that opens the rule that a lesson teaches, or else all rules. @param {string} lesson */
 export const ruleSandboxUrl = (lesson = '') =>

@@ -3,6 +3,7 @@
  * keyboard shortcuts.
  */
 
+import { createBugSlot } from '../controllers/bug_slot.js';
 import { preloadChallenge, solutionToOpen, withChallenge } from '../controllers/challenge_page.js';
 import { createDetourActions } from '../controllers/class/detour.js';
 import { replacePage, replacementUrl } from '../controllers/class/page.js';
@@ -385,7 +386,7 @@ const { lesson, classroom } = createActions(
     lessons: classParam('lessons')?.match(/[^\s,]+/g) ?? undefined,
   },
   { ...dialogs.handlers, theme: theme.flip },
-  { ...autosave.handlers, ...detours.handlers },
+  { ...autosave.handlers, ...detours.handlers, showBug: ({ name }) => void bugs.show(name) },
 );
 const {
   handlers,
@@ -402,6 +403,7 @@ const runHistory = createRunHistory({ ...context, room, dispatch }, () => {
   savePosition();
   before = linkedEvent = shown = null;
 });
+const bugs = createBugSlot({ ...context, room, dispatch, runHistory });
 const region = document.getElementById('announce');
 const parts = [
   ...createViews(dispatch),
@@ -409,6 +411,7 @@ const parts = [
   lesson.part,
   challenge,
   createRulesSlot({ ...context, room, dispatch, runHistory }),
+  bugs,
   ...(isOfflinePage() ? [] : [classroom.part, classView]),
   createProgress(dateNow),
   createWakeLock(),

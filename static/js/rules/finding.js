@@ -11,8 +11,8 @@ import { readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js
 import { isTeaching } from '../lib/teaching.js';
 import { changedRules } from './cluster.js';
 import { createNotes } from './finding_notes.js';
-import { linkedVerdict, replayUrl } from './finding_link.js';
-import { createReplay } from './finding_replay.js';
+import { UNCHANGED_RAFT, linkedVerdict, replayUrl } from './finding_link.js';
+import { createReplay, stopsOf } from './finding_replay.js';
 import { rulesKey, searchForFailure } from './finding_search.js';
 import { createStory, sayText } from './finding_story.js';
 
@@ -196,7 +196,8 @@ export function createFinding(context) {
   function enterRoom() {
     replay?.root.remove();
     linked = linkedVerdict(clusterAddress(uiState.classroom));
-    replay = linked && createReplay(context, linked, model.event, story.focus);
+    replay =
+      linked && createReplay(context, { stops: stopsOf(linked, model.event), target: UNCHANGED_RAFT }, story.focus);
     const own = found && isReplayed(found.verdict) ? Object.entries(found.own ?? {}) : [];
     omitted = Object.fromEntries(own.filter(([name]) => !(name in changedRules(model.session))));
     if (replay) root.append(replay.root);

@@ -1,26 +1,34 @@
-/** Guides the replay of a failure. It stops after the first decision that differs from Raft's, and at the harm. */
+/** Guides the replay of a failure. It stops where a changed rule or a bug first matters, and at the harm. */
 
 import { FAILURE_BRANCH as BRANCH } from '../export/links.js';
 import { claimDetour, clusterAddress } from '../lib/detour.js';
 import { attr, createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
-import { UNCHANGED_RAFT } from './finding_link.js';
 
 /** @import { Model } from '../types.js' */
 /** @import { FailedVerdict } from './finding_search.js' */
 
 /**
- * Creates the guide for the failure that this page has opened.
- * @param {Pick<import('./finding.js').FindingContext, 'uiState'|'dispatch'>} context
+ * Returns the stops of a changed rule's failure: after the first decision that differs from Raft's, and at the harm.
  * @param {FailedVerdict} verdict
  * @param {Model['event']} eventAt
- * @param {() => void} focusStory Takes the focus when the guide's button disappears.
+ * @returns {number[]}
  */
-export function createReplay({ uiState, dispatch }, { failure: { difference, event, story } }, eventAt, focusStory) {
+export function stopsOf({ failure: { difference, event, story } }, eventAt) {
   // The story omits earlier differences that play no part in the failure. In older links, a line's event is its decision.
   const decision =
     story?.find((line) => eventAt(line.decision ?? line.event)?.kind === 'rule_used')?.event ?? difference;
-  const stops = decision === null ? [event] : [decision, event];
+  return decision === null ? [event] : [decision, event];
+}
+
+/**
+ * Creates the guide for the failure that this page has opened.
+ * @param {Pick<import('./finding.js').FindingContext, 'uiState'|'dispatch'>} context
+ * @param {{stops: number[], target: string}} failure The last stop is the harm. The comparison `target` avoids it.
+ * @param {() => void} focusStory Takes the focus when the guide's button disappears.
+ */
+export function createReplay({ uiState, dispatch }, { stops, target: harmless }, focusStory) {
+  const event = stops[stops.length - 1];
   uiState.stops = { branch: BRANCH, events: stops };
   // One button both skips and continues, so that it keeps the focus at a stop.
   const proceed = createButton('', firstClickOnly(advance));
@@ -44,7 +52,7 @@ export function createReplay({ uiState, dispatch }, { failure: { difference, eve
     };
   }
 
-  function compare(target = UNCHANGED_RAFT, seq = event) {
+  function compare(target = harmless, seq = event) {
     pending = () => {
       dispatch({ type: 'seekSeq', seq });
       dispatch({ type: 'compare', target });

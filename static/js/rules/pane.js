@@ -1,7 +1,7 @@
 /** The pane in which a user rewrites the protocol's rules. It takes the place of a lesson's text. Loaded on first use. */
 
 import { startDetour } from '../lib/detour.js';
-import { attr, createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
+import { attr, createButton, hide, html, text } from '../lib/dom.js';
 import { errorReporter } from '../lib/error_text.js';
 import { t } from '../lib/i18n.js';
 import { RULE_LIST, showsRules } from '../lib/rule_editing.js';
@@ -13,6 +13,7 @@ import { changedRules, conflictingOptions, plainQuery, sandboxUrl } from './clus
 import { createRuleEditor } from './editor.js';
 import { createFinding } from './finding.js';
 import { createRuleList } from './list.js';
+import { createPreviousRunButton } from './previous_run.js';
 
 /** @import { Model, Session } from '../types.js' */
 /** @import { Rules } from './cluster.js' */
@@ -63,11 +64,7 @@ export function createRulesPane(parent, rulebook, context, isOpenedByUrl) {
   const ownSandbox = html('a', { target: '_blank', rel: 'noopener', text: t('rulebook.shared.leave') });
   const shared = html('div', { class: 'rules-note stack' }, [html('p', { text: t('rulebook.shared') }), ownSandbox]);
   const body = html('div', { class: 'lesson-body dense' }, [conflict, shared, list.root, editor.root]);
-  const back = createButton(
-    [icon('undo'), t('rulebook.back')],
-    firstClickOnly(() => history.back()),
-    { class: 'quiet rules-back', title: t('rulebook.back.hint') },
-  );
+  const back = createPreviousRunButton();
   const announcement = html('p', { class: 'visually-hidden', role: 'status' });
   const root = html('div', { class: 'rules-pane', hidden: true }, [
     html('div', { class: 'rules-head row' }, [title, toList, back, closeButton]),

@@ -3,10 +3,14 @@
  * protocol.
  */
 
-import { attr, html, text } from '../lib/dom.js';
+import { offersBugRun } from '../lib/bug_runs.js';
+import { attr, createButton, html, text } from '../lib/dom.js';
 import { propertyName } from '../lib/property_names.js';
 import { t } from '../lib/i18n.js';
 import { propertyViolatedBy, bugDescription, activeBugs } from './parts/options.js';
+
+/** The most bugs whose run the notice offers. The list of bugs offers all. */
+const MAX_OFFERS = 2;
 
 /** Only changed rules reach this bug, so no other earlier run has it. */
 const RULES_BUG = 'stop-at-negative-index';
@@ -58,12 +62,14 @@ export function bugNoticeText(bugs, earlier) {
 /**
  * Creates the notice that is shown while bugs are injected into the cluster.
  * @param {HTMLElement} root
+ * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}
  */
-export function createBugNotice(root) {
+export function createBugNotice(root, dispatch) {
   const label = html('strong');
   const detail = html('span');
-  const badge = html('p', { class: 'mistake-badge', role: 'note', hidden: true }, [label, ' ', detail]);
+  const offers = html('span', { class: 'mistake-offers' });
+  const badge = html('p', { class: 'mistake-badge', role: 'note', hidden: true }, [label, ' ', detail, offers]);
   root.append(badge);
 
   let lastNotice = '';
@@ -80,6 +86,13 @@ export function createBugNotice(root) {
       if (bugs.length === 0) return;
       text(label, notice);
       text(detail, bugs.length === 1 ? bugDescription(bugs[0].name, model.protocol) : '');
+      const names = [...new Set(bugs.map(({ name }) => name))].filter((name) => offersBugRun(model, name));
+      offers.replaceChildren(
+        ...names.slice(0, MAX_OFFERS).map((name) => {
+          const words = bugs.length > 1 ? t('bug.show.named', { name }) : t('bug.show');
+          return createButton(words, () => dispatch({ type: 'showBug', name }), { class: 'bug-show' });
+        }),
+      );
       badge.title = bugs
         .map(({ name }) =>
           t('mistake.hint', {

@@ -19,7 +19,7 @@ export function createDetourActions({ store, player, uiState, room, changed }, d
         if (detour) room.ask('return', { number: detour.number }).catch(showError);
       },
     },
-    /** Opens the cluster as its own URL would. The rules pane starts the replay of a failure by itself. */
+    /** Opens the cluster as its own URL would. The guide of a failure or of a bug starts its replay by itself. */
     arrive() {
       const { detour, teacherPosition } = uiState.classroom;
       if (!detour) return;
@@ -27,7 +27,7 @@ export function createDetourActions({ store, player, uiState, room, changed }, d
       if (isSavedRun && !teacherPosition) player.seekSeq(1); // Its end would give the failure away.
       const query = new URLSearchParams(clusterAddress({ detour }).search);
       uiState.editing ??= query.get('edit');
-      if (store.role() !== 'presenter' || query.has('finding') || !claimDetour(detour)) return;
+      if (store.role() !== 'presenter' || query.has('finding') || query.has('bug') || !claimDetour(detour)) return;
       const seq = Number(query.get('event')) || player.journal().last();
       dispatch(isSavedRun ? { type: 'seekSeq', seq } : { type: 'begin' });
     },

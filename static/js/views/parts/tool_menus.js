@@ -1,6 +1,7 @@
 /** The toolbar's More menu, and the bug menu and the command form that it opens. Loaded on first use. */
 
-import { attr, html, style } from '../../lib/dom.js';
+import { offersBugRun } from '../../lib/bug_runs.js';
+import { attr, createButton, html, style } from '../../lib/dom.js';
 import { propertyName } from '../../lib/property_names.js';
 import { t } from '../../lib/i18n.js';
 import { protocolText } from '../../lib/protocol.js';
@@ -33,6 +34,7 @@ import { activeBugs, bugDescription } from './options.js';
  * @property {MenuName} [menu] The menu to open.
  * @property {string} [form] The command to select in the form; empty to keep the selection.
  * @property {import('../../types.js').Action} [action]
+ * @property {string} [bug] The bug whose run a second button opens.
  */
 
 /** @typedef {{title: string, items: Item[]}} Group */
@@ -116,7 +118,8 @@ export function moreGroups(model) {
  * @param {Model} model
  * @returns {Group[]}
  */
-export function bugGroups({ protocol, view }) {
+export function bugGroups(model) {
+  const { protocol, view } = model;
   const active = activeBugs(view.options);
   const items = Object.entries(protocol.mistakes).map(([name, breaks]) => {
     const checked = active.includes(name);
@@ -126,6 +129,7 @@ export function bugGroups({ protocol, view }) {
       detail: what,
       hint: t('mistake.option', { what, breaks: propertyName(breaks) }),
       checked,
+      bug: offersBugRun(model, name) ? name : undefined,
       commands: [{ option: { bugs: checked ? active.filter((each) => each !== name) : [...active, name] } }],
     };
   });
@@ -187,7 +191,7 @@ export function createToolMenus(root, opener, dispatch) {
   }
 
   /** @param {Item} item */
-  function createItem({ label, detail, hint, checked, commands, tool, menu: next, form: command, action }) {
+  function createItem({ label, detail, hint, checked, commands, tool, menu: next, form: command, action, bug }) {
     const isDisabled = commands?.length === 0;
     const attributes = {
       class: 'menu-verb',
@@ -207,7 +211,18 @@ export function createToolMenus(root, opener, dispatch) {
       },
     };
     const words = detail ? [html('code', { text: label }), ' ', html('small', { text: detail })] : [label];
-    return html('button', attributes, [html('span', {}, words), icon('check')]);
+    const button = html('button', attributes, [html('span', {}, words), icon('check')]);
+    return bug ? html('div', { class: 'tool-row', role: 'none' }, [button, createShowButton(bug)]) : button;
+  }
+
+  /** @param {string} name A bug. */
+  function createShowButton(name) {
+    function show() {
+      close();
+      dispatch({ type: 'showBug', name });
+    }
+    const label = t('bug.show.named', { name });
+    return createButton(t('bug.show'), show, { class: 'bug-show', role: 'menuitem', 'aria-label': label });
   }
 
   /** @param {MenuName} name @param {Model} model */
@@ -233,8 +248,13 @@ export function createToolMenus(root, opener, dispatch) {
   }
 
   menu.addEventListener('keydown', (event) => {
-    const items = [...menu.querySelectorAll('button')];
-    const at = items.findIndex((each) => each === document.activeElement);
+    const items = /** @type {HTMLElement[]} */ ([...menu.querySelectorAll('.menu-verb')]);
+    const row = /** @type {HTMLElement[]} */ ([...(document.activeElement?.closest('.tool-row')?.children ?? [])]);
+    const at = items.findIndex((each) => each === (row[0] ?? document.activeElement));
+    if (event.key === 'ArrowLeft' || event.key === 'ArrowRight') {
+      row.at(event.key === 'ArrowLeft' ? 0 : -1)?.focus();
+      event.preventDefault();
+    }
     const next = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: -1 }[event.key];
     if (event.key === 'Tab') close();
     if (next === undefined) return;

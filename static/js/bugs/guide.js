@@ -1,0 +1,92 @@
+/** Guides a bug's run from above the stage. It captions the two stops, and offers the same run without the bug. */
+
+import { NO_BUGS } from '../compare/targets.js';
+import { FAILURE_BRANCH } from '../export/links.js';
+import { linkedBug } from '../lib/bug_runs.js';
+import { createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
+import { language, t } from '../lib/i18n.js';
+import { propertyName } from '../lib/property_names.js';
+import { isTeaching } from '../lib/teaching.js';
+import { createReplay } from '../rules/finding_replay.js';
+import { createPreviousRunButton } from '../rules/previous_run.js';
+import { bugDescription, propertyViolatedBy } from '../views/parts/options.js';
+import { fetchBugRun } from './runs.js';
+
+/** @import { Model } from '../types.js' */
+
+/** @typedef {Pick<import('../rules/pane.js').PaneContext, 'uiState'|'room'|'changed'|'dispatch'|'runHistory'>} GuideContext */
+
+/**
+ * Creates the guide, which is shown while the page's URL or the class's detour names a bug's run.
+ * @param {HTMLElement} notes The notices above the stage.
+ * @param {GuideContext} context
+ * @returns {import('../types.js').ViewPart}
+ */
+export function createBugGuide(notes, context) {
+  /** @type {(NonNullable<ReturnType<typeof linkedBug>> & {replay: ReturnType<typeof createReplay>, statement: string})|null} */
+  let shown = null;
+  /** @type {string|null} */
+  let room = null;
+
+  const [title, detail] = [html('strong'), html('span')];
+  const caption = html('p', { role: 'status' }, [title, ' ', detail]);
+  const again = createButton(
+    t('bug.run.again'),
+    firstClickOnly(() => shown?.replay.watch()),
+  );
+  const compare = createButton(
+    t('bug.run.compare'),
+    firstClickOnly(() => shown?.replay.compare()),
+  );
+  const back = createPreviousRunButton();
+  const buttons = html('div', { class: 'bug-guide-buttons' }, [again, compare, back]);
+  const root = html('div', { class: 'bug-guide', hidden: true }, [caption, buttons]);
+  notes.prepend(root);
+
+  /** @param {Model} model */
+  function enterRoom(model) {
+    shown?.replay.root.remove();
+    const linked = linkedBug(model);
+    const replay = linked && createReplay(context, { stops: linked.stops, target: NO_BUGS }, () => compare.focus());
+    const entered = (shown = linked && replay && { ...linked, replay, statement: '' });
+    if (!entered) return;
+    buttons.prepend(entered.replay.root);
+    // Without the statement, the caption still names the property.
+    fetchBugRun(model.protocol.name, entered.name).then(
+      ({ property }) => {
+        entered.statement = property?.[language()] ?? '';
+        context.changed();
+      },
+      () => {},
+    );
+  }
+
+  /** @param {Model} model @param {NonNullable<typeof shown>} run @returns {[title: string, detail: string]} */
+  function captionOf({ seq, protocol }, { name, stops: [cause, harm], statement }) {
+    const what = bugDescription(name, protocol);
+    if (seq < cause) return [t('bug.run.start', { name }), t('bug.run.start.detail')];
+    if (seq < harm) return [t('bug.run.cause', { name }), what];
+    const property = propertyName(propertyViolatedBy(protocol, name));
+    return [t('bug.run.harm', { name, property }), statement || what];
+  }
+
+  return {
+    update(model) {
+      if (model.room !== room) enterRoom(model);
+      room = model.room;
+      hide(root, !shown);
+      if (!shown) return;
+      notes.hidden = false;
+      const [heading, sentence] = captionOf(model, shown);
+      // On the user's own branch, the stops no longer apply.
+      hide(caption, model.branch !== FAILURE_BRANCH);
+      text(title, heading);
+      text(detail, sentence);
+      hide(buttons, model.role === 'viewer');
+      hide(back, !context.runHistory.hasPrevious() || isTeaching(model));
+      hide(compare, Boolean(model.compare));
+      if (model.connection === 'open') shown.replay.update(model);
+      hide(again, model.branch === FAILURE_BRANCH && model.seq < shown.stops[1]);
+    },
+  };
+}

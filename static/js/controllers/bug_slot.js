@@ -1,0 +1,40 @@
+/** Handles *Show me*, and loads the guide once the page shows a bug's run. */
+
+import { linkedBug, offersBugRun } from '../lib/bug_runs.js';
+import { errorReporter } from '../lib/error_text.js';
+
+/** @import { Model, ViewPart } from '../types.js' */
+
+/**
+ * @param {import('../bugs/guide.js').GuideContext} context
+ * @returns {ViewPart & {show: (name: string) => Promise<void>}}
+ */
+export function createBugSlot(context) {
+  const report = errorReporter(context.uiState, context.changed);
+  /** @type {ViewPart|null} */
+  let guide = null;
+  /** @type {Model|null} */
+  let latest = null;
+  let isOpening = false;
+
+  async function load() {
+    const { createBugGuide } = await import('../bugs/guide.js');
+    guide ??= createBugGuide(/** @type {HTMLElement} */ (document.getElementById('stage-notes')), context);
+    context.changed();
+  }
+
+  return {
+    async show(name) {
+      const model = latest;
+      if (isOpening || !model || !offersBugRun(model, name)) return;
+      isOpening = true;
+      await import('../bugs/runs.js').then(({ openBugRun }) => openBugRun(context, model, name)).catch(report);
+      isOpening = false;
+    },
+    update(model, previous) {
+      if (guide) guide.update(model, previous);
+      else if (model.room !== latest?.room && linkedBug(model)) load().catch(report);
+      latest = model;
+    },
+  };
+}
