@@ -10,7 +10,7 @@ import { urlOf } from '../lib/urls.js';
 /**
  * @typedef {object} BugRun
  * @property {Record<string, any>} session
- * @property {[number, number]} stops The event at which the bug first matters, and that of the harm.
+ * @property {number[]} stops The event at which the bug first matters, and that of the harm.
  * @property {Record<string, string>} [property] The property's statement by language, if no check reports the harm.
  */
 

@@ -20,7 +20,7 @@ function cluster({ protocol = 'raft', nodes = {}, links = {}, clients = {}, opti
     protocol: protocolNamed(protocol),
     nodes: ['a', 'b', 'c'],
     view: { nodes: { a: follower, b: follower, c: follower, ...nodes }, links, clients, options },
-    session: { timing: { latency: [10000, 20000] } },
+    session: { nodes: ['a', 'b', 'c'], timing: { latency: [10000, 20000] } },
     tool: 'select',
     role: allowed ? 'viewer' : 'presenter',
     may: (/** @type {string} */ command) => !allowed || allowed.includes(command),

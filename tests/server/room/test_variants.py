@@ -74,6 +74,12 @@ def test_variant_matches_the_python_api() -> None:
     assert (answer["now"], answer["upto"]) == (other.now_us, branch.last)
 
 
+def test_variant_without_bugs_keeps_the_other_options() -> None:
+    branch = branch_of(options={"bugs": ["vote-twice"], "pre_vote": True})
+    answer = request_variant(variants()[0], branch, "no-bugs")
+    assert answer["events"].decode() == wire(branch_of(options={"pre_vote": True}).simulation)
+
+
 def test_protocol_variant_includes_counts_for_both_runs() -> None:
     branch = branch_of()
     branch.simulation.do({"write": {"key": "x", "value": 1}})
