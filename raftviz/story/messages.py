@@ -152,7 +152,7 @@ def _series(scene: Scene, beat: Beat, _: Event) -> list[Event]:
     is_removal = beat.kind in ("lost", "replaced")
     kinds = ("lost", "replaced") if is_removal else (beat.kind,)
     missing = {*beat.nodes} if beat.kind == "learn" else {beat.nodes[0]}
-    for said in beat.said[:1] if is_removal else beat.said:  # A removal goes on to name holders.
+    for said in beat.said[:1] if is_removal else beat.said:  # A removal continues to name holders.
         nodes = said.params.get("nodes")
         missing.update(map(str, nodes) if isinstance(nodes, list | tuple) else ())
     found = []

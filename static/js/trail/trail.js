@@ -160,7 +160,7 @@ function trailOfPress(model) {
   return assemble(model, selectExchanges(model, exchangesSince(model, from)), [], deletedIn(model, from, model.seq));
 }
 
-/** Returns whether the picture stands still, and may show more than the state. @param {Model} model */
+/** Returns whether the picture is at rest, and may show more than the state. @param {Model} model */
 const mayShowTrail = ({ playing, hold, waiting, isQuestionOpen, ended, observer, compare, screen }) =>
   (!playing || Boolean(hold ?? waiting)) && !(isQuestionOpen || ended || observer || compare || screen.beside);
 
@@ -175,7 +175,8 @@ export function trailOf(model) {
   const step = model.lesson?.steps[model.step];
   if (aside) return seq >= aside.end ? trailOfText(model, aside.from + 1, '') : null;
   // By default, a first step only sets the scene.
-  if (step && !partway) return (step.trail ?? step.index > 0) ? trailOfText(model, step.start, step.html) : null;
+  if (step && !partway && seq >= step.end)
+    return (step.trail ?? step.index > 0) ? trailOfText(model, step.start, step.html) : null;
   // A challenge shows the outcome of each move, and its setup is not the student's doing.
   if (steppedFrom !== null && !model.live && !session.challenge) return trailOfPress(model);
   const moment = model.lesson ? null : (hold ?? toldMoments(model).at(-1));
