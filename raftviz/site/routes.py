@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from typing import NamedTuple
 
+from raftviz.bug_runs import PROTOCOLS_WITH_RUNS
 from raftviz.manual import Manual
 from raftviz.possible import grid
 from raftviz.practice.catalog import KINDS
@@ -132,6 +133,7 @@ RENDERED: dict[str, Lister] = {
     "api.glossary": _per_language("/api/glossary/{}.json"),
     "api.search": _per_language("/api/search/{}.json"),
     "api.demo": _only("/api/demo.json"),
+    "api.bug_runs": _only(*(f"/api/bugs/{name}.json" for name in PROTOCOLS_WITH_RUNS)),
     "api.schema": _only("/api/lesson-schema.json"),
     "api.template": _templates,
     "api.texts": _translations,

@@ -95,6 +95,7 @@ ROUTES = {
     "api.glossary": "/api/glossary/zh.json",
     "api.search": "/api/search/zh.json",
     "api.commands": "/api/commands.json",
+    "api.bug_runs": "/api/bugs/raft.json",
     "api.demo": "/api/demo.json",
     "api.lessons": "/api/lessons.json",
     "api.texts": "/api/lessons/course-quiz.zh.json",

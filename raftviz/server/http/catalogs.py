@@ -7,7 +7,8 @@ import json
 import zlib
 from collections.abc import Mapping
 
-from raftviz.checks import CHECK_SUITES, LINEARIZABILITY
+from raftviz.checks import CHECK_SUITES, LINEARIZABILITY, PROGRESS
+from raftviz.checks.liveness import EVERYONE_CATCHES_UP
 from raftviz.i18n import narration
 from raftviz.i18n.catalogs import Template
 from raftviz.lessons.course.glossary import glossary
@@ -25,11 +26,19 @@ def browser_ui_catalog(lang: str) -> dict[str, Template]:
     properties = [each for suite in CHECK_SUITES.values() for each in suite.promises]
     shared: dict[str, Template] = {}
     for each in (*properties, LINEARIZABILITY):
-        key = f"promise.{each.name.lower().replace(' ', '-')}"
+        key = property_key(each.name)
         name = phrases.get(key.replace("-", "_"))
         shared[key] = name["text"] if name else each.name
         shared[f"{key}.text"] = own.get(f"{key}.text", each.text)
+    for each in (*PROGRESS, EVERYONE_CATCHES_UP):  # A bug's run that stalls ends with one of these.
+        key = f"{property_key(each.name)}.text"
+        shared[key] = own.get(key, each.text)
     return {key: text for key, text in own.items() if key not in shared} | shared
+
+
+def property_key(name: str) -> str:
+    """Return the UI key of a property's name. Its statement is under that key plus `.text`."""
+    return f"promise.{name.lower().replace(' ', '-')}"
 
 
 @functools.cache

@@ -7,6 +7,7 @@ import json
 from collections.abc import Mapping
 from dataclasses import asdict
 
+from raftviz.bug_runs import bugs_without_run
 from raftviz.engine.core.commands import commands_where
 from raftviz.i18n.catalogs import Template
 from raftviz.protocols.description import Description, Role, Rulebook, registered
@@ -70,6 +71,7 @@ def _describe(protocol: Description) -> dict[str, object]:
         "hasStory": protocol.has_story,
         "expectedViolations": list(protocol.expected_violations),
         "fixedBugs": list(protocol.fixed_bugs),
+        "withoutRun": bugs_without_run(protocol),
         "eventKinds": list(protocol.event_kinds),
         **_describe_options(protocol),
         "optionsWithRules": list(protocol.options_with_rules),

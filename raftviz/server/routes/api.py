@@ -8,17 +8,19 @@ from __future__ import annotations
 import io
 import json
 import zlib
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import flask
 
+from raftviz.bug_runs import PROTOCOLS_WITH_RUNS
 from raftviz.engine.core.commands import COMMANDS, json_schema
 from raftviz.errors import format_user_value
 from raftviz.i18n import narration
 from raftviz.lessons import lesson_schema, starter_lesson
 from raftviz.lessons.course.exercises import exercise_file
 from raftviz.lessons.format.starter import starter_challenge
+from raftviz.server.content.bug_runs import record_bug_runs
 from raftviz.server.content.course import Course
 from raftviz.server.content.demo import record_demo
 from raftviz.server.content.drafts import DraftRunner
@@ -111,7 +113,7 @@ def _add_catalog_routes(api: flask.Blueprint) -> None:
 
 
 def _add_client_routes(api: flask.Blueprint, frame_packer: FramePacker) -> None:
-    """Serve the wire protocol's reference data and the home page's demo."""
+    """Serve the wire protocol's reference data, the home page's demo and the bugs' runs."""
     recordings: dict[str, bytes] = {}
 
     @api.get("/api/commands.json")
@@ -132,14 +134,23 @@ def _add_client_routes(api: flask.Blueprint, frame_packer: FramePacker) -> None:
             "nodes": [MIN_NODES, MAX_NODES],
         }
 
-    @api.get("/api/demo.json")
-    def demo() -> flask.Response:
-        body = compute_once(recordings, "demo", lambda: json_response(record_demo()).get_data())
+    def send_recording(name: str, record: Callable[[], Json]) -> flask.Response:
+        body = compute_once(recordings, name, lambda: json_response(record()).get_data())
         response = flask.Response(body, mimetype="application/json")
         response.add_etag()
         response.cache_control.max_age = CACHE_SECONDS
         response.make_conditional(flask.request.environ)
         return response
+
+    @api.get("/api/demo.json")
+    def demo() -> flask.Response:
+        return send_recording("demo", record_demo)
+
+    @api.get("/api/bugs/<protocol>.json")
+    def bug_runs(protocol: str) -> flask.Response:
+        if protocol not in PROTOCOLS_WITH_RUNS:
+            flask.abort(404)
+        return send_recording(f"bugs/{protocol}", lambda: record_bug_runs(protocol))
 
     @api.get("/api/frames/<dictionary_id>.txt")
     def frames(dictionary_id: str) -> flask.Response:

@@ -79,6 +79,7 @@ import { hasTranslation, t } from './i18n.js';
  * @property {Record<string, number>} [maximums] The maximum of each option that is an optional positive integer.
  * @property {Rulebook} [rulebook] Present if a user can rewrite the protocol's rules.
  * @property {Record<string, string>} mistakes The injectable bugs, each with the property that it violates.
+ * @property {string[]} [withoutRun] The injectable bugs that have no run to show.
  * @property {import('../types.js').Program} [program] Present if the nodes are not built in.
  * @property {string[]} refused The commands that the protocol, or the program at present, does not accept.
  */
