@@ -432,7 +432,7 @@ never-refill:
     - heartbeat: node1
     - settle: true
 
-# node2 rejects node1's request from term 1 in term 2, and then grants the one from term 2.
+# node2 grants node1's request from term 2 and rejects the one from term 1. The rejection arrives first.
 refusal-hides-vote:
   cluster: {nodes: 3, timing: {latency: [10, 10]}}
   setup:
@@ -441,9 +441,11 @@ refusal-hides-vote:
     - timeout: node1
     - deliver: {to: node2, term: 2}
     - delay: {messages: {to: node1}, by: 50}
-  matters: {kind: message_delivered, node: node1, message: 5}
+    - advance: 30
+  matters: {kind: message_delivered, node: node1, voteGranted: true}
   then:
-    - settle: true
+    - deliver: {to: node1}
+    - advance: 100
 
 # node4 is added before the first write.
 empty-log-never-joins:

@@ -26,7 +26,7 @@ class BugRun:
     cluster: Mapping[str, Any]
     """The arguments of `Simulation`, without the protocol and the bug."""
     setup: Sequence[Command] = ()
-    """The commands during which the bug makes no difference."""
+    """Commands during which the bug makes no difference."""
     matters: Mapping[str, object]
     """The first stop: fields, such as `kind` and `node`, of the first such event after `setup`."""
     then: Sequence[Command]
@@ -43,10 +43,15 @@ class BugRun:
         name, _ = PROTOCOLS[self.protocol].bugs[self.bug]
         return name
 
-    def play(self) -> PlayedRun:
-        """Simulate the run, and find its stops."""
+    @property
+    def settings(self) -> dict[str, Any]:
+        """The arguments of `Simulation`, with the bug injected."""
         options = {**self.cluster.get("options", {}), "bugs": [self.bug]}
-        simulation = Simulation(**{**self.cluster, "options": options}, protocol=self.protocol)
+        return {**self.cluster, "protocol": self.protocol, "options": options}
+
+    def play(self) -> PlayedRun:
+        """Simulate the run, and find its stops. The second is its end, if it reports no harm."""
+        simulation = Simulation(**self.settings)
         for command in yield_between(self.setup):
             simulation.do(command)
         events = [event for command in yield_between(self.then) for event in simulation.do(command)]

@@ -159,7 +159,7 @@ stale-local-read:
     - read: {key: x, to: node1}
     - check: linearizability
 
-# Pings queue up for node3, which has restarted, and it answers each one.
+# Four more Pings reach node3 while it rejoins.
 resync-on-every-ping:
   cluster: {nodes: 3, timing: {latency: [10, 10]}}
   setup:
@@ -170,15 +170,17 @@ resync-on-every-ping:
     - settle: true
     - restart: node3
     - heartbeat: node1
-    - advance: 2
-    - heartbeat: node1
-    - advance: 2
-    - heartbeat: node1
-    - advance: 2
-    - heartbeat: node1
-    - advance: 2
-  matters: {kind: message_delivered, node: node3, message: 17}
+    - deliver: {to: node3}
+  matters: {kind: message_delivered, node: node3, type: Ping}
   then:
+    - heartbeat: node1
+    - advance: 2
+    - heartbeat: node1
+    - advance: 2
+    - heartbeat: node1
+    - advance: 2
+    - heartbeat: node1
+    - advance: 2
     - settle: true
 
 # Ann writes 2, and then reads from node3, which has missed that write.

@@ -151,7 +151,7 @@ BUGS: Final[BugTable] = {
 """All injectable Raft bugs.
 
 Among the properties of Figure 3 and those visible to clients, the listed one is the first violated
-in the bug's scenario (tests/raft/bugs). Single-node invariants may be violated earlier, and other
+in the bug's run (raftviz/bug_runs). Single-node invariants may be violated earlier, and other
 properties later. A bug that is safe but stalls the cluster violates a property in
 `checks.liveness`.
 """

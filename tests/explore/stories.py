@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from raftviz import lessons
+from raftviz.bug_runs.runs import load_runs
 from raftviz.explore import Finding, Schedule, Trial, lesson_text, play, properties_violated_by
 from raftviz.explore.fairness import is_fair
 from raftviz.simulation import PROTOCOLS
@@ -14,7 +15,6 @@ Command = dict[str, Any]
 SETTLE: Command = {"settle": True}
 HEAL: Command = {"heal": True}
 READ: Command = {"read": {"key": "x", "to": "node1"}}
-CHECK_LINEARIZABILITY: Command = {"check": "linearizability"}
 
 
 def write(node: int, value: int) -> Command:
@@ -58,13 +58,12 @@ def without_bugs(schedule: Schedule) -> Schedule:
     return Schedule(cluster, schedule.commands)
 
 
-def assert_story(protocol: str, bug: str, commands: list[Command]) -> None:
-    """Assert that the commands violate a bug's documented property, but only with that bug
-    injected.
-    """
+def assert_story(protocol: str, bug: str) -> None:
+    """Assert that the search recognizes a bug's run as a finding, but only with that bug injected."""
+    run = load_runs(protocol)[bug]
+    buggy = Schedule({"seed": 1, "timers": "manual", **run.settings}, tuple(run.commands))
     wanted = properties_violated_by(bug, protocol)
-    trial = play(schedule(protocol, commands, bug), wanted)
-    assert_finding(trial, schedule(protocol, commands), wanted)
+    assert_finding(play(buggy, wanted), without_bugs(buggy), wanted)
 
 
 def assert_finding(trial: Trial, right: Schedule, wanted: tuple[str, ...]) -> None:

@@ -16,30 +16,15 @@ from raftviz.explore import (
     search,
 )
 from raftviz.simulation import PROTOCOLS
-from tests.explore.paxos_stories import DECISION, LOG
-from tests.explore.stories import (
-    Command,
-    assert_story,
-)
+from tests.explore.stories import assert_story
 
-STORIES = [
-    pytest.param(protocol, bug, commands, id=f"{protocol}-{bug}")
-    for protocol, stories in (("paxos", DECISION), ("multipaxos", LOG))
-    for bug, commands in stories.items()
-]
-
-
-def test_every_bug_has_story() -> None:
-    assert list(DECISION) == list(PROTOCOLS["paxos"].bugs)
-    assert list(LOG) == list(PROTOCOLS["multipaxos"].bugs)
+BUGS = [(name, bug) for name in ("paxos", "multipaxos") for bug in PROTOCOLS[name].bugs]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("protocol", "bug", "commands"), STORIES)
-def test_bug_violates_documented_property_and_exports_as_lesson(
-    protocol: str, bug: str, commands: list[Command]
-) -> None:
-    assert_story(protocol, bug, commands)
+@pytest.mark.parametrize(("protocol", "bug"), BUGS)
+def test_bug_violates_documented_property_and_exports_as_lesson(protocol: str, bug: str) -> None:
+    assert_story(protocol, bug)
 
 
 @pytest.mark.slow

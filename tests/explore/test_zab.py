@@ -17,18 +17,14 @@ from tests.explore.stories import (
     assert_story,
     without_bugs,
 )
-from tests.explore.zab_stories import ZAB_STORIES
 
-
-def test_every_bug_has_story() -> None:
-    zab = PROTOCOLS["zab"]
-    assert list(ZAB_STORIES) == [name for name in zab.bugs if name not in zab.fixed_bugs]
+BUGS = [bug for bug in PROTOCOLS["zab"].bugs if bug not in PROTOCOLS["zab"].fixed_bugs]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("bug", ZAB_STORIES)
+@pytest.mark.parametrize("bug", BUGS)
 def test_bug_violates_documented_property(bug: str) -> None:
-    assert_story("zab", bug, ZAB_STORIES[bug])
+    assert_story("zab", bug)
 
 
 FOUND = {
@@ -40,7 +36,7 @@ FOUND = {
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("bug", [swept(bug) if FOUND[bug][0] > 1 else bug for bug in ZAB_STORIES])
+@pytest.mark.parametrize("bug", [swept(bug) if FOUND[bug][0] > 1 else bug for bug in BUGS])
 def test_bug_is_found_and_shrunk(bug: str) -> None:
     wanted, (number, first) = properties_violated_by(bug, "zab"), FOUND[bug]
     configs = (

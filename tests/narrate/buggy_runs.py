@@ -5,7 +5,8 @@ from __future__ import annotations
 from functools import cache
 
 from raftviz import Simulation
-from tests.explore.paxos_stories import DECISION, LOG
+from raftviz.bug_runs.runs import load_runs
+from raftviz.simulation import PROTOCOLS
 from tests.explore.stories import (
     HEAL,
     READ,
@@ -18,15 +19,15 @@ from tests.explore.stories import (
     schedule,
     write,
 )
-from tests.explore.zab_stories import ZAB_STORIES, accepts
 
-STORIES: dict[str, dict[str, list[Command]]] = {
-    "paxos": DECISION,
-    "multipaxos": LOG,
-    "zab": ZAB_STORIES,
-}
+NODE3_ACCEPTS_EPOCH: list[Command] = [
+    {"timeout": "node3"},
+    *(deliver_to(node, type="Notification") for node in (1, 2, 3)),
+    deliver_to(1, type="FollowerInfo"),
+    deliver_to(3, type="LeaderInfo"),
+]
 
-#: Extra runs for phrases that the bug stories do not cover.
+#: Extra runs for phrases that the bugs' own runs do not cover.
 EXTRA_RUNS: list[tuple[str, str, list[Command]]] = [
     ("zab", "majority-minus-one", [*lead(1), isolate(1), write(1, 1)]),
     ("zab", "majority-minus-one", [*lead(1), isolate(1), write(1, 1), *bounce(1), *lead(1)]),
@@ -48,7 +49,7 @@ EXTRA_RUNS: list[tuple[str, str, list[Command]]] = [
         "zab", "store-too-early",
         [
             {"crash": "node3"}, *lead(1), write(1, 1), SETTLE, {"restart": "node3"},
-            *accepts(3, 2), deliver_to(1, type="LeaderInfo"),
+            *NODE3_ACCEPTS_EPOCH, deliver_to(1, type="LeaderInfo"),
             {"heartbeat": "node1"}, deliver_to(3, type="Ping"),
         ],
     ),
@@ -82,8 +83,10 @@ EXTRA_RUNS: list[tuple[str, str, list[Command]]] = [
 
 @cache
 def buggy_run(protocol: str, bug: str, more: int = -1) -> Simulation:
-    """Run the story for an injected bug, or the entry of MORE at index `more`."""
-    commands = STORIES[protocol][bug] if more < 0 else EXTRA_RUNS[more][2]
+    """Play an injected bug's own run, or the entry of EXTRA_RUNS at index `more`."""
+    if more < 0:
+        return load_runs(protocol)[bug].play().simulation
+    commands = EXTRA_RUNS[more][2]
     simulation = Simulation(**schedule(protocol, commands, bug).cluster)
     for command in commands:
         simulation.do(command)
@@ -92,5 +95,10 @@ def buggy_run(protocol: str, bug: str, more: int = -1) -> Simulation:
 
 def all_buggy_runs() -> list[Simulation]:
     """Return all runs with injected bugs."""
-    runs = [buggy_run(protocol, bug) for protocol, stories in STORIES.items() for bug in stories]
+    runs = [
+        buggy_run(protocol, bug)
+        for protocol in ("paxos", "multipaxos", "zab")
+        for bug in load_runs(protocol)
+        if bug not in PROTOCOLS[protocol].fixed_bugs
+    ]
     return runs + [buggy_run(protocol, bug, i) for i, (protocol, bug, _) in enumerate(EXTRA_RUNS)]

@@ -6,7 +6,6 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.simulation import PROTOCOLS
-from tests.explore.paxos_stories import LOST
 from tests.explore.stories import (
     HEAL,
     READ,
@@ -22,6 +21,8 @@ from tests.explore.stories import (
 from tests.narrate.buggy_runs import EXTRA_RUNS, buggy_run
 from tests.narrate.stories import texts
 from tests.tables import for_each
+
+LOST: Command = {"drop": {"from": "node1"}}
 
 #: For each bug: text that must appear, and text that must not because the bug makes it false.
 PAXOS: dict[str, tuple[str, str]] = {

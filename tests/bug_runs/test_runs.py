@@ -1,0 +1,106 @@
+"""Each bug's run shows the documented harm with the bug, and none without it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import cache
+
+import pytest
+
+from raftviz import Simulation
+from raftviz.bug_runs import PROTOCOLS_WITH_RUNS, bugs_without_run
+from raftviz.bug_runs.runs import PlayedRun, load_runs
+from raftviz.checks import uncounted_majority
+from raftviz.engine.core.events import Event
+from raftviz.simulation import PROTOCOLS
+from raftviz.story.steps import steps
+from raftviz.variants.rerun import Variant, under
+
+each_run = pytest.mark.parametrize(
+    ("protocol", "bug"), [(name, bug) for name in PROTOCOLS_WITH_RUNS for bug in load_runs(name)]
+)
+
+REJECTED_WITHOUT_BUG = {"overlapping-configurations": [{"remove_node": "S1"}]}
+"""The commands whose acceptance is the bug itself."""
+
+
+@cache
+def play(protocol: str, bug: str) -> tuple[PlayedRun, Variant]:
+    """Return a bug's run, and its replay with the bugs cleared."""
+    played = load_runs(protocol)[bug].play()
+    return played, under(played.simulation, {"bugs": []})
+
+
+def has_uncommitted_write(sim: Simulation) -> bool:
+    state = sim.state(sim.leader)
+    return state["commitIndex"] < len(state["log"])
+
+
+def has_lagging_node(sim: Simulation) -> bool:
+    committed = sim.state(sim.leader)["commitIndex"]
+    return any(sim.state(node)["lastApplied"] < committed for node in sim.node_ids)
+
+
+def has_repeated_payload(sim: Simulation) -> bool:
+    """Return whether a node was sent the same last entry more than twice."""
+    sent = (event.data for event in sim.events if event.kind == "message_sent")
+    payloads = [(data["to"], data["entries"][-1]) for data in sent if data.get("entries")]
+    return any(payloads.count(each) > 2 for each in payloads)
+
+
+UNREPORTED_HARMS: dict[str, Callable[[Simulation], bool]] = {
+    "Writes go through": has_uncommitted_write,
+    "Everyone catches up": has_lagging_node,
+    "Few messages": has_repeated_payload,
+    "A majority elects": lambda sim: bool(uncounted_majority(sim.events, len(sim.node_ids))),
+    "Changes end": lambda sim: len(sim.state(sim.leader)["members"]) < len(sim.view()["nodes"]),
+}
+"""For each property that no event reports, whether a finished run has broken it."""
+
+
+def steps_of(sim: Simulation) -> list[list[Event]]:
+    return [step for step, _ in steps(sim.event_log, 0, len(sim.event_log))]
+
+
+def visible(step: list[Event]) -> list[object]:
+    return [(event.kind, event.node, event.changes) for event in step]
+
+
+@pytest.mark.parametrize("name", PROTOCOLS_WITH_RUNS)
+def test_every_bug_has_a_run_or_a_reason(name: str) -> None:
+    protocol = PROTOCOLS[name]
+    assert sorted([*load_runs(name), *bugs_without_run(protocol)]) == sorted(protocol.bugs)
+
+
+def test_protocol_without_runs_offers_none() -> None:
+    assert bugs_without_run(PROTOCOLS["2pc"]) == list(PROTOCOLS["2pc"].bugs)
+
+
+@each_run
+def test_second_stop_shows_the_harm_only_with_the_bug(protocol: str, bug: str) -> None:
+    played, correct = play(protocol, bug)
+    sim, (_, harm) = played.simulation, played.stops
+    broken, _ = PROTOCOLS[protocol].bugs[bug]
+    assert list(sim.options["bugs"]) == [bug]
+    assert correct.simulation.violations == []
+    if is_harmed := UNREPORTED_HARMS.get(broken):
+        assert is_harmed(sim) and not is_harmed(correct.simulation)
+        assert harm == len(sim.events) and not sim.view()["messages"]
+    else:
+        (step,) = (step for step in steps_of(sim) if step[-1].seq == harm)
+        assert broken in [event.data["property"] for event in sim.violations if event in step]
+
+
+@each_run
+def test_commands_replay_without_the_bug(protocol: str, bug: str) -> None:
+    _, correct = play(protocol, bug)
+    assert [each.command for each in correct.skipped] == REJECTED_WITHOUT_BUG.get(bug, [])
+
+
+@each_run
+def test_first_stop_is_the_first_step_that_the_bug_changes(protocol: str, bug: str) -> None:
+    played, correct = play(protocol, bug)
+    # The first step lists the options.
+    pairs = zip(steps_of(played.simulation)[1:], steps_of(correct.simulation)[1:], strict=False)
+    first = next(step for step, other in pairs if visible(step) != visible(other))
+    assert first[-1].seq == played.stops[0] <= played.stops[1]
