@@ -6,11 +6,12 @@ import functools
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from importlib import resources
-from typing import Any
+from typing import Any, cast
 
 import yaml
 
 from raftviz.engine.core.events import Event
+from raftviz.engine.event_log import EventLog
 from raftviz.protocols.command_types import Command
 from raftviz.simulation import PROTOCOLS, Simulation
 from raftviz.story.steps import steps
@@ -91,5 +92,5 @@ def _has_fields(event: Event, fields: Mapping[str, object]) -> bool:
 
 
 def _end_of_step(simulation: Simulation, event: Event) -> int:
-    log = simulation.event_log
+    log = cast("EventLog", simulation.event_log)
     return next(step[-1].seq for step, _ in steps(log, 0, len(log)) if step[-1].seq >= event.seq)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from raftviz.bug_runs.runs import BugRun, load_runs
 from raftviz.server.http.catalogs import browser_ui_catalog, property_key
-from raftviz.server.http.locale import UI_CATALOG
+from raftviz.server.http.ui_texts import UI_CATALOG
 from raftviz.session import Session, save
 
 

@@ -134,7 +134,7 @@ def _add_client_routes(api: flask.Blueprint, frame_packer: FramePacker) -> None:
             "nodes": [MIN_NODES, MAX_NODES],
         }
 
-    def send_recording(name: str, record: Callable[[], Json]) -> flask.Response:
+    def send_recording(name: str, record: Callable[[], dict[str, object]]) -> flask.Response:
         body = compute_once(recordings, name, lambda: json_response(record()).get_data())
         response = flask.Response(body, mimetype="application/json")
         response.add_etag()
