@@ -511,6 +511,7 @@
  *   unchanged.
  * @property {LessonInfo|null} lesson Null in a sandbox, and on a branch forked from a lesson.
  * @property {import('./store/lesson_screen.js').Screen} screen The layout requested by the lesson and the user.
+ * @property {{branch: string, events: number[]}|null} stops The events of a branch at which Play pauses, in order.
  * @property {boolean} isQuestionOpen Whether a question, a poll or a prediction awaits its answer.
  * @property {import('./trail/trail.js').Trail|null} [trail] What a still picture adds to the state, to show its text.
  * @property {WireEvent|null} violation The latest safety violation at or before the cursor.

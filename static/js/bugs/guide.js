@@ -30,14 +30,16 @@ export function createBugGuide(notes, context) {
 
   const [title, detail] = [html('strong'), html('span')];
   const caption = html('p', { role: 'status' }, [title, ' ', detail]);
-  const again = createButton(
-    t('bug.run.again'),
-    firstClickOnly(() => shown?.replay.watch()),
-  );
-  const compare = createButton(
-    t('bug.run.compare'),
-    firstClickOnly(() => shown?.replay.compare()),
-  );
+  /** @param {string} label @param {'watch'|'compare'} action */
+  const replayButton = (label, action) =>
+    createButton(
+      label,
+      firstClickOnly(() => {
+        shown?.replay[action]();
+        context.changed();
+      }),
+    );
+  const [again, compare] = [replayButton(t('bug.run.again'), 'watch'), replayButton(t('bug.run.compare'), 'compare')];
   const back = createPreviousRunButton();
   const buttons = html('div', { class: 'bug-guide-buttons' }, [again, compare, back]);
   const root = html('div', { class: 'bug-guide', hidden: true }, [caption, buttons]);
@@ -66,8 +68,9 @@ export function createBugGuide(notes, context) {
     const what = bugDescription(name, protocol);
     if (seq < cause) return [t('bug.run.start', { name }), t('bug.run.start.detail')];
     if (seq < harm) return [t('bug.run.cause', { name }), what];
+    // The two stops may be one event, so the description stays.
     const property = propertyName(propertyViolatedBy(protocol, name));
-    return [t('bug.run.harm', { name, property }), statement || what];
+    return [t('bug.run.harm', { name, property }), statement ? t('bug.run.harm.detail', { what, statement }) : what];
   }
 
   return {

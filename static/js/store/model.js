@@ -32,13 +32,12 @@ import { createTimeWindows } from './time_window.js';
  *   (
  *     | 'selection' | 'question' | 'waits' | 'observer' | 'tool' | 'connection' | 'reason' | 'savedRunKind' | 'room'
  *     | 'error' | 'notice' | 'warning' | 'compare' | 'toOtherModel' | 'answers' | 'theme' | 'pointed' | 'jumpKinds'
- *     | 'classroom' | 'tab' | 'parallelRun' | 'inspect' | 'trying' | 'editing' | 'marksMove' | 'steppedFrom'
+ *     | 'classroom' | 'tab' | 'parallelRun' | 'inspect' | 'trying' | 'editing' | 'marksMove' | 'steppedFrom' | 'stops'
  *   )
  * > & import('./lesson_screen.js').Reader & {
  *   timeWindows: import('./time_window.js').TimeWindows,
  *   round: import('./prediction_round.js').Round|null,
- *   stops: {branch: string, events: number[]}|null,
- * }} UiState `stops` are the events of a branch at which Play pauses, in order.
+ * }} UiState
  */
 
 /** The storage key for the preference to show all features in every lesson. */

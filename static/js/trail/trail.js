@@ -181,9 +181,9 @@ export function trailOf(model) {
   if (steppedFrom !== null && !model.live && !session.challenge) return trailOfPress(model);
   const moment = model.lesson ? null : (hold ?? toldMoments(model).at(-1));
   if (!moment) return null;
-  // With manual timers, the user chooses among the messages in flight.
-  const isPausedOnIt = moment.seq === seq && session.timers === 'auto' && !session.challenge;
-  return trailOfMoment(model, moment, Boolean(hold) || isPausedOnIt);
+  // With manual timers, the user chooses among the messages in flight, unless a guide is replaying the run.
+  const isWatching = model.stops?.events.includes(seq) || (session.timers === 'auto' && !session.challenge);
+  return trailOfMoment(model, moment, Boolean(hold) || (isWatching && moment.seq === seq));
 }
 
 /** @returns {(model: Model) => Trail|null} A function that returns the same trail while its inputs are unchanged. */

@@ -56,7 +56,7 @@ export function createLegend(root) {
       const more = [t('legend.timer'), t('legend.dot'), t('legend.trail')].map((text) =>
         html('span', { class: 'legend-more', text }),
       );
-      const past = html('span', {}, [html('i', { class: 'legend-past', text: '→' }), t('legend.past')]);
+      const past = item(html('i', { class: 'legend-past', text: '→' }), t('legend.past'), t('legend.short.past'));
       const deleted = html('s', { text: t('legend.deleted') });
       const all = [hasLogs && cells, hasBlue && blue, hasPast && past, hasDeleted && deleted, more];
       root.replaceChildren(...all.flatMap((each) => each || []));
