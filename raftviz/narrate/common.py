@@ -105,6 +105,8 @@ def _link_changed(event: Event, data: ev.LinkChanged, lookup: Lookup) -> Sentenc
 def _option_changed(event: Event, data: ev.OptionChanged, lookup: Lookup) -> Sentence:
     if data["name"] == "election_timeouts":
         return _timeouts_changed(data["value"])
+    if data["name"] == "heartbeat_interval":
+        return _heartbeat_changed(data["value"])
     key = "option_changed.node" if event.node else "option_changed"
     return sentence(
         key, node=clip(event.node), name=clip(data["name"]), value=format_option(data["value"])
@@ -119,6 +121,12 @@ def _timeouts_changed(timeouts: object) -> Sentence:
         for node, span in timeouts.items()
     ]
     return sentence("option_changed.timeouts", timeouts=chained("setting.more", each))
+
+
+def _heartbeat_changed(interval_ms: object) -> Sentence:
+    if not isinstance(interval_ms, int | float):
+        return sentence("option_changed.heartbeat.none")
+    return sentence("option_changed.heartbeat", ms=f"{interval_ms:g}")
 
 
 def _no_narration(event: Event, data: object, lookup: Lookup) -> None:

@@ -21,7 +21,7 @@ from raftviz.paxos.state import NodeState, PersistentState, state_after_restart
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Effect, Given, NodeId
 from raftviz.protocols.bugs import OPTION, BugTable
-from raftviz.protocols.cluster_options import TIMEOUTS
+from raftviz.protocols.cluster_options import HEARTBEAT_INTERVAL, TIMEOUTS
 from raftviz.protocols.default_rules import DefaultRules
 from raftviz.protocols.description import Timing
 from raftviz.protocols.initial_state import InitialState
@@ -41,7 +41,12 @@ class MultiPaxosRules(DefaultRules[NodeState, PersistentState]):
 
     NAME: ClassVar[str] = "multipaxos"
     NODE: ClassVar[type[PaxosNode]] = MultiPaxosNode
-    OPTIONS: ClassVar[Sequence[str]] = ("client_sessions", OPTION, *CLUSTER_OPTIONS)
+    OPTIONS: ClassVar[Sequence[str]] = (
+        "client_sessions",
+        OPTION,
+        *CLUSTER_OPTIONS,
+        HEARTBEAT_INTERVAL,
+    )
     BUGS: ClassVar[BugTable] = bugs.MULTI_PAXOS_BUGS
     GIVEN: ClassVar[Schema] = givens.MULTI_PAXOS
     MESSAGES: ClassVar[MessageParser[PaxosMessage]] = wire.MULTI_PAXOS

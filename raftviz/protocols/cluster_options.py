@@ -1,4 +1,4 @@
-"""Options that describe a cluster's nodes: roles, quorum sizes and per-node election timeouts.
+"""Options that describe a cluster's nodes: roles, quorum sizes, timeouts and heartbeats.
 
 `parse` checks one value alone, and `resolve` checks all of them against the cluster. An option at
 its default value is left out of the wire format, so it affects no event or session digest.
@@ -18,6 +18,7 @@ from raftviz.protocols.quorums import SIZE_OPTIONS, Quorums, non_voters_option
 
 NODE_LISTS = ("proposers", "acceptors", "learners", "observers")
 TIMEOUTS = "election_timeouts"
+HEARTBEAT_INTERVAL = "heartbeat_interval"
 RULES = "rules"
 """The option that changes a protocol's rules. Its protocol parses it."""
 TIE_BREAK = "tie_break"
@@ -28,11 +29,12 @@ DEFAULTS: Mapping[str, object] = {
     **dict.fromkeys(SIZE_OPTIONS),
     TIE_BREAK: TIE_BREAKS[0],
     TIMEOUTS: (),
+    HEARTBEAT_INTERVAL: None,
     RULES: (),
 }
 """The stored default value of each option in this module."""
 
-FIXED = tuple(name for name in DEFAULTS if name != TIMEOUTS)
+FIXED = tuple(name for name in DEFAULTS if name not in (TIMEOUTS, HEARTBEAT_INTERVAL))
 """Options that cannot change during a run."""
 
 MAX_ITEMS = 100
@@ -41,6 +43,7 @@ MAX_TEXT = 2_000
 
 _SEPARATORS = re.compile(r"[\s,;，、；]+")
 _NUMBER = r"\d{1,9}(?:\.\d{1,9})?"
+_DURATION = re.compile(rf"\s*({_NUMBER})\s*(?:ms)?\s*")
 _RANGE = re.compile(rf"({_NUMBER})\s*(?:ms)?(?:\s*(?:-|–|~|\.\.)\s*({_NUMBER})\s*(?:ms)?)?")
 _TIMEOUT = re.compile(rf"([\w-]+)\s*[:=：]\s*({_RANGE.pattern})(?:{_SEPARATORS.pattern}|$)")
 
@@ -64,6 +67,8 @@ def parse(name: str, value: object, protocol: str) -> Any:
         return _parse_size(name, value)
     if name == TIMEOUTS:
         return _parse_timeouts(value)
+    if name == HEARTBEAT_INTERVAL:
+        return _parse_interval(value)
     if value not in TIE_BREAKS:
         raise _invalid("option.choice", name, value, **suggestion_params(value, TIE_BREAKS))
     return value
@@ -161,6 +166,16 @@ def _parse_size(name: str, value: object) -> int:
     if type(size) is not int or size < 1:
         raise _invalid("option.quorum", name, value)
     return size
+
+
+def _parse_interval(value: object) -> float:
+    """Parse the heartbeat interval in milliseconds: a number, or text such as "400 ms"."""
+    ms: Any = value
+    if isinstance(value, str) and (found := _DURATION.fullmatch(value)):
+        ms = float(found[1])
+    if type(ms) not in (int, float) or not 1 <= ms <= MAX_TIMING_MS:
+        raise _invalid("option.heartbeat", HEARTBEAT_INTERVAL, value, most=MAX_TIMING_MS)
+    return int(ms) if ms == int(ms) else float(ms)
 
 
 def _parse_timeouts(value: object) -> NodeTimeouts:

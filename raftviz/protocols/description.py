@@ -88,6 +88,13 @@ class Timing:
                 return Timing(round(low * 1000), round(high * 1000), self.heartbeat_us)
         return self
 
+    def with_heartbeat(self, interval_ms: float | None) -> Timing:
+        """Return this timing with the option `heartbeat_interval` applied, if it is set."""
+        if interval_ms is None:
+            return self
+        low, high = self.election_timeout_us_min, self.election_timeout_us_max
+        return Timing(low, high, round(interval_ms * 1000))
+
     def shortest_timeout_us(self, timeouts: NodeTimeouts) -> int:
         """Return the shortest election timeout of any node, including one that joins later."""
         return min([self.election_timeout_us_min, *(round(low * 1000) for _, low, _ in timeouts)])

@@ -39,6 +39,8 @@ class Options:
     """Which id wins a ZAB election between equally up-to-date nodes."""
     election_timeouts: NodeTimeouts = ()
     """The nodes that have their own election timeout."""
+    heartbeat_interval: Annotated[float | None, OptionSpec(shared=True)] = None
+    """The milliseconds between a leader's heartbeats; None for the interval in the timing."""
 
     def updated(
         self, options: Mapping[str, Any], known: OptionSpecs, bugs: BugTable, protocol: str

@@ -144,6 +144,7 @@ class Replica(BaseNode[S], ABC, Generic[S, E]):
         timing: Timing,
         state: S,
     ) -> None:
+        timing = timing.with_heartbeat(options.heartbeat_interval)
         timing = timing.for_node(node_id, options.election_timeouts)
         super().__init__(node_id, state, timing, options.bugs)
         self.members = members

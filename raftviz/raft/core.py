@@ -58,6 +58,7 @@ class Core(BaseNode[NodeState]):
         timing: Timing,
         state: NodeState,
     ) -> None:
+        timing = timing.with_heartbeat(options.heartbeat_interval)
         own = timing.for_node(node_id, options.election_timeouts)
         super().__init__(node_id, state, own, options.bugs)
         self.bootstrap = Configuration(members)

@@ -77,6 +77,8 @@ class Options:
     empty_heartbeats: Annotated[bool, OptionSpec(with_rules=True)] = False
     """A heartbeat carries no entries, and any that the follower lacks are sent after its reply
     (Fig. 2, Leaders 1 and 3)."""
+    heartbeat_interval: Annotated[float | None, OptionSpec(shared=True, with_rules=True)] = None
+    """The milliseconds between a leader's heartbeats; None for the interval in the timing."""
 
     @classmethod
     def parse(cls, options: Mapping[str, object]) -> Options:

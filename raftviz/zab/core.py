@@ -47,7 +47,7 @@ class Core(Replica[NodeState, Transaction]):
         self.is_observer = node_id in options.observers
         # Events list `self.bugs`. A fixed bug is left out so that old sessions replay unchanged.
         self.bugs = tuple(name for name in options.bugs if name not in bugs.FIXED_BUGS)
-        min_timeout, heartbeat = self._election_timer.low_us, timing.heartbeat_us
+        min_timeout, heartbeat = self._election_timer.low_us, self._heartbeat_timer.low_us
         self._check_quorum_timer = SetTimer(CHECK_QUORUM, min_timeout, min_timeout)
         self._more_votes_timer = SetTimer(
             MORE_VOTES, heartbeat, heartbeat, passive=True, awaited=True

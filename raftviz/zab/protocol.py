@@ -9,7 +9,7 @@ from raftviz.errors import ClusterError
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Effect, Given, NodeId
 from raftviz.protocols.bugs import OPTION, BugTable
-from raftviz.protocols.cluster_options import TIE_BREAK, TIMEOUTS
+from raftviz.protocols.cluster_options import HEARTBEAT_INTERVAL, TIE_BREAK, TIMEOUTS
 from raftviz.protocols.default_rules import DefaultRules
 from raftviz.protocols.table import Row
 from raftviz.protocols.waits import GlobalState, Wait
@@ -25,7 +25,14 @@ class ZabRules(DefaultRules[NodeState, PersistentState]):
     """ZAB configured for one cluster."""
 
     NAME: ClassVar[str] = "zab"
-    OPTIONS: ClassVar[Sequence[str]] = ("client_sessions", OPTION, "observers", TIE_BREAK, TIMEOUTS)
+    OPTIONS: ClassVar[Sequence[str]] = (
+        "client_sessions",
+        OPTION,
+        "observers",
+        TIE_BREAK,
+        TIMEOUTS,
+        HEARTBEAT_INTERVAL,
+    )
     BUGS: ClassVar[BugTable] = bugs.BUGS
 
     @staticmethod

@@ -11,6 +11,7 @@ from raftviz.engine.core.commands import MESSAGE_FILTER, MESSAGE_TYPE
 from raftviz.errors import Part
 from raftviz.lessons.format.schema_parts import FLAG, LABELS, NODE_NAME, NODES, RANGE
 from raftviz.protocols import cluster_options, vocabulary
+from raftviz.protocols.description import MAX_TIMING_MS
 from raftviz.protocols.quorums import SIZE_OPTIONS
 from raftviz.simulation import PROTOCOLS
 from raftviz.validation import Schema, choice, integer, list_of
@@ -40,6 +41,11 @@ def options_schema() -> Schema:
             "propertyNames": {"pattern": NODE_NAME},
             "additionalProperties": {**RANGE, "type": ["number", "string", "array"]},
             "description": Part("lesson.options.timeouts"),
+        },
+        cluster_options.HEARTBEAT_INTERVAL: {
+            "type": ["number", "string", "null"],
+            "minimum": 1,
+            "maximum": MAX_TIMING_MS,
         },
     }
     return {
