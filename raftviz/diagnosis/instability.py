@@ -275,7 +275,8 @@ def _rare_heartbeats(cluster: Cluster, future: _Activity) -> Iterator[Cause]:
         said = phrase(
             "waits.unstable.heartbeat", interval=format_ms(interval_us), ms=format_ms(timeout_us)
         )
-        # No command changes the interval, so the repair lengthens the timeouts.
+        # The repair lengthens the timeouts, because a shorter interval would not end a long wait
+        # for a heartbeat timer that is already running.
         longer = [min(times * interval_us / 1000, MAX_TIMING_MS) for times in (2, 4)]
         timeouts = dict.fromkeys(cluster.node_ids, longer)
         yield Cause(

@@ -96,6 +96,14 @@ def test_heartbeat_interval_above_the_timeout_is_named(protocol: str) -> None:
     assert found["heartbeat"] == {"interval": "400", "ms": "150"}
 
 
+@pytest.mark.parametrize("protocol", LED)
+def test_current_heartbeat_interval_is_named_until_it_is_restored(protocol: str) -> None:
+    sim = run(protocol, {"option": {"heartbeat_interval": 400}}, LATER, LATER)
+    assert said(answer(sim))["heartbeat"] == {"interval": "400", "ms": "150"}
+    sim.do({"option": {"heartbeat_interval": None}})
+    assert not said(answer(sim))
+
+
 def test_longer_timeouts_do_not_hide_a_second_cause() -> None:
     sim = run("raft", CUT, LATER, timing={"heartbeat": 2000})
     assert list(said(answer(sim))) == ["changing", "heartbeat", "cut"]

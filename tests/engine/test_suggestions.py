@@ -37,6 +37,7 @@ OPTION_VALUES = {
     "membership": "joint",
     "tie_break": "highest_id",
     "election_timeouts": {"A": 200},
+    "heartbeat_interval": 400,
     "bugs": [],
 }
 

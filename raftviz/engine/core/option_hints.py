@@ -7,6 +7,7 @@ from contextlib import contextmanager
 
 from raftviz.engine.core.settings import DEFAULT_TIMING
 from raftviz.errors import OptionError, nearest
+from raftviz.protocols.cluster_options import HEARTBEAT_INTERVAL
 from raftviz.validation import match_name
 
 Options = Mapping[str, object]
@@ -36,11 +37,14 @@ def usable_hints(
             raise
         known = error.params["known"]
         word = next(name for name in options if name not in known)
-        if (name := match_name(word, DEFAULT_TIMING)) in DEFAULT_TIMING:
+        name, meant = match_name(word, DEFAULT_TIMING), word
+        if name == "heartbeat" and current is not None and HEARTBEAT_INTERVAL in known:
+            meant = HEARTBEAT_INTERVAL  # A running cluster's timing is fixed, but this is not.
+        elif name in DEFAULT_TIMING:
             raise OptionError(kind="option.timing", where=error.where, name=name) from None
         others = {name: value for name, value in options.items() if name in known}
         if current is not None:
             known = [name for name in known if works({name: current.get(name)})]
         fitting = [name for name in known if works({**others, name: options[word]})]
-        params = {**error.params, "known": known, "near": nearest(word, fitting)}
+        params = {**error.params, "known": known, "near": nearest(meant, fitting)}
         raise OptionError(kind=error.kind, where=error.where, **params) from None

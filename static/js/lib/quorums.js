@@ -14,6 +14,7 @@ export const CLUSTER_OPTIONS = /** @type {const} */ ([
   'election_quorum',
   'commit_quorum',
   'election_timeouts',
+  'heartbeat_interval',
   'tie_break',
 ]);
 

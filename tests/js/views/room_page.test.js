@@ -161,7 +161,7 @@ test('the inject form names an invalid field', async () => {
 test.slow('timeouts are changed during a run, and a learner serves a read', async () => {
   const room = await sandbox({ options: { learners: ['node3'], election_quorum: 2 } });
   assert.equal(texts('[role=note]').join().trim(), 'Quorums: 2 of 2 voters to elect, 2 to commit.');
-  await room.act('Set election timeouts');
+  await room.act('Set timeouts and heartbeats');
   assert.doesNotMatch(texts('option').join(), /Add|Remove/);
   assert.match(await room.submit(), /already in effect/);
   fill('node2', '400 - 500 ms');
@@ -175,11 +175,35 @@ test.slow('timeouts are changed during a run, and a learner serves a read', asyn
   assert.deepEqual([request.mode, value], ['follower', 7]);
 });
 
+test.slow('the heartbeat interval is changed and restored in the form for timeouts', async () => {
+  const room = await sandbox();
+  const submit = async (input) => {
+    await room.act('Set timeouts and heartbeats');
+    fill('Heartbeat interval (ms)', input);
+    return room.submit();
+  };
+  assert.match(await submit('200-300'), /one heartbeat interval/);
+  await submit('400 ms');
+  assert.equal(room.model().view.options.heartbeat_interval, 400);
+  assert.equal(room.model().view.options.election_timeouts, undefined);
+  assert.match(await submit('400'), /already in effect/);
+  await submit('');
+  assert.equal(room.model().view.options.heartbeat_interval ?? null, null);
+});
+
 test('the forms offer every option, and every bug with its property', async () => {
   const room = await sandbox();
   await room.act('Change options');
   const offered = all('form [name]').map(({ name }) => name);
-  const elsewhere = ['bugs', 'rules', 'learners', 'election_quorum', 'commit_quorum', 'election_timeouts'];
+  const elsewhere = [
+    'bugs',
+    'rules',
+    'learners',
+    'election_quorum',
+    'commit_quorum',
+    'election_timeouts',
+    'heartbeat_interval',
+  ];
   assert.deepEqual([...offered, ...elsewhere].sort(), room.model().protocol.options.toSorted());
   fill('Action', 'Inject bugs');
   const boxes = all('[aria-label="Injected bugs"] [type=checkbox]');

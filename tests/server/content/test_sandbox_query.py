@@ -46,6 +46,7 @@ def options_of(client: FlaskClient, query: str) -> Any:
         ("protocol=paxos&acceptors=node3,node4,node5", "acceptors", ["node3", "node4", "node5"]),
         ("election_quorum=1", "election_quorum", 1),
         ("commit_quorum=", "commit_quorum", None),
+        ("heartbeat=80&heartbeat_interval=400", "heartbeat_interval", 400),
         ("max_inflight=1", "max_inflight", 1),
         ("pre_vote=1&pre_vote=0", "pre_vote", True),
         (

@@ -1,5 +1,6 @@
 /**
- * The folded part of the sandbox form that sets the nodes' roles and timeouts, the quorum sizes and ZAB's tie-break.
+ * The folded part of the sandbox form that sets the nodes' roles and timeouts, the heartbeat interval, the quorum sizes
+ * and ZAB's tie-break.
  */
 
 import { createButton, html, text, toggle } from '../../lib/dom.js';
@@ -9,6 +10,7 @@ import { hasQuorumSizes, quorumSize } from '../../lib/quorums.js';
 import { nodeListsOf, readNodeSetup } from './cluster_setup.js';
 import { createSelect, field, textInput } from './forms.js';
 import { describeQuorums } from './quorum_text.js';
+import { intervalField } from './timeout_fields.js';
 
 /** @import { Protocol } from '../../lib/protocol.js' */
 
@@ -68,6 +70,7 @@ export function setupFields(protocol, nodeCount) {
         ['', t('rule.tie_break.lowest_id')],
       ])
     : null;
+  const heartbeat = intervalField(protocol, null, t('setup.default'));
   const headings = [...lists, /** @type {const} */ ('election_timeouts')].map((name) =>
     html('th', { scope: 'col', text: t(`rule.${name}`), title: t(`rule.${name}.hint`) }),
   );
@@ -88,6 +91,7 @@ export function setupFields(protocol, nodeCount) {
         protocol.owned ? createButton(t('setup.separate'), separateRoles) : null,
         ...sizes.map(({ name, select }) => field(t(`rule.${name}`), select)),
         tieBreak && field(t('rule.tie_break'), tieBreak),
+        heartbeat.root,
         status,
       ]),
     ]),
@@ -101,6 +105,9 @@ export function setupFields(protocol, nodeCount) {
       if (select.value) options[name] = Number(select.value);
     }
     if (tieBreak?.value) options.tie_break = tieBreak.value;
+    const interval = heartbeat.read();
+    if (typeof interval === 'string') return { options, voters, error: error || interval };
+    if (interval) options.heartbeat_interval = interval;
     return { options, voters, error };
   }
 

@@ -1,4 +1,4 @@
-/** Form fields for election timeouts that differ from node to node. */
+/** Form fields for election timeouts that differ from node to node, and for the heartbeat interval. */
 
 import { html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
@@ -36,7 +36,32 @@ export function readTimeouts(inputs) {
 }
 
 /**
- * Describes the form that changes the nodes' election timeouts.
+ * @param {string} input For example "400" or "400 ms".
+ * @returns {number|null|string} The heartbeat interval, ms; null if the input is blank; or an error message.
+ */
+export function readInterval(input) {
+  if (!input.trim()) return null;
+  const range = parseTimeout(input);
+  return range && range[0] === range[1] ? range[0] : t('setup.heartbeat.wrong', { most: MAX_TIMEOUT });
+}
+
+/**
+ * Creates the field for the heartbeat interval.
+ * @param {import('../../lib/protocol.js').Protocol} protocol
+ * @param {number|null} interval The current value of the option, ms.
+ * @param {string} placeholder
+ * @returns {{root: HTMLElement|null, read: () => number|null|string}} `root` is null if the protocol lacks the option.
+ */
+export function intervalField(protocol, interval, placeholder) {
+  const input = textInput(String(interval ?? ''), { placeholder, title: t('rule.heartbeat_interval.hint') });
+  return {
+    root: protocol.options.includes('heartbeat_interval') ? field(t('rule.heartbeat_interval'), input) : null,
+    read: () => readInterval(input.value),
+  };
+}
+
+/**
+ * Describes the form that changes the nodes' election timeouts and the heartbeat interval.
  * @param {import('../../types.js').Model} model
  * @returns {import('./forms.js').Form}
  */
@@ -44,8 +69,11 @@ export function timeoutsForm({ nodes, view, session, protocol }) {
   const current = view.options.election_timeouts ?? {};
   const placeholder = timeoutText(session.timing.election_timeout.map((us) => us / 1000));
   const inputs = nodes.map((id) => textInput(timeoutText(current[id] ?? []), { placeholder }));
+  const currentInterval = view.options.heartbeat_interval ?? null;
+  const heartbeat = intervalField(protocol, currentInterval, String(session.timing.heartbeat / 1000));
   return {
     fields: [
+      ...(heartbeat.root ? [heartbeat.root] : []),
       html('p', { class: 'act-hint', text: protocolText(protocol, 'rule.election_timeouts.hint') }),
       ...inputs.map((input, i) => field(nodes[i], input)),
     ],
@@ -53,8 +81,13 @@ export function timeoutsForm({ nodes, view, session, protocol }) {
     read() {
       const timeouts = readTimeouts(inputs.map(({ value }, i) => [nodes[i], value]));
       if (typeof timeouts === 'string') return timeouts;
-      const isSame = nodes.every((id) => String(timeouts[id]) === String(current[id]));
-      return isSame ? t('act.rules.same') : { option: { election_timeouts: timeouts } };
+      const interval = heartbeat.read();
+      if (typeof interval === 'string') return interval;
+      const option = {
+        ...(nodes.some((id) => String(timeouts[id]) !== String(current[id])) && { election_timeouts: timeouts }),
+        ...(interval !== currentInterval && { heartbeat_interval: interval }),
+      };
+      return Object.keys(option).length > 0 ? { option } : t('act.rules.same');
     },
   };
 }
