@@ -73,9 +73,9 @@ export function timeoutsForm({ nodes, view, session, protocol }) {
   const heartbeat = intervalField(protocol, currentInterval, String(session.timing.heartbeat / 1000));
   return {
     fields: [
-      ...(heartbeat.root ? [heartbeat.root] : []),
       html('p', { class: 'act-hint', text: protocolText(protocol, 'rule.election_timeouts.hint') }),
       ...inputs.map((input, i) => field(nodes[i], input)),
+      ...(heartbeat.root ? [heartbeat.root] : []),
     ],
     label: t('act.timeouts.do'),
     read() {
