@@ -10,6 +10,7 @@ from raftviz.i18n.narration import Sentence
 from raftviz.narrate.context import triggering_input
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.quorums import majority
+from raftviz.story.heartbeats import EarlyTimeout, explain_timeout, find_early_timeout
 from raftviz.story.kinds import FAULTS
 from raftviz.story.moment import Beat
 from raftviz.story.notable import narrate
@@ -36,6 +37,7 @@ class Attempt(NamedTuple):
     is_forced: bool
     leader: str | None
     """The leader that a majority still follows, if any."""
+    early_timeout: EarlyTimeout | None
 
 
 def promised(scene: Scene, event: Event, data: ev.Promised) -> Beat | None:
@@ -83,8 +85,8 @@ def campaign(scene: Scene, event: Event, term: int, is_pre_vote: bool = False) -
     stance: Stance = "hopeless" if is_hopeless else "pre_vote" if is_pre_vote else "open"
     if rivals and not is_forced:
         stance = "joined" if scene.protocol.shared_rounds or is_hopeless else "rival"
-    leader = scene.followed_leader
-    attempt = Attempt(stance, term, event.time, is_pre_vote, is_hopeless, is_forced, leader)
+    leader, early = scene.followed_leader, find_early_timeout(scene, event)
+    attempt = Attempt(stance, term, event.time, is_pre_vote, is_hopeless, is_forced, leader, early)
     beat = Beat("campaign", event.seq, (node,), topic=attempt)
     # A restart's own sentence says that the node looks for a leader. A lone voter asks nobody.
     if scene.has(ev.RESTARTED) or node in scene.leaders:
@@ -97,7 +99,15 @@ def campaign(scene: Scene, event: Event, term: int, is_pre_vote: bool = False) -
     # Of the campaigns that say that elections keep failing, only the first is news.
     beat.is_fleeting = occasion == "failing" and (attempt.stance, tries) != ("open", 2)
     beat.said = tuple(_sentences(scene, event, attempt, occasion, rivals))
+    if early and not first_early_timeout(scene, event.seq):
+        beat.said += (explain_timeout(scene, early),)
     return beat
+
+
+def first_early_timeout(scene: Scene, before: int) -> EarlyTimeout | None:
+    """Return the first timeout between two heartbeats since the last election or user action."""
+    campaigns = reversed([*scene.earlier("campaign", FRESH_STARTS, before)])
+    return next(filter(None, (each.topic.early_timeout for each in campaigns)), None)
 
 
 def keeps_changing(scene: Scene, before: int) -> bool:
@@ -108,7 +118,11 @@ def keeps_changing(scene: Scene, before: int) -> bool:
 def find_occasion(scene: Scene, beat: Beat) -> Occasion | None:
     """Return why a campaign is worth telling, or None if it only repeats what has been told."""
     (node,), attempt = beat.nodes, beat.topic
-    if attempt.stance == "joined" or keeps_changing(scene, beat.about):
+    if keeps_changing(scene, beat.about):
+        return None
+    if attempt.early_timeout and not first_early_timeout(scene, beat.about):
+        return "news"
+    if attempt.stance == "joined":
         return None
     tried = [each.nodes[0] for each in _earlier_attempts(scene, beat, attempt.stance)]
     if not tried and attempt.stance != "rival":

@@ -2,15 +2,22 @@
 
 from __future__ import annotations
 
-from itertools import takewhile
+from itertools import islice, takewhile
 
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence
 from raftviz.narrate.context import triggering_input
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.description import LEADER
-from raftviz.story.campaigns import FRESH_STARTS, campaign, find_occasion, keeps_changing
+from raftviz.story.campaigns import (
+    FRESH_STARTS,
+    campaign,
+    find_occasion,
+    first_early_timeout,
+    keeps_changing,
+)
 from raftviz.story.clients import unknown_outcomes
+from raftviz.story.heartbeats import recall_timeout
 from raftviz.story.moment import Beat
 from raftviz.story.scene import Scene
 
@@ -95,7 +102,7 @@ def _elected(scene: Scene, event: Event, term: int) -> Beat:
     tallies += [d["promises"] for _, d in scene.find(ev.PROMISE_COUNTED, node)]
     tallies += [d["answers"] for _, d in scene.find(ev.ANSWER_COUNTED, node)]
     if keeps_changing(scene, event.seq):
-        said = [scene.say("elected.changing", node=node, term=term)]
+        said = _repeated_election(scene, event, term)
     else:
         said = _untold_campaign(scene, node, term)
         if tallies and not scene.nodes[node].get("oldMembers"):
@@ -109,6 +116,15 @@ def _elected(scene: Scene, event: Event, term: int) -> Beat:
     if stale:
         said.append(scene.say("stale", nodes=stale))
     return Beat("elected", event.seq, (node, *stale), tuple(said))
+
+
+def _repeated_election(scene: Scene, event: Event, term: int) -> list[Sentence]:
+    """Tell one of a series of elections, and its cause if that is a timeout between heartbeats."""
+    node, previous = str(event.node), islice(scene.earlier("elected", before=event.seq), 2)
+    is_same = all(each.nodes[0] == node for each in previous)
+    said = [scene.say("elected.again" if is_same else "elected.changing", node=node, term=term)]
+    early = first_early_timeout(scene, event.seq)
+    return [*said, recall_timeout(scene, early)] if early else said
 
 
 def _untold_campaign(scene: Scene, node: str, term: int) -> list[Sentence]:

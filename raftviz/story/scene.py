@@ -233,6 +233,11 @@ class Scene:
         """The pending messages. They are rarely needed, so the teller does not track them."""
         return list(self._view_at(self.step[-1].seq)["messages"].values())
 
+    def timer(self, node: str, name: str) -> Mapping[str, Any] | None:
+        """Return a node's timer if it is set. The teller does not track timers either."""
+        timers: Mapping[str, Any] = self._view_at(self.step[-1].seq)["nodes"][node]["timers"]
+        return timers.get(name)
+
     def uncommitted(self, node: str) -> list[ev.Entry]:
         """Return the entries at the end of a node's log whose indexes no node has committed."""
         committed, found = self.committed(self.step[-1].seq), []

@@ -9,6 +9,7 @@ from raftviz.i18n.narration import Sentence
 from tests.story.oracle_clauses import Clause, listed, named
 from tests.story.oracle_entries import told_commits
 from tests.story.oracle_facts import TIME_COMMANDS, Entry, Step
+from tests.story.oracle_heartbeats import untold_heartbeats
 from tests.story.oracle_nodes import campaigns, tally
 
 LOOK_BACK = 3000
@@ -27,6 +28,7 @@ def missing_causes(step: Step, clauses: list[Clause], told: list[Clause]) -> Omi
         yield from _step_downs(step, clauses)
         yield from _winners(step, clauses, told)
         yield from _retries(step, clauses)
+        yield from untold_heartbeats(step, clauses, told)
         yield from _inheritances(step, told)
         yield from _commit_counts(step, clauses)
 
@@ -95,7 +97,7 @@ def _winners(step: Step, clauses: list[Clause], told: list[Clause]) -> Omissions
             is_told = any(c.name.startswith("outranks") and c.step.number > last_win for c in own)
             if not is_told and not step.find("phase_changed", node, why="majority"):
                 yield "untold reason for a winner", node
-        elif "elected.changing" not in names and not campaigns(step, node):
+        elif names.isdisjoint(("elected.changing", "elected.again")) and not campaigns(step, node):
             terms = [each.term for each in own if each.name in ASKS]
             if term not in terms:
                 yield "untold campaign", node

@@ -252,7 +252,7 @@ def tally(step: Step, node: str) -> int | None:
     return counts[-1].data[fields[counts[-1].kind]] if counts else None
 
 
-@checks("elected", "elected.counted", "elected.plain", "elected.changing")
+@checks("elected", "elected.counted", "elected.plain", "elected.changing", "elected.again")
 def elected(c):
     yield (
         c.step.find("role_changed", c.node, to="leader", term=c.term),
@@ -279,11 +279,12 @@ def has_votes(c):
             yield not lacking, f"{lacking} never had {entry}"
 
 
-@checks("elected.changing")
+@checks("elected.changing", "elected.again")
 def keeps_changing(c):
     winners = [each.node for each in c.step.so_far("role_changed", to="leader")]
     yield len(winners) >= 3, "there were fewer than three leaders"
-    yield len(set(winners[:3])) > 1, "the same node won the last three elections"
+    is_same = len(set(winners[:3])) == 1
+    yield is_same == (c.name == "elected.again"), f"the last winners are {winners[:3]}"
 
 
 @checks("stale")

@@ -1,0 +1,88 @@
+"""The oracle's rules for blaming heartbeats: whenever they are the cause, and never otherwise."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import takewhile
+from typing import Any
+
+from raftviz.engine.core.events import Event
+from tests.story.oracle_clauses import Clause, checks
+from tests.story.oracle_facts import TIME_COMMANDS, Step, leaders
+
+
+def early_timeout(step: Step) -> dict[str, Any] | None:
+    """Return the facts of a follower's timeout between two heartbeats, if the step has one."""
+    changes = step.find("role_changed", from_="follower")
+    if not changes or not step.find("timer_fired", changes[0].node, name="election"):
+        return None
+    node, now = changes[0].node, changes[0].time
+    leader = step.before["nodes"][node]["leader"]
+    terms = {each: step.node(each)["term"] for each in leaders(step.after)}
+    if leader not in terms or terms[leader] < max(terms.values()):
+        return None
+    is_cut = step.is_cut(leader, node) or step.is_cut(node, leader)
+    if is_cut or step.node(leader)["paused"] or step.node(leader)["stalled"]:
+        return None
+    beat = next(step.so_far("timer_set", leader, name="heartbeat"))
+    reset = next(each for each in step.earlier() if each.find("timer_set", node, name="election"))
+    timer = reset.find("timer_set", node, name="election")[-1]
+    if timer.data["due"] != now or (beat.data["due"] or -1) < now:
+        return None
+    sent = takewhile(lambda each: each.time >= beat.time, step.so_far("message_sent", leader))
+    heard = {_message_id(each) for each in reset.find("message_delivered", node)}
+    if heard.isdisjoint(map(_message_id, sent)):
+        return None
+    return {
+        "node": node,
+        "leader": leader,
+        "timeout": round((now - timer.time) / 1000),
+        "interval": round((beat.data["due"] - beat.time) / 1000),
+        "is_fast": now - timer.time < timer.payload.low_us,
+    }
+
+
+def _message_id(event: Event) -> str:
+    return next(path[1] for path, _, _ in event.changes if path[0] == "messages")
+
+
+def _is_action(step: Step) -> bool:
+    return any(TIME_COMMANDS.isdisjoint(each.data["command"]) for each in step.find("command"))
+
+
+def _since_election(step: Step) -> list[Step]:
+    return [*takewhile(lambda each: not each.find("role_changed", to="leader"), step.earlier())]
+
+
+def _states(clause: Clause, facts: dict[str, Any] | None) -> bool:
+    said = {**clause.sentence.params, "is_fast": clause.name.endswith(".clock")}
+    return facts is not None and said.items() <= facts.items()
+
+
+@checks("heartbeats", "heartbeats.clock")
+def times_out_early(c):
+    yield _states(c, early_timeout(c.step)), f"the early timeout is {early_timeout(c.step)}"
+    yield c.timeout <= c.interval, "the timeout outlasts the interval"
+
+
+@checks("heartbeats.earlier", "heartbeats.earlier.clock")
+def timed_out_early(c):
+    found = [*filter(None, map(early_timeout, _since_election(c.step)))]
+    yield any(_states(c, each) for each in found), f"the early timeouts are {found}"
+
+
+def untold_heartbeats(
+    step: Step, clauses: list[Clause], told: list[Clause]
+) -> Iterator[tuple[str, str]]:
+    """Yield an early timeout that the story neither tells nor sums up at the next election."""
+    if any(each.name in ("elected.changing", "elected.again") for each in clauses):
+        facts = next(filter(None, map(early_timeout, _since_election(step))), None)
+        is_told = any(each.name.startswith("heartbeats") for each in clauses)
+    elif facts := early_timeout(step):
+        recent = takewhile(lambda each: not _is_action(each), step.earlier())
+        is_changing = sum(bool(each.find("role_changed", to="leader")) for each in recent) >= 2
+        first = step.number - len(_since_election(step))
+        own = (each for each in told if each.step.number >= first)
+        is_told = is_changing or any(each.name.startswith("heartbeats") for each in own)
+    if facts and not is_told:
+        yield "untold heartbeats", str(facts)

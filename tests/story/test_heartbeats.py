@@ -1,0 +1,111 @@
+"""The story blames heartbeats for a timeout between two of them, and for no other timeout."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+from itertools import permutations
+
+import pytest
+
+from raftviz import Simulation, lessons
+from raftviz.i18n.narration import chained
+from tests.story.oracle import check_story
+from tests.story.oracle_clauses import PREFIX, split
+from tests.story.oracle_facts import record
+from tests.story.runs import PROTOCOLS, claims, elected
+from tests.tables import for_each
+
+each_protocol = pytest.mark.parametrize("protocol", PROTOCOLS)
+
+
+def blames(sim: Simulation) -> dict:
+    found = claims(*sim.story())
+    return {name: facts for name, facts in found.items() if name.startswith("heartbeats")}
+
+
+def slow(protocol: str, seed: int = 7, heartbeat: int = 400, loss: float = 0) -> Simulation:
+    sim = Simulation(3, seed, protocol, timers="auto", timing={"heartbeat": heartbeat})
+    sim.do({"network": {"loss": loss}})
+    sim.do({"advance": 2000})
+    return sim
+
+
+@each_protocol
+def test_slow_heartbeats_explain_a_timeout_and_the_changes_of_leader(protocol):
+    found = blames(slow(protocol))
+    assert {name: facts["interval"] for name, facts in found.items()} == {
+        "heartbeats": 400,
+        "heartbeats.earlier": 400,
+    }
+
+
+@each_protocol
+@pytest.mark.parametrize("fault", ["crash", "pause", "isolate", "deaf", "timeout"])
+def test_heartbeats_are_not_blamed_if_something_else_is_wrong(protocol, fault):
+    sim = elected(protocol, 3)
+    leader = sim.leader
+    followers = [node for node in sim.node_ids if node != leader]
+    sim.do({"clock": {"node": leader, "rate": 0.1}})
+    sim.do({"advance": 100})
+    if fault == "deaf":
+        for node in followers:
+            sim.do({"cut": {"from": leader, "to": node}})
+    else:
+        sim.do({fault: followers[0] if fault == "timeout" else leader})
+    sim.do({"advance": 10 if fault == "timeout" else 300})
+    assert any(each.kind == "campaign" and each.time > 1_000_000 for each in sim.story())
+    assert not blames(sim)
+
+
+@each_protocol
+@pytest.mark.parametrize("link", [{"loss": 1}, {"latency": [400, 400]}])
+def test_lost_or_late_heartbeats_are_not_blamed(protocol, link):
+    sim = elected(protocol, 3)
+    for source, target in permutations(sim.node_ids, 2):
+        sim.do({"link": {"from": source, "to": target, **link}})
+    sim.do({"advance": 400})
+    assert any(each.kind == "campaign" and each.time > 1_000_000 for each in sim.story())
+    assert not blames(sim)
+
+
+@each_protocol
+@pytest.mark.parametrize(
+    ("is_leader", "rate", "claim", "interval"),
+    [(True, 0.125, "heartbeats", 400), (False, 10, "heartbeats.clock", 50)],
+)
+def test_blame_accounts_for_clock_drift(protocol, is_leader, rate, claim, interval):
+    sim = elected(protocol, 3)
+    node = next(each for each in sim.node_ids if (each == sim.leader) == is_leader)
+    sim.do({"clock": {"node": node, "rate": rate}})
+    sim.do({"advance": 400 if is_leader else 100})
+    assert blames(sim)[claim]["interval"] == interval
+
+
+@pytest.mark.slow
+@each_protocol
+@pytest.mark.parametrize(("heartbeat", "loss"), [(400, 0), (200, 0), (170, 0.2)])
+def test_story_of_slow_heartbeats_is_true_and_complete(protocol, heartbeat, loss):
+    for seed in range(4):
+        sim, steps = record(partial(slow, protocol, seed, heartbeat, loss))
+        assert not list(check_story(sim.story(), steps)), seed
+
+
+@for_each("lesson", lessons.library())
+def test_lesson_blames_heartbeats_exactly_when_they_are_the_cause(lesson: lessons.Lesson) -> None:
+    sim, steps = record(lambda: lessons.run(lesson).simulation)
+    if sim.protocol in PROTOCOLS:
+        assert not [each for each in check_story(sim.story(), steps) if "heartbeats" in each.kind]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("claim", ["heartbeats", "heartbeats.earlier"])
+def test_oracle_notices_missing_blame(claim):
+    def shortened(moment):
+        said = (each.sentence for each in split(moment.sentence, steps[0]))
+        kept = [each for each in said if each.key != PREFIX + claim]
+        return replace(moment, sentence=chained(f"{PREFIX}and", kept))
+
+    sim, steps = record(lambda: slow("raft"))
+    found = check_story([*map(shortened, sim.story())], steps)
+    assert "untold heartbeats" in {each.kind for each in found}
