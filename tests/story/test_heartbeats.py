@@ -11,8 +11,9 @@ import pytest
 from raftviz import Simulation, lessons
 from raftviz.i18n.narration import chained
 from tests.story.oracle import check_story
-from tests.story.oracle_clauses import PREFIX, split
+from tests.story.oracle_clauses import CHECKS, PREFIX, split
 from tests.story.oracle_facts import record
+from tests.story.oracle_heartbeats import untold_heartbeats
 from tests.story.runs import PROTOCOLS, claims, elected
 from tests.tables import for_each
 
@@ -82,6 +83,15 @@ def test_blame_accounts_for_clock_drift(protocol, is_leader, rate, claim, interv
     assert blames(sim)[claim]["interval"] == interval
 
 
+@each_protocol
+def test_blame_reports_the_running_timer_after_the_interval_is_restored(protocol):
+    sim = elected(protocol, 3)
+    for interval, ms in ((400, 100), (None, 1000)):
+        sim.do({"option": {"heartbeat_interval": interval}})
+        sim.do({"advance": ms})
+    assert {name: facts["interval"] for name, facts in blames(sim).items()} == {"heartbeats": 400}
+
+
 @pytest.mark.slow
 @each_protocol
 @pytest.mark.parametrize(("heartbeat", "loss"), [(400, 0), (200, 0), (170, 0.2)])
@@ -94,8 +104,15 @@ def test_story_of_slow_heartbeats_is_true_and_complete(protocol, heartbeat, loss
 @for_each("lesson", lessons.library())
 def test_lesson_blames_heartbeats_exactly_when_they_are_the_cause(lesson: lessons.Lesson) -> None:
     sim, steps = record(lambda: lessons.run(lesson).simulation)
-    if sim.protocol in PROTOCOLS:
-        assert not [each for each in check_story(sim.story(), steps) if "heartbeats" in each.kind]
+    # The rest of the oracle expects numbers as values, and some lessons write words.
+    said = {moment.seq: moment.sentence for moment in sim.story()}
+    told = []
+    for step in steps if sim.protocol in PROTOCOLS else ():
+        clauses = split(said[step.seq], step) if step.seq in said else []
+        told += clauses
+        assert not list(untold_heartbeats(step, clauses, told))
+        for clause in (each for each in clauses if each.name.startswith("heartbeats")):
+            assert all(holds for check in CHECKS[clause.name] for holds, _ in check(clause))
 
 
 @pytest.mark.slow
