@@ -41,7 +41,8 @@ def wrong_messages(moment: StoryMoment, step: Step, traffic: Traffic) -> Iterato
         return
     sent = [each.data for each in starts if each in step.all_events]
     received, clauses = traffic.received(moment), split(moment.sentence, step)
-    for clause in clauses:
+    # The check of a claim reports a node that does not exist.
+    for clause in (each for each in clauses if set(each.nodes_named) <= set(step.after["nodes"])):
         conditions = (*_check_quorum(clause, clauses, received), *_check(clause, sent, received))
         yield from (truth for holds, truth in conditions if not holds)
     if moment.kind in ("cut", "heal", "restart") and len(clauses) == 1 and moment.messages:
