@@ -395,7 +395,6 @@ resend-on-every-answer:
     - advance: 5
     - write: {key: x, value: 10, to: node1}
     - advance: 5
-    - settle: true
 
 # The first entry for node3 is lost, and heartbeats never send it again.
 wait-for-lost-probe:

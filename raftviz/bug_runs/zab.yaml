@@ -181,7 +181,7 @@ resync-on-every-ping:
     - advance: 2
     - heartbeat: node1
     - advance: 2
-    - settle: true
+    - advance: 39
 
 # Ann writes 2, and then reads from node3, which has missed that write.
 ignore-client-zxid:

@@ -85,7 +85,10 @@ def test_second_stop_shows_the_harm_only_with_the_bug(protocol: str, bug: str) -
     assert correct.simulation.violations == []
     if is_harmed := UNREPORTED_HARMS.get(broken):
         assert is_harmed(sim) and not is_harmed(correct.simulation)
-        assert harm == len(sim.events) and not sim.view()["messages"]
+        assert harm == len(sim.events)
+        flying, normal = (len(each.view()["messages"]) for each in (sim, correct.simulation))
+        # A flood ends at its height, and a stall once nothing is left to wait for.
+        assert flying > 2 * normal if broken == "Few messages" else flying == 0
     else:
         (step,) = (step for step in steps_of(sim) if step[-1].seq == harm)
         assert broken in [event.data["property"] for event in sim.violations if event in step]

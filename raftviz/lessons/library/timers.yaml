@@ -323,8 +323,9 @@ recap: |
   - Broadcast time ≪ election timeout. Votes and heartbeats must arrive well before a node times out.
   - Election timeout ≪ MTBF. Failover must be brief compared with the time between failures.
 try: |
-  - Choose *Set timeouts and heartbeats*, and raise *Heartbeat interval (ms)* to 100, then 200, then 400. When does the
-    leader start to change, and why? Clear the field to restore 50 ms. Do the elections stop?
+  - Press *Play*, and choose *More*, *Actions…*, *Set timeouts and heartbeats*. Raise *Heartbeat interval (ms)* to 100,
+    then 200, then 400. When does the leader start to change, and why? Clear the field to restore 50 ms. Do the
+    elections stop?
   - Set every link's delay to 100 ms while there is a leader. Does it stay in office? Now crash it. Is a new leader
     elected?
   - Set the delays back to 12 ms, restart any crashed nodes and wait for a leader. Slow its clock to one-fifth of normal

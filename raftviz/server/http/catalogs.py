@@ -25,14 +25,12 @@ def browser_ui_catalog(lang: str) -> dict[str, Template]:
     phrases = narration.catalog(lang)
     properties = [each for suite in CHECK_SUITES.values() for each in suite.promises]
     shared: dict[str, Template] = {}
-    for each in (*properties, LINEARIZABILITY):
+    # A bug's run that stalls or floods ends with one of the properties of progress.
+    for each in (*properties, LINEARIZABILITY, *PROGRESS, EVERYONE_CATCHES_UP):
         key = property_key(each.name)
         name = phrases.get(key.replace("-", "_"))
         shared[key] = name["text"] if name else each.name
         shared[f"{key}.text"] = own.get(f"{key}.text", each.text)
-    for each in (*PROGRESS, EVERYONE_CATCHES_UP):  # A bug's run that stalls ends with one of these.
-        key = f"{property_key(each.name)}.text"
-        shared[key] = own.get(key, each.text)
     return {key: text for key, text in own.items() if key not in shared} | shared
 
 
