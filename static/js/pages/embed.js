@@ -203,7 +203,8 @@ function draw(now) {
 }
 
 const loop = createFrameLoop(draw);
-const withTrail = createTrailSlot(() => loop.request());
+// If the lesson fails to load, an error replaces the elements that a frame would update.
+const withTrail = createTrailSlot(() => store.lesson() && loop.request());
 
 /**
  * Replaces the embedded page's store and players with new ones for the given run.
