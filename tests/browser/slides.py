@@ -19,10 +19,11 @@ SLIDE_FAULTS = """(dialog) => {
     const texts = Object.keys(roles).length <= 5 ? [...slide.querySelectorAll('svg text')] : [];
     const names = slide.dataset.text ? texts.filter((text) => text.textContent === nodes[0]) : [];
     const text = slide.querySelector('.handout-text');
+    const excess = Math.max(...[slide, text].map((each) => each.scrollHeight - each.clientHeight));
     return [
       texts.some((each) => points(each) < 8.95) && `text of ${Math.min(...texts.map(points))} points`,
       names.length > 0 && Math.max(...names.map(points)) < 11.95 && 'a small name',
-      [slide, text].some((each) => each.scrollHeight > each.clientHeight + 4) && 'overflow',
+      excess > 4 && `overflow of ${excess} px`,
       slide.hasAttribute('data-overflows') && 'more than one page',
     ].flatMap((fault) => (fault ? `${slide.querySelector('h2').textContent}: ${fault}` : []));
   });

@@ -40,7 +40,7 @@ def test_notice_of_a_bug_takes_a_class_on_a_detour(context, server):
     student = join(context().new_page(), server, code)
     expect(student.page.get_by_role("button", name="Show me")).to_have_count(0)
     teacher.button("Show me").click()
-    for screen in (teacher, student):
-        expect(screen.page.locator(".bug-guide [role=status]")).to_contain_text("vote-twice")
-    teacher.wait_for("model.classroom.detour && model.seq > 1 && !model.playing && !model.violation")
-    student.wait_for(f"model.seq === {teacher.model('seq')}")
+    expect(teacher.page.locator(".bug-guide [role=status]")).to_contain_text("vote-twice")
+    teacher.wait_for("model.classroom.detour && model.stops?.events[0] === model.seq")
+    student.wait_for(f"model.nodes.length === 3 && model.seq === {teacher.model('seq')}")
+    expect(student.page.get_by_role("note")).to_contain_text("vote-twice")

@@ -85,7 +85,6 @@ export function createBugGuide(notes, context) {
       hide(caption, model.branch !== FAILURE_BRANCH);
       text(title, heading);
       text(detail, sentence);
-      hide(buttons, model.role === 'viewer');
       hide(back, !context.runHistory.hasPrevious() || isTeaching(model));
       hide(compare, Boolean(model.compare));
       if (model.connection === 'open') shown.replay.update(model);

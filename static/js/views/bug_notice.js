@@ -69,7 +69,7 @@ export function createBugNotice(root, dispatch) {
   const label = html('strong');
   const detail = html('span');
   const offers = html('span', { class: 'mistake-offers' });
-  const badge = html('p', { class: 'mistake-badge', role: 'note', hidden: true }, [label, ' ', detail, offers]);
+  const badge = html('p', { class: 'mistake-badge', role: 'note', hidden: true }, [label, ' ', detail, ' ', offers]);
   root.append(badge);
 
   let lastNotice = '';

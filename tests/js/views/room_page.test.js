@@ -242,7 +242,8 @@ test('the bug notice is shown while the bug is enabled', async () => {
     control('commit-old-terms').checked = isEnabled;
     await room.submit();
   }
-  const notice = 'Injected bug: commit-old-terms a leader commits entries from earlier terms by counting replicas';
+  const notice =
+    'Injected bug: commit-old-terms a leader commits entries from earlier terms by counting replicas Show me';
   assert.deepEqual(notices(), []);
   await inject(true);
   assert.deepEqual(notices(), [notice]);
