@@ -42,6 +42,9 @@ STORIES: dict[str, Story] = {
         cluster(3),
         [{"option": {"election_timeouts": {"node2": 90}}}, {"option": {"election_timeouts": None}}],
     ),
+    "the heartbeat interval is set and cleared": (
+        cluster(3), [{"option": {"heartbeat_interval": 400}}, {"option": {"heartbeat_interval": None}}]
+    ),
     "one less than a flexible quorum": (
         cluster(5, election_quorum=4, commit_quorum=3, pre_vote=True, bugs=["majority-minus-one"]), [*ELECT, *WRITE]
     ),
