@@ -4,34 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import Simulation, narrate
+from raftviz import Simulation
 from raftviz.errors import OptionError
 from tests.errors import is_error
 from tests.explanations.campaign import findings
 from tests.explanations.scenarios import FIRST_TIMEOUTS_SEED
+from tests.protocols.timers import elect, narration, timer_ms
 
 LEASE = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
-
-
-def elect(protocol: str = "raft", **options: object) -> Simulation:
-    sim = Simulation(protocol=protocol, options=options)
-    sim.do({"timeout": "node1"})
-    sim.do({"run_until": {"leader": "node1"}})
-    sim.do({"settle": True})
-    return sim
-
-
-def timer_ms(sim: Simulation, node: str, name: str) -> tuple[float, float]:
-    timer = sim.state(node)["timers"][name]
-    return timer["low"] / 1000, timer["high"] / 1000
-
-
-def narration(sim: Simulation, kind: str) -> list[str]:
-    found = (event for event in sim.events if event.kind == kind)
-    return [
-        narrate.text(narrate.describe_event(event, lambda seq: sim.events[seq - 1]))
-        for event in found
-    ]
 
 
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos"])

@@ -7,7 +7,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.errors import OptionError
 from raftviz.variants import under
-from tests.protocols.test_election_timeouts import elect, narration, timer_ms
+from tests.protocols.timers import elect, narration, timer_ms
 
 NAME = "heartbeat_interval"
 each_protocol = pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])

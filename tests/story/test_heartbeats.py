@@ -101,6 +101,7 @@ def test_story_of_slow_heartbeats_is_true_and_complete(protocol, heartbeat, loss
         assert not list(check_story(sim.story(), steps)), seed
 
 
+@pytest.mark.slow
 @for_each("lesson", lessons.library())
 def test_lesson_blames_heartbeats_exactly_when_they_are_the_cause(lesson: lessons.Lesson) -> None:
     sim, steps = record(lambda: lessons.run(lesson).simulation)
