@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 
+import { propertyName } from '../../../static/js/lib/property_names.js';
 import { leaderOf } from '../../../static/js/views/parts/roles.js';
 import { clusterMenu } from '../../../static/js/views/parts/header_menus.js';
 import { all, button, control, fill, nodes, openRoom, texts } from '../room_page.js';
@@ -208,7 +209,11 @@ test('the forms offer every option, and every bug with its property', async () =
   fill('Action', 'Inject bugs');
   const boxes = all('[aria-label="Injected bugs"] [type=checkbox]');
   const violated = boxes.map((box) => [box.value, /violates “(.*)”$/.exec(box.closest('label').textContent)?.[1]]);
-  assert.deepEqual(violated, Object.entries(room.model().protocol.mistakes));
+  const bugs = Object.entries(room.model().protocol.mistakes);
+  assert.deepEqual(
+    violated,
+    bugs.map(([name, property]) => [name, propertyName(property)]),
+  );
 });
 
 test('the header offers new clusters of three to nine nodes', async () => {
