@@ -31,6 +31,8 @@ def other_values(name: str, spec: OptionSpec) -> Sequence[Any]:
     """Return values of an option other than its default."""
     if name == cluster_options.TIMEOUTS:
         return [{"node2": 400}]
+    if name == cluster_options.HEARTBEAT_INTERVAL:
+        return [80]
     return spec.choices[1:] or [1 if spec.count else not spec.default]
 
 
