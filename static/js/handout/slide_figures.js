@@ -2,7 +2,7 @@
 
 import { drawFigure, toElement } from '../export/figure.js';
 import { attr } from '../lib/dom.js';
-import { regionsOf } from '../views/stage/card/regions.js';
+import { NO_NEEDS, regionsOf } from '../views/stage/card/regions.js';
 import { createLayoutCache } from '../views/stage/layout.js';
 
 /** @import { Model } from '../types.js' */
@@ -18,13 +18,7 @@ const SCALES = [2, 1.8, 1.6, 1.5, 1.4, 1.3, 1.25, 1.2, 1.15, 1.1];
 const MIN_NAME_SIZE = 16;
 
 /** A row whose header shows votedFor has the smallest name. */
-const WITH_VOTE = {
-  cited: [],
-  required: [],
-  wanted: [/** @type {const} */ ('votedFor')],
-  storeWidth: 0,
-  hasLongRoles: false,
-};
+const WITH_VOTE = { ...NO_NEEDS, wanted: [/** @type {const} */ ('votedFor')] };
 
 /** The smallest row that shows all its fields, px before scaling. */
 const ROOMY_ROW = Object.freeze({ width: 480, height: 54 });
@@ -61,17 +55,18 @@ function isRoomy({ card, obstacles, scale }) {
  * @returns {Fit}
  */
 export function fitCluster(model, space) {
-  const fits = [...new Set([model.screen.arrangement, /** @type {const} */ ('rows')])].flatMap((wanted) =>
-    SCALES.flatMap((scale) => {
-      const screen = { ...model.screen, arrangement: wanted };
-      const layout = createLayoutCache()({ ...model, screen }, { ...space, scale });
-      const { arrangement } = layout;
-      return arrangement === wanted && isReadable(layout, scale)
-        ? { scale, arrangement, isRoomy: isRoomy(layout) }
-        : [];
-    }),
-  );
-  return fits.find((each) => each.isRoomy) ?? fits.at(-1) ?? { scale: 1, arrangement: 'rows', isRoomy: false };
+  /** @type {Fit} */
+  let fit = { scale: 1, arrangement: 'rows', isRoomy: false };
+  for (const arrangement of new Set([model.screen.arrangement, /** @type {const} */ ('rows')])) {
+    const arranged = { ...model, screen: { ...model.screen, arrangement } };
+    for (const scale of SCALES) {
+      const layout = createLayoutCache()(arranged, { ...space, scale });
+      if (layout.arrangement !== arrangement || !isReadable(layout, scale)) continue;
+      fit = { scale, arrangement, isRoomy: isRoomy(layout) };
+      if (fit.isRoomy) return fit;
+    }
+  }
+  return fit;
 }
 
 /** Crops a displayed figure to its content, which then grows to fill it. @param {HTMLElement} figure */

@@ -29,6 +29,13 @@ export const runOf = ({ event, viewAt, presentation }, protocol) => ({
   protocol,
 });
 
+/** @param {Run} run @param {number} seq @returns {WireEvent|undefined} The input that led to an event. */
+export function inputOf(run, seq) {
+  let event = run.event(seq);
+  while (event && !INPUTS.has(event.kind)) event = run.event(event.cause ?? 0);
+  return event;
+}
+
 /** The commands that only advance time. What happens meanwhile has its own steps. */
 export const TIME_COMMANDS = ['advance', 'step', 'run_until', 'settle'];
 
@@ -96,8 +103,7 @@ function roundLeader(run, event) {
   if (!event.kind.startsWith('message_') || message.type !== run.protocol.heartbeat || isRejection(run, event))
     return null;
   if (isHeartbeat(message, run.protocol)) return message.from;
-  let input = run.event(run.arrow(event.data.message)?.sentSeq ?? 0);
-  while (input && !INPUTS.has(input.kind)) input = run.event(input.cause ?? 0);
+  const input = inputOf(run, run.arrow(event.data.message)?.sentSeq ?? 0);
   if (message.reply) return input && !input.data.reply ? roundLeader(run, input) : null;
   return input?.kind === 'timer_fired' ? message.from : null;
 }

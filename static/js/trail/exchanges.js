@@ -1,8 +1,8 @@
 /** Joins past messages into exchanges: a request and its reply. Only the events up to the cursor are used. */
 
 import { isQuiet } from '../geometry/message_weight.js';
-import { INPUTS } from '../lib/changed_rules.js';
 import { purposeOf, verdictOf } from '../lib/messages.js';
+import { inputOf } from '../lib/steps.js';
 
 /** @import { Arrow, Message, Model, WireEvent } from '../types.js' */
 
@@ -31,13 +31,6 @@ export const MAX_EVENTS = 3000;
 
 /** The purposes of the messages that are decisive even without entries. */
 const DECISIVE = ['asks', 'repairs'];
-
-/** @param {Model} model @param {number} seq @returns {WireEvent|undefined} The input that led to an event. */
-function inputOf(model, seq) {
-  let event = model.event(seq);
-  while (event && !INPUTS.has(event.kind)) event = model.event(event.cause ?? 0);
-  return event;
-}
 
 /** @param {Message} reply @param {Message} request */
 const isReverseOf = (reply, request) =>

@@ -35,7 +35,7 @@ import { MIN_FONT_SIZE, round } from './marks.js';
  */
 
 /** @type {Needs} */
-const NO_NEEDS = { cited: [], required: [], wanted: [], storeWidth: 0, hasLongRoles: false };
+export const NO_NEEDS = { cited: [], required: [], wanted: [], storeWidth: 0, hasLongRoles: false };
 
 /** A row of at least this width has a column for the store. */
 const WIDE_ROW = 520;
