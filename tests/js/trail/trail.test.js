@@ -3,7 +3,9 @@
 import assert from 'node:assert/strict';
 
 import { lessonSections, momentSections } from '../../../static/js/handout/sections.js';
+import { MAX_EVENTS, exchangesSince } from '../../../static/js/trail/exchanges.js';
 import { wordingOf } from '../../../static/js/trail/labels.js';
+import { selectExchanges } from '../../../static/js/trail/selection.js';
 import { createTrailCache, trailOf } from '../../../static/js/trail/trail.js';
 import { openRoom, request } from '../room_page.js';
 import { frozen, playSplitBrain } from '../split_brain.js';
@@ -80,7 +82,8 @@ test.slow('a picture that moves, asks or shows another view has no trail, and re
   const model = await atStep('partition', 7);
   const event = () => assert.fail('an event was read');
   const trailIn = createTrailCache();
-  for (const state of [{ playing: true }, { isQuestionOpen: true }, { observer: 'node1' }, { compare: 'paxos' }]) {
+  const views = [{ observer: 'node1' }, { compare: 'paxos' }, { screen: { ...model.screen, beside: 'paxos' } }];
+  for (const state of [{ playing: true }, { isQuestionOpen: true }, { ended: true }, ...views]) {
     assert.equal(trailIn({ ...model, ...state, event }), null, Object.keys(state).join());
   }
   assert.equal(trailIn(model), trailIn({ ...model, event }));
@@ -110,6 +113,62 @@ test.slow('a press of Step forward shows only what it played, and fades nothing'
   await room.run({ drop: { to: 'node3' } });
   assert.deepEqual(summary(room.model()), ['node1 node3 RequestVote null lost']);
   assert.deepEqual(trailOf(room.model()).receded, []);
+});
+
+/** Returns a sandbox in which node1 has asked for votes, after further commands. */
+async function afterCampaign(commands, nodes = 3) {
+  const room = await openRoom({ sandbox: { nodes, seed: 1 } });
+  await room.run({ timeout: 'node1' }, ...commands);
+  return room;
+}
+
+const VOTE = [{ deliver: { to: 'node2' } }, { deliver: { to: 'node1' } }];
+const selectedIn = (model) => selectExchanges(model, exchangesSince(model, 1));
+
+test.slow('an exchange is left out once a wall cuts its link', async () => {
+  const room = await afterCampaign(VOTE);
+  const hasVote = () => selectedIn(room.model()).some(({ request }) => request.fate === 'delivered');
+  assert.ok(hasVote());
+  await room.run({ isolate: 'node2' });
+  assert.ok(!hasVote());
+});
+
+test.slow("a rewind does not reveal a reply's later fate", async () => {
+  const room = await afterCampaign([{ deliver: { to: 'node2' } }]);
+  const { seq } = room.model();
+  await room.run({ drop: { to: 'node1' } });
+  await room.seekSeq(seq);
+  assert.equal(selectedIn(room.model())[0].reply.fate, 'flying');
+});
+
+test.slow('a forged reply answers no request', async () => {
+  const forged = { type: 'RequestVote', reply: true, from: 'node2', to: 'node1', term: 1, voteGranted: false };
+  const room = await afterCampaign([VOTE[0], { drop: { to: 'node1' } }, { inject: forged }]);
+  const { request, reply } = exchangesSince(room.model(), 1).at(-1);
+  assert.deepEqual([request.message.voteGranted, reply], [false, null]);
+});
+
+test.slow('a deferred reply is paired only if one request could have caused it', async () => {
+  const setup = [{ settle: true }, { write: { key: 'x', value: 1 } }];
+  const read = [{ read: { key: 'x', to: 'node2', mode: 'follower' } }, { deliver: { type: 'ReadIndex' } }];
+  async function countPairs(...reads) {
+    const room = await afterCampaign([...setup, { settle: true }, ...reads, { settle: true }]);
+    return exchangesSince(room.model(), 1).filter(({ reply }) => reply?.message.type === 'ReadIndex').length;
+  }
+  assert.equal(await countPairs(...read), 1);
+  assert.equal(await countPairs(...read, ...read), 0);
+});
+
+test.slow('two rivals among nine nodes show at most eight exchanges', async () => {
+  const room = await afterCampaign([{ timeout: 'node2' }, { deliver: { type: 'RequestVote' } }], 9);
+  assert.equal(selectedIn(room.model()).length, 8);
+});
+
+test('a trail reads only the latest events of a long run', () => {
+  let count = 0;
+  const event = () => ({ seq: (count += 1), kind: 'command', changes: [] });
+  exchangesSince({ first: 1, seq: 10 * MAX_EVENTS, event, view: { messages: {} } }, 1);
+  assert.equal(count, MAX_EVENTS + 1);
 });
 
 test.slow('a pause on a moment fades the messages that did not count, unless the user is stepping', async () => {
