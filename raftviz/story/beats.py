@@ -20,7 +20,10 @@ from raftviz.story.pace import pace_of, reading_time
 from raftviz.story.scene import PREFIX, Scene
 
 Handlers = Mapping[str, Handler[Scene, Any, Beat | None]]
-"""For each kind of event, its beat. With None, the event is narrated if it is notable."""
+"""The function that finds the beat for each kind of event.
+
+If it returns None, a notable event can still be told with its own narration.
+"""
 
 
 def _violation(scene: Scene, event: Event, _: ev.Verdict) -> Beat:
@@ -28,7 +31,7 @@ def _violation(scene: Scene, event: Event, _: ev.Verdict) -> Beat:
 
 
 def _departure(scene: Scene, event: Event, data: ev.RuleUsed) -> Beat | None:
-    """Tell once that a node's changed rule differs from Raft's, as it may on every heartbeat."""
+    """Tell that a changed rule differs from Raft's, but only once: every heartbeat may use it."""
     if data["value"] == data["raft"]:
         return None
     beat = Beat("event", event.seq, (str(event.node),), topic=(event.node, data["rule"]))
@@ -123,7 +126,7 @@ def to_moment(scene: Scene, beats: Sequence[Beat]) -> StoryMoment | None:
     if not told:
         return None
     main = min(told, key=_rank)
-    # A violation is the news, and a changed rule only explains it.
+    # Tell a violation first and a changed rule last, because the rule only explains the rest.
     told.sort(key=lambda beat: _POSITIONS.get(scene.lookup(beat.about).kind, 0))
     joined = _join(each for beat in told for each in beat.said)
     ranked = None

@@ -22,7 +22,11 @@ _REMINDER_US = 1_000_000
 """While elections keep failing, one campaign is told in each period of this length."""
 
 Stance = Literal["open", "rival", "joined", "hopeless", "pre_vote"]
-"""A rival competes with a peer. A node that has joined a shared or hopeless election is not news."""
+"""A campaign's position in its election.
+
+A "rival" competes with a peer, and a "hopeless" candidate cannot reach a majority. A node that has
+"joined" a peer's shared or hopeless election is usually left out of the story.
+"""
 Occasion = Literal["news", "stuck", "failing"]
 
 
@@ -72,7 +76,7 @@ def voted(scene: Scene, event: Event, data: ev.Voted) -> Beat:
         said = narrate(event, scene.lookup).said
     else:
         return Beat("vote", event.seq)
-    # A late refusal no longer matters.
+    # Omit a refusal if the candidate has already won.
     said = said if candidate not in scene.leaders else ()
     return scene.once(Beat("refused", event.seq, (node, candidate), said, (candidate, data["why"])))
 
@@ -88,15 +92,16 @@ def campaign(scene: Scene, event: Event, term: int, is_pre_vote: bool = False) -
     leader, early = scene.followed_leader, find_early_timeout(scene, event)
     attempt = Attempt(stance, term, event.time, is_pre_vote, is_hopeless, is_forced, leader, early)
     beat = Beat("campaign", event.seq, (node,), topic=attempt)
-    # A restart's own sentence says that the node looks for a leader. A lone voter asks nobody.
+    # Omit the campaign of a restarted node, whose restart already says that it looks for a leader,
+    # and that of a lone voter, which wins without asking for votes.
     if scene.has(ev.RESTARTED) or node in scene.leaders:
         return beat
     if not (occasion := find_occasion(scene, beat)):
         return beat
-    # The retry after a split vote matters too.
+    # Playback also slows down for the second open campaign, which is the retry after a split vote.
     tries = len(_earlier_attempts(scene, beat, attempt.stance))
     beat.is_repeat = attempt.stance == "rival" or tries > (attempt.stance == "open")
-    # Of the campaigns that say that elections keep failing, only the first is news.
+    # Of the campaigns that say that elections keep failing, only the first gets reading time.
     beat.is_fleeting = occasion == "failing" and (attempt.stance, tries) != ("open", 2)
     beat.said = tuple(_sentences(scene, event, attempt, occasion, rivals))
     if early and not first_early_timeout(scene, event.seq):

@@ -16,7 +16,7 @@ from raftviz.story.notable import narrate
 from raftviz.story.scene import MAX_NAMED_ENTRIES, Scene
 
 _MAX_CLIENT_EVENTS = 1000
-"""How far back a reply's request is looked for."""
+"""Maximum number of client events to search for the request that a reply answers."""
 
 
 def requests_of(scene: Scene, request: tuple[str, int]) -> Iterator[Event]:

@@ -26,7 +26,7 @@ _NAMED = ("news", "failing")
 
 
 def role_changed(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat | None:
-    """Tell a new leader, a step-down or a Paxos campaign. Other changes are part of these."""
+    """Tell a new leader, a step-down or a Paxos campaign. Only remember other role changes."""
     if data["to"] == LEADER:
         return _elected(scene, event, data["term"])
     if data["from"] == LEADER:
@@ -46,7 +46,7 @@ def phase_changed(scene: Scene, event: Event, data: ev.PhaseChanged) -> Beat | N
     if scene.needs_majority(node):
         said.append(scene.say("agreed.next"))
     beat = scene.once(Beat("agreed", event.seq, (node,), tuple(said), node), FRESH_STARTS)
-    # The step that makes it the leader also commits its history.
+    # Name the winner's uncommitted entries now, because it commits them as it becomes the leader.
     if beat.said and (left := scene.uncommitted(node)):
         beat.said += (scene.say("inherited.plain", entries=scene.labels(left)),)
     return beat
@@ -88,7 +88,7 @@ def leader_known(scene: Scene, event: Event, data: ev.LeaderKnown) -> Beat | Non
     )
     beat = Beat("rejoin", event.seq, (node, leader), topic=is_early)
     if (is_back or has_synchronized) and not is_new_leader and not is_early:
-        # The last follower to synchronize tells it for all of them.
+        # The beat of the last follower to synchronize also names the followers before it.
         early = [each.nodes for each in takewhile(lambda b: b.topic, scene.earlier("rejoin"))]
         nodes = [each for each in scene.nodes if each == node or (each, leader) in early]
         term = scene.nodes[node]["term"]
@@ -129,7 +129,7 @@ def _repeated_election(scene: Scene, event: Event, term: int) -> list[Sentence]:
 
 def _untold_campaign(scene: Scene, node: str, term: int) -> list[Sentence]:
     """Tell a winner's campaign if it seemed to be a mere repeat when it began."""
-    # In ZAB, the winner of the vote has been told. A lone voter wins without a campaign.
+    # In ZAB, `phase_changed` has already named the winner. A lone voter wins without a campaign.
     if scene.protocol.shared_rounds or any(each.kind == "campaign" for each in scene.found):
         return []
     latest = next((each for each in scene.earlier("campaign", ()) if each.nodes == (node,)), None)

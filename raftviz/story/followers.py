@@ -81,7 +81,7 @@ def _is_repairing(scene: Scene) -> bool:
 
 
 def _tell_series(scene: Scene, found: list[Beat]) -> None:
-    """Let the last of a step's gains tell all those that have not been told."""
+    """Give a step's last gain a sentence that also covers all the untold gains before it."""
     untold = _untold_gains(scene)
     by_node: dict[str, dict[int, ev.Entry]] = defaultdict(dict)
     for each in (*untold, *found):
@@ -92,7 +92,7 @@ def _tell_series(scene: Scene, found: list[Beat]) -> None:
     beat = found[-1]
     beat.said = (scene.say(claim, nodes=nodes, entries=names[0]),)
     beat.said += (scene.say("received.all"),) if _logs_match(scene) else ()
-    # In a burst of writes, messages overtake each other even without a fault.
+    # A catch-up during a burst of writes is routine: messages overtake each other without a fault.
     commit = next(scene.earlier("commit"), None)
     beat.is_fleeting = commit is not None and commit.topic.is_burst
     is_first = all(each in untold or not each.topic.entries for each in scene.earlier("caught_up"))
@@ -104,7 +104,8 @@ def _was_missed(scene: Scene, event: Event) -> bool:
     node, data = str(event.node), event.data
     index, entry, since = data["index"], data["entry"], scene.step[0].seq
     if data.get("why") == "inform" or (event.kind == ev.LEARNED and node not in scene.voters(node)):
-        # This node normally gets an entry only after its commit.
+        # An observer or a learner normally gets an entry after its commit, so it has missed only
+        # those that were committed before the last repair.
         repairs = (each.about for each in scene.earlier("action", ()) if each.topic in _REPAIRS)
         since = next(repairs, 1)
     if not scene.committed(since - 1).is_copy(index, entry["term"]):
@@ -112,7 +113,7 @@ def _was_missed(scene: Scene, event: Event) -> bool:
     had = (old for each, old in scene.removed if each.node == node and each.seq <= event.seq)
     if any(scene.is_same(old, entry) for old in had):
         return False
-    if not scene.is_safe:  # Two entries may share an index and a term.
+    if not scene.is_safe:  # In an unsafe run, different entries may share an index and a term.
         knowing = (each for each, state in scene.nodes.items() if state["commitIndex"] >= index)
         if not any(each != node and scene.has_entry(each, entry) for each in knowing):
             return False
@@ -123,7 +124,7 @@ def _was_missed(scene: Scene, event: Event) -> bool:
 
 
 def _is_known_to_be_chosen(scene: Scene, index: int) -> bool:
-    """Return whether a node knows of a choice. Before that, the slower acceptors miss nothing."""
+    """Return whether any node knows that a slot is chosen. Until then, no acceptor has missed it."""
     if any(state["commitIndex"] >= index for state in scene.nodes.values()):
         return True
     return any(each.topic.last >= index for each in scene.earlier("commit", ()))
@@ -162,14 +163,15 @@ def learned(scene: Scene, event: Event, index: int) -> Beat | None:
         if all(each.topic != (index, True) for each in earlier):
             return _tell_learning(scene, beat, leader, informed if is_last else [])
         if node not in awaited and any(scene.earlier("commit")):
-            return _tell_learning(scene, beat, leader, [node])  # Its link works only one way.
+            # The others did not wait for this follower, because its link works only one way.
+            return _tell_learning(scene, beat, leader, [node])
     if scene.last_index(node) == index and not any(scene.earlier("elected")):
         _merge_rejoin(scene, node)
     return beat
 
 
 def _merge_rejoin(scene: Scene, node: str) -> None:
-    """Let a complete catch-up name the moment in which its node also finds the leader."""
+    """Merge a node's rejoin into its catch-up, so that the moment gets the catch-up's kind."""
     own = {each.kind: each for each in scene.found if each.said and each.nodes[:1] == (node,)}
     if (gain := own.get("caught_up")) and (rejoin := own.get("rejoin")):
         gain.said, rejoin.said = (*rejoin.said, *gain.said), ()

@@ -9,7 +9,7 @@ from typing import Literal
 from raftviz.protocols import event_data as ev
 
 ORDINARY = 6
-"""The rank of most kinds. Among equal ranks, the earliest beat names the moment."""
+"""The rank of most kinds. Among equal ranks, the earliest beat gives the moment its kind."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -17,19 +17,19 @@ class MomentKind:
     """The properties of one kind of moment, and of the beats that have this kind."""
 
     rank: int = ORDINARY
-    """The beat with the lowest rank gives a moment its kind, and comes first in a small strip."""
+    """The beat with the lowest rank gives a moment its kind, and comes first in its `ranked` text."""
     pace: Literal["slow", "hold"] | None = None
     """Whether narrated playback continues in slow motion, or holds."""
     max_paced: int | None = None
     """How many beats of this kind set the pace after one action."""
     is_outcome: bool = False
-    """Whether it tells what came of an action. A handout starts with these moments checked."""
+    """Whether the moment tells an action's result. A handout selects these moments by default."""
     is_fault: bool = False
-    """Whether it begins or ends a fault, after which even a long repetition is told again."""
+    """Whether the beat begins or ends a fault, after which repeated beats are told again."""
     is_aside: bool = False
-    """Whether its nodes count as a moment's `nodes` only if it names that moment."""
+    """Whether the beat's nodes are left out of a moment that takes its kind from another beat."""
     covers: tuple[str, ...] = ()
-    """The kinds of event, at the beat's node, that its sentences tell. Steps do not repeat them."""
+    """The kinds of event that the beat tells for its node, which a step's narration then omits."""
 
 
 _ROLE = (ev.ROLE_CHANGED, ev.PHASE_CHANGED)

@@ -42,7 +42,7 @@ def losses(scene: Scene) -> Iterator[Beat]:
 
 
 def _losses_with_messages(scene: Scene) -> Iterator[Beat]:
-    """Yield a beat if the last copy of some entries ends with a message that no node stores."""
+    """Yield a beat if a message had the last copy of some entries, and no node has stored them."""
     carried = [entry for beat in scene.earlier("carried", ()) for entry in beat.topic]
     lost: list[ev.Entry] = []
     for event, entry in ended_entries(scene.step) if carried else ():
@@ -92,7 +92,7 @@ def _loss(
     holders = _holders(scene, first)
     beat = Beat("lost" if is_lost else "replaced", event.seq, (node,), topic=topic)
     if scene.is_faithful and scene.leaders and set(holders) & set(scene.peers(scene.leaders[0])):
-        return beat  # The last of the leader's followers tells it for all of them.
+        return beat  # The removal is told once, when the leader's last follower drops the entry.
     new = None if event.kind in _DISK_FAULTS else scene.entry(node, first["index"])
     others = {each.nodes[0] for each in scene.earlier("replaced") if each.topic == topic}
     nodes = [
@@ -134,11 +134,12 @@ def _with_verdict(scene: Scene, beat: Beat, entries: list[ev.Entry], names: list
         claim = "lost.committed"
     number = "" if len(entries) == 1 else ".several"
     if any("noop" in entry or "configuration" in entry for entry in entries):
-        # Their names cannot start a sentence.
+        # A no-op or a configuration has no label that can be a sentence's subject, so name the
+        # entry by its index, or count the entries.
         subject = "entry.count" if number else "entry.at"
         first = entries[0]
         if not number and scene.label(first) != scene.say("entry.noop") and "noop" in first:
-            subject = "entry.of"  # It was given only as a term.
+            subject = "entry.of"  # The initial state gave only this entry's term.
         names = [scene.say(subject, count=len(entries), index=first["index"], term=first["term"])]
     beat.said += (scene.say(claim + number, entries=names),)
     beat.loss = scene.say("loss" + number, entries=names)

@@ -105,7 +105,7 @@ def _read(scene: Scene, _: Beat, event: Event) -> list[Event]:
     asked = next(requests_of(scene, (data["client"], data["serial"])))
     since = [*takewhile(lambda each: each.seq > asked.seq, _past(scene, event))][::-1]
     start = asked.seq
-    if "waits" in asked.data:  # Its round begins with the term's first commit.
+    if "waits" in asked.data:  # A waiting read is confirmed only after the term's first commit.
         commits = (e for e in since if e.kind == ev.INDEX_CHANGED and not e.data["peer"])
         start = next((each.seq for each in commits), start)
     first: dict[str, Event] = {}
@@ -148,11 +148,12 @@ def _refusal(scene: Scene, _: Beat, event: Event) -> list[Event]:
 
 
 def _series(scene: Scene, beat: Beat, _: Event) -> list[Event]:
-    """Return the message with which each named node did the same, since the user's last action."""
+    """Return the message that triggered each node that a beat names, since the last action."""
     is_removal = beat.kind in ("lost", "replaced")
     kinds = ("lost", "replaced") if is_removal else (beat.kind,)
     missing = {*beat.nodes} if beat.kind == "learn" else {beat.nodes[0]}
-    for said in beat.said[:1] if is_removal else beat.said:  # A removal continues to name holders.
+    # Skip a removal's later sentences, which name the nodes that still hold the entry.
+    for said in beat.said[:1] if is_removal else beat.said:
         nodes = said.params.get("nodes")
         missing.update(map(str, nodes) if isinstance(nodes, list | tuple) else ())
     found = []
@@ -196,4 +197,4 @@ _FINDERS: Mapping[str, Callable[[Scene, Beat, Event], list[Event]]] = {
     "event": _narrated,
     **dict.fromkeys(("learn", "caught_up", "rejoin", "lost", "replaced"), _series),
 }
-"""For a kind of beat, the events of its messages. Without any, a beat is about its trigger."""
+"""The function that finds the messages of each kind of beat. `_trigger` is the fallback."""

@@ -33,37 +33,37 @@ class StoryMoment:
     """A point of a run at which a teacher would speak."""
 
     seq: int
-    """The last event of its step. A step has at most one moment, which may tell several things."""
+    """The last event of the moment's step. A step has at most one moment, which joins its beats."""
     time: int
     """The virtual time in microseconds."""
     kind: str
-    """Such as "elected", "commit" or "lost". For "event", the text is an event's own narration."""
+    """What happened, such as "elected" or "lost". For "event", the text is an event's narration."""
     nodes: tuple[str, ...]
     sentence: Sentence
     about: int
-    """The event that *Why?* explains for it."""
+    """The event that *Why?* explains for the moment."""
     verdict: bool = False
-    """Whether it states a conclusion that no node has drawn, which could answer a question."""
+    """Whether the text states a conclusion that no node has drawn, which could answer a question."""
     loss: Sentence | None = None
-    """If entries were lost, a very short form to keep beside later moments."""
+    """If entries were lost, a short notice of the loss, which the page keeps beside later moments."""
     pace: Pace | None = None
-    """The slow motion or the hold that follows it at the speed *Narrated*."""
+    """The slow motion or the hold that follows the moment at the speed *Narrated*."""
     ranked: Sentence | None = None
     """The same sentences with the most important one first, unless `sentence` starts with it."""
     covers: tuple[int, ...] = ()
-    """The events of its step that it tells, besides `about`."""
+    """The events of the step that the moment tells, besides `about`."""
     is_direction: bool = False
-    """Whether it only confirms a stage direction, such as a forced heartbeat."""
+    """Whether the moment only confirms a stage direction, such as a forced heartbeat."""
     labels: tuple[Label, ...] = ()
-    """The new leaders, step-downs and commits of its step."""
+    """The new leaders, step-downs and commits of the moment's step."""
     reading: float | None = None
-    """The seconds for which narrated playback keeps it in view. A mere repeat has none."""
+    """The seconds for which narrated playback keeps the moment in view. A mere repeat has none."""
     messages: tuple[int, ...] = ()
-    """The ids of the messages that it is about, such as a quorum's replies. Some may be in flight."""
+    """The ids of the messages that the moment is about, including any that are still in flight."""
 
     @property
     def is_outcome(self) -> bool:
-        """Whether it tells what came of an action."""
+        """Whether the moment tells an action's result."""
         return KINDS[self.kind].is_outcome
 
     def localize(self, lang: str = "en") -> str:
@@ -78,9 +78,9 @@ class StoryMoment:
 
 @dataclass(slots=True)
 class Beat:
-    """One thing that happens in a step. Without sentences, it is only remembered.
+    """One thing that happens in a step. A beat without sentences only informs later steps.
 
-    What later steps read of it, such as its kind and `topic`, must not depend on earlier beats:
+    The fields that later steps read, such as `kind` and `topic`, must not depend on earlier beats:
     otherwise a moment would depend on where its teller started.
     """
 
@@ -92,8 +92,8 @@ class Beat:
     """The value that two beats of one kind share if the second repeats the first."""
     loss: Sentence | None = None
     is_repeat: bool = False
-    """Whether it is one of a series, which playback does not slow down or hold for."""
+    """Whether the beat is one of a series, which playback does not slow down or hold for."""
     holds: bool = False
-    """Whether playback holds for it, whatever the pace of its kind."""
+    """Whether playback holds for the beat, whatever the pace of its kind."""
     is_fleeting: bool = False
-    """Whether it only continues a burst or an endless election, and needs no time to be read."""
+    """Whether the beat only continues a burst or an endless election, and needs no reading time."""

@@ -21,7 +21,7 @@ _NOTABLE = frozenset[str](
     )
 )
 MINOR = (ev.COMMAND, ev.PROGRAM_OUTPUT, ev.LEASE_CHANGED, ev.TERM_CHANGED)
-"""Notable kinds that give way to any other one in their step, the least important first."""
+"""The kinds of event that are told only if their step has no better one, least important first."""
 
 _DIRECTIONS = frozenset(("heartbeat", "deliver", "timeout", "timer"))
 
@@ -62,7 +62,7 @@ def narrate(event: Event, lookup: Lookup, kind: str = "event") -> Beat:
 
 
 def headline(events: Sequence[Event], lookup: Lookup) -> Beat | None:
-    """Return the narration of the latest notable event, preferring any to a minor one."""
+    """Return the narration of the latest notable event, using a `MINOR` one as a last resort."""
     notable = [event for event in events if is_notable(event, lookup)]
     notable.sort(key=lambda event: MINOR.index(event.kind) if event.kind in MINOR else len(MINOR))
     beats = (narrate(event, lookup) for event in reversed(notable))

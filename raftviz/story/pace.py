@@ -12,7 +12,7 @@ from raftviz.story.moment import Beat, Pace
 from raftviz.story.scene import Scene
 
 SLOW_MOTION = Pace(rate=1 / 100, seconds=4.0)
-"""Long enough for a round trip at the default latency."""
+"""The pace while a message travels. It lasts for a round trip at the default latency."""
 
 MIN_HOLD, MAX_HOLD = 1.5, 3.0
 _CHARACTERS_PER_SECOND = 25
@@ -26,7 +26,7 @@ def pace_of(scene: Scene, told: Sequence[Beat], sentence: Sentence) -> Pace | No
     fresh = (beat for beat in told if not (beat.is_repeat or _is_endless(scene, beat)))
     paces = {"hold" if beat.holds else KINDS[beat.kind].pace for beat in fresh}
     if "hold" in paces:
-        # A class has one pace in all its languages.
+        # Measure the English text, so that a class has the same pace in every language.
         seconds = len(text(sentence, "en")) / _CHARACTERS_PER_SECOND
         return Pace(0, round(min(MAX_HOLD, max(MIN_HOLD, seconds)), 1))
     return SLOW_MOTION if "slow" in paces else None
@@ -45,5 +45,5 @@ def reading_time(scene: Scene, told: Sequence[Beat], sentence: Sentence) -> floa
 def _is_endless(scene: Scene, beat: Beat) -> bool:
     """Return whether a beat's kind has recurred too often since the user's last action."""
     most = KINDS[beat.kind].max_paced
-    # The step's own beats are remembered too.
+    # The count includes this beat, because the teller has already remembered the step's beats.
     return most is not None and len([*scene.earlier(beat.kind)]) > most

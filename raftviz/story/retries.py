@@ -42,6 +42,7 @@ def _count_runs(scene: Scene, node: str, entry: ev.Entry, retried: set[object]) 
     held = {copy["index"] for copy in copies if scene.has_entry(node, copy)}
     if any(index < entry["index"] for index in held):
         return "duplicate.ran"
-    # A later copy is told when it commits. An attempt that is no longer remembered may have run.
+    # Say that the command ran once only if the log has no later copy, and the teller remembers
+    # every attempt. A forgotten attempt may have run too.
     is_known = all(scene.remembers(event.seq) for event in requests_of(scene, request))
     return "duplicate.none" if len(held) == 1 and is_known else None

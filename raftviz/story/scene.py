@@ -49,7 +49,7 @@ class Scene:
         self.covered: set[int] = set()
         """The events that need no narration of their own, because a beat accounts for them."""
         self.told: set[int] = set()
-        """Those of them that a sentence tells, besides its beat's own event and `covers`."""
+        """The events that a sentence tells, besides its beat's own event and its kind's `covers`."""
         self.found: list[Beat] = []
         """The step's own beats so far."""
         self._beats, self._view_at, self._horizon = beats, view_at, horizon
@@ -116,7 +116,7 @@ class Scene:
 
     @cached_property
     def is_faithful(self) -> bool:
-        """Whether all nodes follow the protocol's own rules, so that its reasons hold."""
+        """Whether all nodes follow the protocol's own rules, so that the usual explanations hold."""
         options = (self.view["options"], *(n.get("options", {}) for n in self.nodes.values()))
         return not self.step[-1].mistaken and not any(each.get("bugs") for each in options)
 
@@ -223,7 +223,8 @@ class Scene:
         index = entry["index"]
         if index > self.snapshot_index(node):
             return self.is_same(self.entry(node, index), entry)
-        if not self.is_safe:  # Snapshots may differ. If it is unknown what one has, claim no loss.
+        if not self.is_safe:
+            # In an unsafe run, snapshots may differ. Assume that an unknown one has the entry.
             return self.is_same(self.snapshot_entries[node].get(index, entry), entry)
         committed = self.committed(self.step[-1].seq)
         return not committed(index) or committed.is_copy(index, entry["term"])
@@ -234,7 +235,7 @@ class Scene:
         return list(self._view_at(self.step[-1].seq)["messages"].values())
 
     def timer(self, node: str, name: str) -> Mapping[str, Any] | None:
-        """Return a node's timer if it is set. The teller does not track timers either."""
+        """Return a node's timer if it is set. Timers are looked up because the teller omits them."""
         timers: Mapping[str, Any] = self._view_at(self.step[-1].seq)["nodes"][node]["timers"]
         return timers.get(name)
 

@@ -36,8 +36,8 @@ _UNUSED_FIELDS = ("timers", "disk", "stateMachine", "sessions")
 class Teller:
     """A reader of a run's moments, which returns those after event `start`.
 
-    It is only a cache: any start and any slicing give the same moments. After a rollback of
-    events that it has read, use a new one.
+    A teller is only a cache: a step's moment does not depend on `start`, or on how much each
+    `read` covers. After a rollback of events that it has read, use a new teller.
     """
 
     def __init__(
@@ -51,13 +51,13 @@ class Teller:
         self._protocol = log.cluster.protocol
         self.seq = start
         """The event up to which the moments have been returned."""
-        # A keyframe lies between two steps, and its view needs no replay.
+        # Start at a keyframe, because it lies between two steps and its view needs no replay.
         keyframe = log.journal.until(start - WINDOW)[-1].seq
         self._read = keyframe if keyframe <= start - WINDOW else 0
         self._view = view_at(self._read) if self._protocol.has_story else empty_view()
         self._beats: deque[Beat] = deque()
         self._watch_until = 0
-        """Up to this event, the end of a message may be the end of an entry's last copy."""
+        """The event up to which a delivered or dropped message may hold an entry's last copy."""
 
     def read(self, end: int) -> list[StoryMoment]:
         """Return the moments after the previous `end`, up to and including event `end`."""
@@ -120,6 +120,6 @@ class Teller:
 
 
 def _matters(event: Event) -> bool:
-    """Return False for a changed rule that agrees with Raft's, as it may on every heartbeat."""
+    """Return False if an event only reports that a changed rule agrees with Raft's."""
     use = event.data_if(ev.RULE_USED)
     return use is None or use["value"] != use["raft"]

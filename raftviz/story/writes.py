@@ -22,9 +22,9 @@ class Append(NamedTuple):
 
     entry: ev.Entry
     request: tuple[str, int] | None
-    """The client and the serial number."""
+    """The client and the serial number of the request that the entry came from."""
     overlaps: int = 0
-    """How many of the leader's writes before it are pending, counted up to two."""
+    """How many of the leader's earlier writes are pending, counted up to two."""
 
 
 class Commit(NamedTuple):
@@ -46,7 +46,7 @@ def appended(scene: Scene, event: Event, data: ev.LogAppended | ev.Accepted) -> 
     beat = Beat("append", event.seq, (node,), topic=topic)
     index, committed = data["index"], scene.nodes[node]["commitIndex"]
     if index <= committed:
-        return beat  # The same step commits it.
+        return beat  # This step also commits the entry, so the commit's beat tells the write.
     pending = (each for each in (index - 1, index - 2) if each > committed)
     overlaps = len([*takewhile(lambda each: _is_own_write(scene, node, each), pending)])
     if scene.reaches_majority(node) is False:
@@ -58,7 +58,8 @@ def appended(scene: Scene, event: Event, data: ev.LogAppended | ev.Accepted) -> 
         own = (each for each in scene.earlier("append", FAULTS) if each.nodes == beat.nodes)
         previous = next((each.topic.overlaps for each in own), 0)
         if previous >= overlaps:
-            scene.covered.add(scene.step[0].seq)  # Or the command would be told instead.
+            # The overlap has been told. Cover the write command, or `headline` would narrate it.
+            scene.covered.add(scene.step[0].seq)
         else:
             claim = "append.second" if overlaps == 1 else "append.burst"
             beat.said, beat.is_repeat = (scene.say(claim, node=node, entry=entry),), previous > 0
@@ -97,7 +98,7 @@ def _commit(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:
     fresh = [entry for entry in entries if not before(entry["index"])]
     is_burst = _is_own_write(scene, node, last + 1)
     beat = Beat("commit", event.seq, (node,), topic=Commit(data["from"], last, is_burst))
-    beat.is_repeat = beat.is_fleeting = is_burst  # Only a burst's last commit holds.
+    beat.is_repeat = beat.is_fleeting = is_burst  # Playback holds only for a burst's last commit.
     retries = retry_outcomes(scene, node, entries)
     if data["why"] == "new_leader":
         if fresh:
@@ -108,7 +109,7 @@ def _commit(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:
     earlier = scene.earlier("commit", ("elected", *FAULTS))
     burst = [*takewhile(lambda each: each.nodes == (node,) and each.topic.is_burst, earlier)]
     if burst and (count := last - burst[-1].topic.base) > MAX_NAMED_ENTRIES:
-        # Each one is counted, because a crash could make it the last.
+        # Each commit of a burst gives the total so far, because a crash could make it the last.
         claim = "commit.burst.ok" if is_ok else "commit.burst"
         said = [scene.say(claim, node=node, count=count, index=last)]
     else:
@@ -123,7 +124,7 @@ def _commit(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:
 
 
 def _covers_replies(scene: Scene, node: str, entries: list[ev.Entry]) -> bool:
-    """Return whether a node replies OK to one of these writes, and leave that to the commit."""
+    """Return whether a node replies OK to one of these writes, and mark those replies covered."""
     writes = [entry.get("set") for entry in entries]
     replies = [
         event.seq
@@ -133,7 +134,8 @@ def _covers_replies(scene: Scene, node: str, entries: list[ev.Entry]) -> bool:
         if request["op"] != "set" or {request["key"]: request["value"]} in writes
     ]
     scene.covered.update(replies)
-    if len(scene.find(ev.CLIENT_REPLY, node)) == 1:  # A step tells several, to name their clients.
+    # Leave several replies to the step's narration, which names their clients.
+    if len(scene.find(ev.CLIENT_REPLY, node)) == 1:
         scene.told.update(replies)
     return bool(replies)
 
