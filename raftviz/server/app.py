@@ -77,7 +77,8 @@ DEFERRED_MODULES = (
 )
 """Modules that room code imports on first use, so that a website's sandbox starts without them.
 
-The server imports them at startup, because a later import would stall all its rooms.
+The server imports them at startup, because a later import would stall all its rooms. List each
+new one here, and `tests/test_startup.py` checks both the website and the server.
 """
 
 

@@ -272,7 +272,11 @@ class Simulation(SimulationQueries):
         self._subscribe()
 
     def _subscribe(self) -> None:
-        """Route each kind of event to its consumers. Most events have none, or only the monitor."""
+        """Route each kind of event to its consumers. Most events have none, or only the monitor.
+
+        Setting `on_event` or reading `events` subscribes to all kinds, which slows the run.
+        Reading `event_log` does not.
+        """
         cluster, monitor = self._cluster, self._monitor
         if self._on_event is not None or self._event_lists.is_used:
             cluster.subscribers, cluster.observe = {}, self._observe

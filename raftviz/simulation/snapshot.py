@@ -34,7 +34,7 @@ STATE_MODULES = {
     "protocols": "base description machine options replica roles",
 }
 """The allowlist, by package: a snapshot can hold only the records and enums of these modules,
-and of its protocol's `state_modules`."""
+and of its protocol's `state_modules`. List a new module of state classes in one of the two."""
 
 RECENT_EVENTS = 1_500
 """Length of the latest span of history that keeps one keyframe. Each earlier span is twice as long,

@@ -1,7 +1,7 @@
 """Protection from deeply nested JSON when Python runs in a browser.
 
 There, `json` overflows the JavaScript stack, which ends the interpreter. Elsewhere it raises
-RecursionError.
+RecursionError. Room code also runs in a browser, so call `guard_stack` before parsing a user's JSON.
 """
 
 from __future__ import annotations

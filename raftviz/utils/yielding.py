@@ -2,6 +2,8 @@
 
 Loops whose length depends on the input call `yield_point`. It does nothing unless the host has set
 `pacer` for the current task, as the server does for every request.
+
+Other tasks run at a yield point, so never put one inside a database transaction.
 """
 
 from __future__ import annotations

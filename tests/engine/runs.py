@@ -242,6 +242,7 @@ def fold(events, view=None):
     return view
 
 
+# The digests of seeded runs. An optimization must not change them.
 DIGESTS = {
     "raft": "705386b07f3e46ff",
     "multipaxos": "fd1ddca7e7b9d82a",

@@ -5,7 +5,8 @@ it is open while the class is shown the poll, and otherwise set aside. This modu
 
 Whatever else the teacher opens is a layer on top of the lesson: a poll of their own, a challenge or a
 detour. Closing a layer uncovers the one below. Another lesson has its own step, polls and layers.
-A request without `keep` comes from an older client, and may close what it covers.
+Pages must send `keep` with every request that covers something. A request without it comes from an
+older client, and may close what it covers.
 
 A press carries the version that its page saw. It applies if that version is current, or if every
 later change came from the same device. Two quick presses therefore both count, but two presenters

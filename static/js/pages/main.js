@@ -232,6 +232,7 @@ document.addEventListener('visibilitychange', () => {
   }
 });
 
+/** Requests a new model. Call it after any change to the store or the UI state, or frames may reuse the old model. */
 function changed() {
   dirty = true;
   loop.request();

@@ -1,6 +1,7 @@
 /**
  * Decides when the page withholds its verdicts: conclusions about the whole cluster that no node has drawn, such as
- * "Chosen", "No quorum", "Old leader" or a safety violation. Views find the decision in `screen.hidden`.
+ * "Chosen", "No quorum", "Old leader" or a safety violation. A view that draws one must leave it out while
+ * `model.screen.hidden` includes `verdicts`.
  */
 
 /** @import { LessonPlayer } from './lesson_player.js' */

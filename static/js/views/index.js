@@ -139,7 +139,10 @@ const VIEWS = Object.freeze([
   ['suggestion', createSuggestion],
 ]);
 
-/** Views outside the drawer that do not change between events. */
+/**
+ * Views outside the drawer that do not change between events. They skip the frames in which only time passes or later
+ * events arrive, so do not list a view that shows the time, or events ahead of the cursor.
+ */
 const STILL_VIEWS = new Set([
   'desk',
   'header',
