@@ -127,6 +127,10 @@ def _gradebook(
     if arguments.gradebook == "moodle":
         _warn("grade.groups", lang)  # Groups can have any name, so some go undetected.
         _warn("grade.moodle", lang)
+    if arguments.points is None:
+        _warn("grade.maximum", lang, points=str(DEFAULT_POINTS))
+        if arguments.gradebook == "moodle":
+            _warn("grade.maximum.moodle", lang)
     title = " + ".join(each.title for each in assigned)
     points = arguments.points or DEFAULT_POINTS
     best = [each for homework in by_student.values() for each in homework.best()]

@@ -7,6 +7,7 @@ from html import escape
 
 from raftviz import lessons, narrate, session
 from raftviz.errors import Error
+from raftviz.i18n.console import console_text
 from raftviz.i18n.locale import system_language
 from raftviz.simulation import Simulation
 
@@ -20,13 +21,16 @@ class Player:
 
     page: str = field(repr=False)
     height: int
+    lang: str = field(default="en", repr=False)
 
     def _repr_html_(self) -> str:
         # Without a base, a link to a part of the page would load the notebook into the frame.
         page = self.page.replace("<head>", '<head><base href="about:srcdoc">', 1)
+        # A browser hides the text inside a frame, and Jupyter keeps it when it removes the frame.
+        hint = escape(console_text("notebook.untrusted", self.lang))
         return (
             f'<iframe title="raftviz" width="100%" height="{self.height:d}" style="border: 0" '
-            f'sandbox="{_SANDBOX}" allow="fullscreen *" srcdoc="{escape(page)}"></iframe>'
+            f'sandbox="{_SANDBOX}" allow="fullscreen *" srcdoc="{escape(page)}">{hint}</iframe>'
         )
 
 
@@ -51,4 +55,4 @@ def player(
             page = export.lesson_page(lesson, lang)
         case _:
             raise Error(kind="player.subject", where="player", type=type(subject).__name__)
-    return Player(page, int(height))
+    return Player(page, int(height), lang)

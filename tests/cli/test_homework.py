@@ -65,6 +65,7 @@ def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureF
             Path("all.zip").write_bytes(zipped(source))
             source = "all.zip"
         options = [f"--challenge={each}" for each in assigned or ["mine.yaml"]]
+        options.append("--points=100")
         assert (
             main(["grade", source, *options, "--gradebook", platform, "--lang=en", "-o", "out"])
             == 0
@@ -133,6 +134,20 @@ def test_teacher_is_told_about_completion_and_moodles_checkbox(run: Run) -> None
     _, warnings = run(files, *THREE, platform="moodle")
     assert [each for each in THREE if each in warnings] == ["grant-the-vote"]
     assert console_text("grade.moodle", "en") in warnings
+
+
+@pytest.mark.parametrize("platform", LAYOUTS)
+@pytest.mark.parametrize("points", [[], ["--points=100"]])
+def test_maximum_is_reported_only_if_it_is_assumed(
+    platform: str, points: list[str], capsys: pytest.CaptureFixture[str]
+) -> None:
+    Path(f"ann_1{LAYOUTS[platform][1]}").write_text(LINK)
+    assert main(["grade", ".", "--challenge=mine.yaml", f"--gradebook={platform}", *points]) == 0
+    table, warnings = capsys.readouterr()
+    assert "100" in list(csv.reader(table.splitlines()))[-1]
+    assert (console_text("grade.maximum", "en", points="100") in warnings) == (not points)
+    may_skip = platform == "moodle" and not points
+    assert (console_text("grade.maximum.moodle", "en") in warnings) == may_skip
 
 
 @pytest.mark.slow

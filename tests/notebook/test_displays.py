@@ -14,6 +14,7 @@ from typing import Any
 import pytest
 
 from raftviz import Error, Simulation, analyze, lessons, notebook
+from raftviz.i18n.console import console_text
 from raftviz.notebook.table import MAX_CHARACTERS, MAX_ROWS
 from raftviz.server.export import lesson_page
 from raftviz.simulation.wait_text import explain
@@ -156,6 +157,7 @@ def test_the_player_embeds_the_offline_page() -> None:
     page = unescape(frame.partition('srcdoc="')[2].partition('"')[0])
     before, base, after = page.partition('<base href="about:srcdoc">')
     assert base and before + after == lesson_page(lesson, "zh")
+    assert frame.endswith(f">{console_text('notebook.untrusted', 'zh')}</iframe>")
     permissions = frame.partition('sandbox="')[2].partition('"')[0].split()
     assert "allow-scripts" in permissions and "allow-same-origin" not in permissions
     assert 'data-baked="recording"' in notebook.player(elected()).page
