@@ -25,8 +25,8 @@ class _Term:
     logs: dict[str, list[int]] = field(default_factory=dict)
     successor: str | None = None
     """The first node to time out afterward."""
-    deposed_by: int = 0
-    """The later term that makes the leader step down, if it ever hears of one."""
+    is_deposed: bool = False
+    """Whether the leader ever hears of a later term, and steps down."""
     unreached: set[str] = field(default_factory=set)
     """The running nodes to which a message from the leader is lost."""
 
@@ -80,7 +80,7 @@ def _divide(run: Simulation) -> tuple[dict[int, _Term], list[Event]]:
             rest = []
         elif event.kind == ev.ROLE_CHANGED and data["from"] == "leader":
             led = next(each for each in reversed(terms.values()) if each.leader == node)
-            led.deposed_by = data["term"]
+            led.is_deposed = True
         elif event.kind in (ev.CRASHED, ev.RESTARTED):
             down ^= {node}
         elif event.kind == ev.MESSAGE_DROPPED and current and data["from"] == current.leader:
@@ -103,8 +103,8 @@ def _tell_term(run: Simulation, term: _Term, with_commits: bool) -> Iterator[Tex
         if nodes := [each.node for each in crashes if _stays_down(run, each) == stays_down]:
             yield Text(key, nodes=nodes)
     if term.successor and all(each.node != term.leader for each in crashes):
-        key = "story.end.deposed" if term.deposed_by else "story.end"
-        yield Text(key, node=term.successor, leader=term.leader, later=term.deposed_by)
+        key = "story.end.deposed" if term.is_deposed else "story.end"
+        yield Text(key, node=term.successor, leader=term.leader)
 
 
 def _tell_replication(run: Simulation, term: _Term) -> Iterator[Text]:

@@ -139,7 +139,7 @@ class _Paper:
                 self.down |= {*nodes}
                 self.leading -= {*nodes}
             case kind:
-                assert kind == "end" or said.params["later"] > term
+                assert set(said.params) == {"node", "leader"}, "any later term deposes a leader"
                 assert facts["timeouts"][0] == said.params["node"] != leader
                 self.leading -= {leader} if kind == "end.deposed" else set()
 
