@@ -11,8 +11,10 @@ from typing import NamedTuple
 from raftviz.engine.core.settings import MAX_NODES
 from raftviz.errors import ClusterError, Error
 from raftviz.possible.analysis import MAX_VALUE_CHARACTERS
-from raftviz.possible.grid import Row, read_grid
+from raftviz.possible.grid import MAX_CHARACTERS, Row, read_grid
 from raftviz.possible.grid_layout import ROLE, roles_in
+from raftviz.possible.grid_syntax import ANY_LABEL, Line, name_shape
+from raftviz.utils.pasted import clean_pasted
 
 MAX_NAME = 20
 SPARE_ROWS = 3
@@ -20,6 +22,12 @@ SPARE_ROWS = 3
 
 _NOT_ROWS = ("grid.title.raft", "grid.title.paxos", "grid.zero_header", "grid.total")
 _NAME = re.compile(r"[A-Za-z][A-Za-z0-9_-]*")
+_NAME_LIST = re.compile(  # "S3,S4,S5:" or "- A, B (down):"
+    rf"(?<![^\n;])([-*• \t]*)({_NAME.pattern}(?: *, *{_NAME.pattern})+)(?=(?: *\([^()]*\))? *:)"
+)
+_MARKS = "=^<>←-⇿➔-➾⟵-⟿⬅-⬇"  # The ranges are arrows.
+_DECORATION = re.compile(rf"[-\s]*[{_MARKS}][-\s{_MARKS}]*")
+_INDEXED = re.compile(r"([0-9]+):[tT]?(.*)")
 
 
 class Guess(NamedTuple):
@@ -39,7 +47,11 @@ def guess_grid(text: str, protocol: str, error: Error) -> Guess | None:
     """
     if not isinstance(error, ClusterError) or _is_cell_too_long(error):
         return None
-    left_out: list[str] = []
+    if len(text) > MAX_CHARACTERS:
+        return None
+    text, name_lists = _take_name_lists(clean_pasted(text))
+    decorations = filter(_DECORATION.fullmatch, re.split("[;\r\n]", text))
+    left_out = list(dict.fromkeys(Line(each, "").quoted for each in decorations))
     try:
         while True:
             grid = read_grid(text, protocol, left_out=left_out, spare=SPARE_ROWS)
@@ -50,14 +62,20 @@ def guess_grid(text: str, protocol: str, error: Error) -> Guess | None:
             left_out.append(titles[0])
     except ClusterError:  # The text is too large.
         return None
-    if len(grid.rows) > MAX_NODES:
+    has_indexes = any(_INDEXED.match(cell) for row in grid.rows for cell in row.log)
+    nodes = [(name, row) for row in grid.rows for name in name_lists.get(row.name, [row.name])]
+    if len(nodes) > MAX_NODES:
         return None
-    lines = {each.params.get("line", "") for each in (*grid.errors, *grid.doubts, error)}
+    # `error` may quote a list of names, which no row has now.
+    errors = [*grid.errors, *grid.doubts, *([] if name_lists else [error])]
+    lines = {each.params.get("line", "") for each in errors}
     rows: list[Row] = []
     doubted = []
-    for number, row in enumerate(grid.rows, 1):
-        fitted = _fit(row, number, [each.name for each in rows], protocol)
-        if fitted != row or row.line in lines or row.name == error.where:
+    for number, (name, row) in enumerate(nodes, 1):
+        fitted = replace(row, name=name)
+        fitted = _restore_first_index(fitted) if has_indexes else fitted
+        fitted = _fit(fitted, number, [each.name for each in rows], protocol)
+        if fitted != row or row.line in lines or row.name in (error.where, *name_lists):
             fitted = _with_roles(fitted, protocol, [each.name for each in (*rows, *grid.rows)])
             doubted.append(fitted.name)
         rows.append(fitted)
@@ -71,6 +89,30 @@ def _is_cell_too_long(error: ClusterError) -> bool:
     return error.kind == "grid.value"
 
 
+def _take_name_lists(text: str) -> tuple[str, dict[str, list[str]]]:
+    """Shorten each "S3,S4,S5:" to "S3:". Return the text, and the lists by their first names."""
+    lists = {}
+
+    def shorten(found: re.Match[str]) -> str:
+        names: list[str] = _NAME.findall(found[2])
+        has_note = roles_in(found[2]) or re.fullmatch(f"{ANY_LABEL}|logs?", names[-1], re.I)
+        if has_note or len(set(map(name_shape, names))) > 1:
+            return found[0]
+        lists[names[0]] = names
+        return found[1] + names[0]
+
+    return _NAME_LIST.sub(shorten, text), lists
+
+
+def _restore_first_index(row: Row) -> Row:
+    """Return a row such as "S1 [1:1] [2:1]" with the index that was read as the end of its name."""
+    found = re.match(r"([^:]*)\b([0-9]+):\w", row.line)
+    if not (found and row.log and row.name.endswith(found[2])):
+        return row
+    name = row.name.removesuffix(found[2]) if _NAME.search(found[1]) else ""
+    return replace(row, name=name, log=(f"{found[2]}:{row.log[0]}", *row.log[1:]))
+
+
 def _fit(row: Row, number: int, taken: Iterable[str], protocol: str) -> Row:
     """Return a row with a valid and unique name, and only numbers where numbers belong."""
     name = "".join(_NAME.findall(row.name))[:MAX_NAME] or f"S{number}"
@@ -81,24 +123,35 @@ def _fit(row: Row, number: int, taken: Iterable[str], protocol: str) -> Row:
     has_label = row.log and not _is_entry(row.log[0])
     label = next((at + 1 for at, cell in enumerate(row.log) if has_label and ":" in cell), 0)
     cells = dropwhile(lambda cell: not _is_entry(cell), row.log[label:])
-    log = map(_leading_number, takewhile(_is_entry, cells))
+    joined = re.sub(" ?: ?", ":", " ".join(cells)).split(" ")  # "1: 2" is one cell.
+    log = _read_terms(list(takewhile(_is_entry, joined)))
     fields = {
         # A ballot such as 3.1 keeps its order as 31.
         field: cell[:MAX_VALUE_CHARACTERS]
         if field == "value"
-        else _leading_number(cell.replace(".", "") if protocol == "paxos" else cell)
+        else _number_or_empty(cell.replace(".", "") if protocol == "paxos" else cell)
         for field, cell in row.fields.items()
     }
     return replace(row, name=name, log=tuple(log), fields=fields)
 
 
 def _is_entry(cell: str) -> bool:
-    return not cell or bool(_leading_number(cell))
+    return not cell or cell[0].isdecimal()
 
 
-def _leading_number(cell: str) -> str:
-    found = re.match(r"[0-9]+", cell)
-    return found[0] if found else ""
+def _read_terms(cells: list[str]) -> list[str]:
+    """Return each cell's term, or "" if it is unclear. "index:term" needs indexes that count from 1."""
+    pairs = [found for found in map(_INDEXED.match, cells) if found]
+    if [pair[1] for pair in pairs] == [str(at) for at, cell in enumerate(cells, 1) if cell]:
+        cells = [_INDEXED.sub(r"\2", cell) for cell in cells]
+    terms = list(map(_number_or_empty, cells))
+    while terms and not terms[-1]:
+        terms.pop()
+    return terms
+
+
+def _number_or_empty(cell: str) -> str:
+    return cell if re.fullmatch("[0-9]+", cell) else ""
 
 
 def _with_roles(row: Row, protocol: str, taken: Iterable[str]) -> Row:

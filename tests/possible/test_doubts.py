@@ -75,7 +75,7 @@ def test_ignored_words_are_listed():
         ("L for term 8: 1 4\nS2: 1\nS3: 1", "L: 1 4 term=8;S2: 1;S3: 1", ["L"], 0),
         ("S1 (not leader): 1\nS2: 1\nS3: 1", "S1: 1;S2: 1;S3: 1", ["S1"], 0),
         ("S1 down: 1\nS2: 1\nS3: 1", "S1 (down): 1;S2: 1;S3: 1", ["S1"], 0),
-        ("S1: 1 2a x\nS2: 1\nS3: 1 (slow)", "S1: 1 2;S2: 1;S3: 1", ["S1", "S3"], 0),
+        ("S1: 1 2a x\nS2: 1\nS3: 1 (slow)", "S1: 1;S2: 1;S3: 1", ["S1", "S3"], 0),
         ("S1: 1 2 votes: 2\nS2: 1\nS3: 1", None, ["S1"], 0),
         ("A: 1\nA: 1\nB: 1", "A: 1;A-2: 1;B: 1", ["A-2"], 0),
         (f"Option A:\n{GRID}", "OptionA:;S1: 1 2 commit=2;S2: 1 2;S3: 1", ["OptionA"], 0),
@@ -87,6 +87,56 @@ def test_doubt_fills_the_form_without_a_verdict(text, reading, doubted, left_out
     assert reading in (None, format_grid(page.rows, ";"))
     assert (page.doubted, len(page.left_out)) == (doubted, left_out)
     assert page_of(format_grid(page.rows), is_confirmed=True).status in ("possible", "impossible")
+
+
+def form_of(text, protocol="raft"):
+    page = page_of(text, protocol)
+    assert page.status == "doubt"
+    return format_grid(page.rows, ";")
+
+
+@for_each(
+    ("row", "reading"),
+    [
+        ("S1: [1:1] [2:1] [3:4]", "S1: 1 1 4"),
+        ("S1: [1: 2] [2 : 2] [3:t4] term=5", "S1: 2 2 4 term=5"),
+        ("A [1:2] [2:2]", "A: 2 2"),
+        ("1:2 2:2", "S1: 2 2"),
+        ("S1: 1:1 2:x 3:1", "S1: 1 _ 1"),
+        ("S1: 1:1 1:2 2:3", "S1:"),
+        ("S1 5:2 6:2", "S1:"),
+        ("S1: 1:a 2:b", "S1:"),
+        ("S1: 1/1 2.1 3@1", "S1:"),
+        ("S1: 1 2x 3 term=3x", "S1: 1 _ 3"),
+    ],
+)
+def test_form_holds_only_the_terms_that_are_understood(row, reading):
+    assert form_of(f"{row}\nS2: 1\nS3: 1") == f"{reading};S2: 1;S3: 1"
+
+
+@for_each("line", ["=====", "  ^  ^", "↑", "⬆", "^--", "=>", "==\n" * 12])
+def test_decoration_is_not_a_row_but_an_empty_log_is(line):
+    assert form_of(f"1 2\n{line}\n-\n∅\n1") == "S1: 1 2;S2:;S3:;S4: 1"
+
+
+@for_each(
+    ("text", "protocol", "reading"),
+    [
+        ("S1: 1:2\nS2,S3,S4: [1:3]", "raft", "S1: 2;S2: 3;S3: 3;S4: 3"),
+        ("A, B (down): 1; C,D: -", "raft", "A (down): 1;B (down): 1;C:;D:"),
+        ("A,B: 4\nC: 2", "paxos", "A: promised=4;B: promised=4;C: promised=2"),
+        ("S1, slow: 1\nS2: 1\nS3: 1", "raft", "S1: 1;S2: 1;S3: 1"),
+        ("Ann, down: 1\nBob: 1\nCy: 1", "raft", "Ann (down): 1;Bob: 1;Cy: 1"),
+    ],
+)
+def test_each_name_in_a_list_gets_a_row(text, protocol, reading):
+    assert form_of(text, protocol) == reading
+
+
+def test_listed_names_are_doubted_and_count_toward_the_limit():
+    page = page_of("S1: 1\nS2,S3,S4: 1")
+    assert (page.doubted, page.left_out) == (["S2", "S3", "S4"], [])
+    assert page_of("A,B,C,D,E,F,G,H,I,J: 1").status == "invalid"
 
 
 def test_paxos_rows_are_doubted_and_confirmed_too():
