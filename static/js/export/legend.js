@@ -159,7 +159,7 @@ function drawSymbol(symbol, colors) {
     case 'past':
       return arrow(colors.accent);
     case 'deleted':
-      return [path('M-8 -6h16v12h-16Z', colors['ink-3'], 1), path('M-11 0H11', colors.danger, 1.5)];
+      return [path('M-8 -6h16v12h-16ZM-8 6L8 -6', colors.danger, 1.2)];
     case 'heartbeat':
       return [
         path('M-11 0H11', colors['ink-3'], 1, { 'stroke-opacity': 0.4 }),

@@ -114,13 +114,17 @@ export function drawStoryRow(model, journal, { window, labels, seen, width }, co
   const omitted = labels.length - drawn.length;
   const bottom = lanes.height + heightOf(below) + (omitted > 0 ? LABEL_HEIGHT : 0) + 6;
 
+  const partitions = findPartitions(journal, seen);
+  const bursts = window.pieces.filter(({ kind }) => kind === 'busy').map(({ p0 }) => p0);
   /** @type {import('./figure_diagram.js').Tick[]} */
-  const ticks = [];
-  for (const { p0 } of [window, ...window.pieces.filter(({ kind }) => kind === 'busy')]) {
-    const next = tick(xOf(p0), Math.round(journal.timeAt(p0) / 1000) * 1000, width);
-    if (p0 >= window.p0 && areApart([...ticks.slice(-1), next])) ticks.push(next);
+  let ticks = [];
+  // The axis is not linear, so only the ticks at a partition's ends tell how long it lasts.
+  for (const p of [window.p0, ...partitions.flatMap(({ p0, p1 }) => [p0, p1]), ...bursts]) {
+    if (p < window.p0 || p > window.p1) continue;
+    const more = [...ticks, tick(xOf(p), Math.round(journal.timeAt(p) / 1000) * 1000, width)];
+    if (areApart(more.sort((a, b) => a.x - b.x))) ticks = more;
   }
-  const shades = findPartitions(journal, seen).flatMap(({ p0, p1, cutOff }) => {
+  const shades = partitions.flatMap(({ p0, p1, cutOff }) => {
     const [from, to] = [Math.max(p0, window.p0), Math.min(p1, window.p1)];
     if (from >= to) return [];
     const box = { x: xOf(from), width: xOf(to) - xOf(from), height: SHADE_HEIGHT };

@@ -15,6 +15,8 @@ import { test } from '../suite.js';
 
 const WIDTH = 980;
 
+const colors = new Proxy({ edges: [] }, { get: (known, name) => known[name] ?? name });
+const flatten = (part) => [part, ...(part.children ?? []).flatMap(flatten)];
 const windowsOf = ({ model, journal }) => storyWindows(journal, model.protocol, wholeSpan(model), WIDTH);
 const labelsOf = ({ model, journal }) => storyLabels(model, journal, model.last);
 const foldsOf = (windows) => windows.flatMap(({ pieces }) => pieces.filter(({ kind }) => kind === 'fold'));
@@ -100,8 +102,6 @@ test.slow('a partition names its sides, and shades their lanes in every row unti
   assert.equal(unhealed.p1, Infinity);
   assert.deepEqual(findPartitions(journal, split.seq - 1), []);
 
-  const colors = new Proxy({ edges: [] }, { get: (known, name) => known[name] ?? name });
-  const flatten = (part) => [part, ...(part.children ?? []).flatMap(flatten)];
   const row = { window: { p0: p0 + 1, p1: p1 - 1, pieces: [] }, labels: [], seen: model.last, width: WIDTH };
   const shades = drawStoryRow(model, journal, row, colors)
     .parts.flatMap(flatten)
@@ -111,6 +111,16 @@ test.slow('a partition names its sides, and shades their lanes in every row unti
     Array(5).fill([0, WIDTH]),
   );
   assert.equal(new Set(shades.map((each) => each['fill-opacity'])).size, 2);
+});
+
+test.slow('the axis gives the times at which a partition starts and heals', async () => {
+  const run = frozen(await playSplitBrain(700));
+  const { model, journal } = run;
+  const row = { window: windowsOf(run)[0], labels: [], seen: model.last, width: WIDTH };
+  const drawn = drawStoryRow(model, journal, row, colors).parts.flatMap(flatten);
+  const numbers = drawn.filter((each) => typeof each === 'string').map((text) => Number(text.replace(/\D/g, '')));
+  const [{ p0, p1 }] = findPartitions(journal, model.last);
+  for (const p of [p0, p1]) assert.ok(numbers.includes(Math.round(journal.timeAt(p) / 1000)), numbers.join());
 });
 
 test('a run without messages has an axis', async () => {
