@@ -11,7 +11,7 @@ from tests.browser.classroom import close_dialog, join, start_class
 from tests.browser.layout import PHONE
 from tests.browser.room import Room, elected
 from tests.browser.sharing import dialog, handout_dialog, open_handout, printed_pages
-from tests.browser.slides import assert_slides_are_readable
+from tests.browser.slides import SLIDE_FAULTS, assert_slides_are_readable
 from tests.campaigns import swept
 
 SLIDE_SAMPLE = ("highest-ballot", "two-phase-commit")
@@ -61,10 +61,30 @@ def test_slides_are_readable_and_keep_all_text(open_room, lesson):
     assert_slides_are_readable(open_room, lesson)
 
 
+def test_text_that_exceeds_one_slide_continues_on_the_next(open_room):
+    page = open_room("/lesson/election?screen=handout").page
+    sheet = handout_dialog(page)
+    page.evaluate("document.styleSheets[0].insertRule('.handout-text > p { min-height: 90mm }')")
+    sheet.get_by_role("radio", name="Slides").check()
+    assert handout_dialog(page).evaluate(SLIDE_FAULTS) == []
+    assert sheet.locator("[data-continues] figure").count() > 0
+
+
+def test_short_text_leaves_the_cluster_the_full_width_and_choices_keep_letters(open_room):
+    page = open_room("/lesson/partition?screen=handout").page
+    handout_dialog(page).get_by_role("radio", name="Slides").check()
+    sheet = handout_dialog(page)
+    slide = sheet.locator("section").nth(1)
+    assert slide.locator("figure").bounding_box()["width"] > 0.9 * slide.bounding_box()["width"]
+    expect(sheet.locator(".print-question li").first).to_have_css("list-style-type", "upper-alpha")
+
+
 def test_notes_have_checkboxes_and_numbers_but_no_bare_links(open_room):
     room = open_room("/lesson/partition?screen=handout")
     sheet = handout_dialog(room.page)
-    expect(sheet.locator(".print-question li").first).to_have_css("list-style-type", "none")
+    choice = sheet.locator(".print-question li").first
+    expect(choice).to_have_css("list-style-type", "none")
+    assert choice.evaluate("(each) => getComputedStyle(each, '::before').content") != "none"
     expect(sheet.locator(".handout-text a")).to_have_count(0)
     steps = room.model("lesson.steps")
     expect(sheet.locator(".print-line")).to_have_text([x for step in steps for x in step["lines"]])

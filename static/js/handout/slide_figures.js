@@ -47,6 +47,9 @@ function isRoomy({ card, obstacles, scale }) {
   return card.shape !== 'mini' && gap >= (obstacles.length < 5 ? RING_GAP.small : RING_GAP.large);
 }
 
+/** @param {Model} model @param {Fit['arrangement']} arrangement @returns {Model} */
+export const withArrangement = (model, arrangement) => ({ ...model, screen: { ...model.screen, arrangement } });
+
 /**
  * Finds the largest scale at which the cards show all their fields, in the model's arrangement or else in rows. If
  * there is none, it finds the smallest readable one.
@@ -58,7 +61,7 @@ export function fitCluster(model, space) {
   /** @type {Fit} */
   let fit = { scale: 1, arrangement: 'rows', isRoomy: false };
   for (const arrangement of new Set([model.screen.arrangement, /** @type {const} */ ('rows')])) {
-    const arranged = { ...model, screen: { ...model.screen, arrangement } };
+    const arranged = withArrangement(model, arrangement);
     for (const scale of SCALES) {
       const layout = createLayoutCache()(arranged, { ...space, scale });
       if (layout.arrangement !== arrangement || !isReadable(layout, scale)) continue;

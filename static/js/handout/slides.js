@@ -4,7 +4,7 @@ import { drawLegend, toElement } from '../export/figure.js';
 import { symbolsOnStage } from '../export/legend.js';
 import { attr, html } from '../lib/dom.js';
 import { blocksOf, diagramPages, page, questionOf, recapOf, stateLines } from './pages.js';
-import { crop, drawCluster, fitCluster, spaceOf } from './slide_figures.js';
+import { crop, drawCluster, fitCluster, spaceOf, withArrangement } from './slide_figures.js';
 
 /** @import { Section } from './sections.js' */
 
@@ -53,15 +53,28 @@ function sizeOf(slide, [{ model }]) {
 }
 
 /**
- * Puts the text above the cluster if that makes the cluster larger, and adds the state lines if there is room.
+ * Moves the text above the cluster if that makes the cluster larger.
  * @param {HTMLElement} slide
- * @param {Section} section
+ * @param {Section['pictures']} pictures
+ * @returns {Section['pictures']} The pictures to draw. A ring that needs rows beside the text may keep them below it.
  */
-function arrange(slide, { pictures, lines }) {
-  const beside = sizeOf(slide, pictures);
+function placeText(slide, pictures) {
+  const needed = partOf(slide, '.handout-text').hasChildNodes() ? sizeOf(slide, pictures) * MIN_GAIN : 0;
+  const { arrangement } = fitCluster(pictures[0].model, spaceOf(partOf(slide, 'figure')));
+  const asBeside = pictures.map((each) => ({ ...each, model: withArrangement(each.model, arrangement) }));
   attr(slide, 'data-text', 'above');
-  if (sizeOf(slide, pictures) < beside * MIN_GAIN && partOf(slide, '.handout-text').hasChildNodes())
-    attr(slide, 'data-text', 'beside');
+  const larger = [pictures, asBeside].find((each) => sizeOf(slide, each) >= needed);
+  if (!larger) attr(slide, 'data-text', 'beside');
+  return larger ?? pictures;
+}
+
+/**
+ * Adds the state lines, unless they make the cluster smaller.
+ * @param {HTMLElement} slide
+ * @param {Section['pictures']} pictures
+ * @param {string[]} lines
+ */
+function addState(slide, pictures, lines) {
   if (lines.length === 0) return;
   const size = sizeOf(slide, pictures);
   const state = partOf(slide, '.print-state');
@@ -107,9 +120,10 @@ function addIllustrated(deck, section, blocks, continues) {
     addText(deck, title, [...partOf(slide, '.handout-text').children]);
     if (continues) return slide.remove();
   }
-  arrange(slide, section);
+  const placed = placeText(slide, pictures);
+  addState(slide, placed, section.lines);
   const space = spaceOf(partOf(slide, 'figure'));
-  pictures.forEach((picture, i) => drawCluster(figures[i], picture, space, fitCluster(picture.model, space)));
+  placed.forEach((picture, i) => drawCluster(figures[i], picture, space, fitCluster(picture.model, space)));
 }
 
 /**
