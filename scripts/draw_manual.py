@@ -20,6 +20,7 @@ from bench.server import ROOT, running_server
 
 LESSON_PICTURES = {
     "cards": ("/lesson/leader-crash?step=6", "#stage .message"),
+    "trail": ("/lesson/partition?step=7", "#stage .trail-label"),
     "rows": ("/lesson/log-repair?step=1", "#stage .node"),
 }
 """Each picture's lesson step, and a CSS selector to wait for."""
