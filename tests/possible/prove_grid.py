@@ -19,7 +19,13 @@ from tests.seeds import seed_count
 SHORT_CASE = "test_grids_that_a_release_read_correctly_read_the_same[HEAD-few]"
 """A shallow clone has no earlier commit."""
 
-RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "0.7.0": "25d3bfde", "HEAD": "HEAD"}
+RELEASES = {
+    "0.5.0": "5b77526f",
+    "0.6.0": "ee55a61a",
+    "0.7.0": "25d3bfde",
+    "0.8.0": "61e4e4f4",
+    "HEAD": "HEAD",
+}
 READER = """
 import json, sys
 from raftviz import Error
