@@ -9,7 +9,7 @@ GROUP_SIZE = 512
 POLL_SECONDS = 0.005
 """The longest wait on one group of sockets before the other groups are checked again.
 
-Windows rounds it up to a clock tick, so with several groups, a message can be about 16 ms late.
+On Windows, with several groups, a message can be about 16 ms late.
 """
 
 Ready = tuple[list[int], list[int], list[int]]
