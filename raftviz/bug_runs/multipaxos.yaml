@@ -139,7 +139,7 @@ accept-without-promise:
     - deliver: {from: node2, to: [node3, node5]}
     - deliver: {from: node1, to: node5}
     - drop: all
-    - partition: [[node1, node4, node5]]
+    - partition: [[node1, node4, node5], [node2, node3]]
     - timeout: node4
     - settle: true
 
@@ -245,8 +245,6 @@ leave-gap:
     - settle: true
     - write: {key: x, value: 3, to: node2}
     - settle: true
-    - heartbeat: node2
-    - settle: true
 
 retry-twice:
   cluster: {nodes: 3, options: {client_sessions: true}}
@@ -270,12 +268,14 @@ stale-local-read:
   setup:
     - timeout: node1
     - settle: true
+    - write: {key: x, value: 1, to: node1, client: ann}
+    - settle: true
     - isolate: node1
     - timeout: node2
     - settle: true
-    - write: {key: x, value: 2, to: node2}
+    - write: {key: x, value: 2, to: node2, client: ann}
     - settle: true
   matters: {kind: client_reply, node: node1}
   then:
-    - read: {key: x, to: node1}
+    - read: {key: x, to: node1, client: bob}
     - check: linearizability

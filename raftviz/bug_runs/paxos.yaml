@@ -111,7 +111,7 @@ accept-without-promise:
     - deliver: {from: node2, to: [node3, node5]}
     - deliver: {from: node1, to: node5}
     - drop: all
-    - partition: [[node1, node4, node5]]
+    - partition: [[node1, node4, node5], [node2, node3]]
     - write: {key: x, value: 4, to: node4}
     - settle: true
 

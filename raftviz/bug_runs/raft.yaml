@@ -167,8 +167,10 @@ skip-prev-log-check:
       node3: {term: 2, votedFor: node2, log: [{term: 2, set: {x: new}}]}
   setup:
     - timeout: node3
+    - advance: 25
   matters: {kind: message_delivered, node: node1, type: AppendEntries}
   then:
+    - deliver: {type: AppendEntries, to: node1}
     - settle: true
     - write: {key: y, value: 1}
     - deliver: {type: AppendEntries, to: node2}
@@ -364,7 +366,7 @@ stop-at-older-term:
     - restart: node1
     - heartbeat: node2
     - settle: true
-    - heartbeat: node2
+    - write: {key: x, value: 3, to: node2, client: ann}
     - settle: true
 
 # Writes arrive faster than the responses, so every response finds entries in flight.
@@ -411,8 +413,11 @@ wait-for-lost-probe:
     - settle: true
     - heartbeat: node1
     - settle: true
+    - write: {key: x, value: 2, to: node1}
+    - settle: true
     - heartbeat: node1
     - settle: true
+    - read: {key: x, to: node3, client: bob, mode: local}
 
 # node3 loses its disk after it has acknowledged an entry.
 never-refill:
@@ -428,8 +433,11 @@ never-refill:
   matters: {kind: message_delivered, node: node1, type: AppendEntries, from: node3}
   then:
     - settle: true
+    - write: {key: x, value: 2, to: node1}
+    - settle: true
     - heartbeat: node1
     - settle: true
+    - read: {key: x, to: node3, client: bob, mode: local}
 
 # node2 grants node1's request from term 2 and rejects the one from term 1. The rejection arrives first.
 refusal-hides-vote:
@@ -437,26 +445,25 @@ refusal-hides-vote:
   setup:
     - crash: node3
     - timeout: node1
+    - delay: {messages: {type: RequestVote, to: node2, term: 1}, by: 40}
+    - advance: 20
     - timeout: node1
-    - deliver: {to: node2, term: 2}
-    - delay: {messages: {to: node1}, by: 50}
-    - advance: 30
+    - advance: 12
+    - delay: {messages: {type: RequestVote, reply: true, term: 2}, by: 40}
+    - deliver: {type: RequestVote, to: node2, term: 1}
   matters: {kind: message_delivered, node: node1, voteGranted: true}
   then:
-    - deliver: {to: node1}
-    - advance: 100
+    - settle: true
+    - write: {key: x, value: 1, to: node1, client: ann}
+    - settle: true
 
-# node4 is added before the first write.
+# node4 is added before the first write. It answers every heartbeat, but the leader gives up on it.
 empty-log-never-joins:
-  cluster: {nodes: 3, timing: {latency: [10, 10]}, options: {membership: joint}}
+  cluster: {nodes: 3, timers: auto, timing: {latency: [10, 10]}, options: {membership: joint}}
   setup:
     - timeout: node1
-    - settle: true
+    - advance: 45
     - add_node: node4
   matters: {kind: message_delivered, node: node1, type: AppendEntries}
   then:
-    - settle: true
-    - heartbeat: node1
-    - settle: true
-    - heartbeat: node1
-    - settle: true
+    - advance: 300

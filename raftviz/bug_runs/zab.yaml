@@ -137,10 +137,11 @@ majority-minus-one:
   cluster: {nodes: 3}
   setup:
     - isolate: node2
-  matters: {kind: timer_fired, node: node1}
+  matters: {kind: timer_fired, node: node2}
   then:
-    - timeout: node1
     - timeout: node2
+    - settle: true
+    - timeout: node1
     - settle: true
 
 stale-local-read:
@@ -148,15 +149,17 @@ stale-local-read:
   setup:
     - timeout: node1
     - settle: true
+    - write: {key: x, value: 1, to: node1, client: ann}
+    - settle: true
     - isolate: node1
     - timeout: node2
     - timeout: node3
     - settle: true
-    - write: {key: x, value: 2, to: node2}
+    - write: {key: x, value: 2, to: node2, client: ann}
     - settle: true
   matters: {kind: client_reply, node: node1}
   then:
-    - read: {key: x, to: node1}
+    - read: {key: x, to: node1, client: bob}
     - check: linearizability
 
 # Four more Pings reach node3 while it rejoins.
