@@ -107,3 +107,12 @@ def test_first_stop_is_the_first_step_that_the_bug_changes(protocol: str, bug: s
     pairs = zip(steps_of(played.simulation)[1:], steps_of(correct.simulation)[1:], strict=False)
     first = next(step for step, other in pairs if visible(step) != visible(other))
     assert first[-1].seq == played.stops[0] <= played.stops[1]
+
+
+@pytest.mark.parametrize(
+    ("protocol", "bug"), [("raft", "stop-at-older-term"), ("multipaxos", "leave-gap")]
+)
+def test_summary_promises_no_commit_while_writes_stall(protocol: str, bug: str) -> None:
+    played, correct = play(protocol, bug)
+    assert played.simulation.summary().outlook == "unsure"
+    assert correct.simulation.summary().outlook == "commits"

@@ -8,6 +8,7 @@ from raftviz.diagnosis.electorate import Protection
 from raftviz.diagnosis.overview import Overview
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.waits import Reason, Wait, WaitPhrase, phrase
+from raftviz.raft.commitment import blocking_index
 from raftviz.raft.core import TRANSFER
 from raftviz.raft.membership import may_campaign
 from raftviz.raft.waiting.cluster_view import (
@@ -93,4 +94,6 @@ def cluster_wait(cluster: ClusterView, no_leader: Reason | None) -> Wait:
         busy = "leader.transfer"
     elif leader.id not in leader.configuration.members:
         busy = "leader.leaving"
+    elif blocking_index(leader) is not None:
+        busy = "cluster.leads"  # It has a quorum, but a bug keeps it from committing.
     return overview.with_leader(leader.id, leader.state.persistent.log.last_index, unblock, busy)
