@@ -62,10 +62,9 @@ class BugRun:
             for event in simulation.violations
             if event.data["property"] == self.broken_property
         )
-        violation = next(violations, None)
-        harm = violation or events[-1]
+        harm = next(violations, events[-1])
         stops = _end_of_step(simulation, cause), _end_of_step(simulation, harm)
-        return PlayedRun(simulation, stops, violation)
+        return PlayedRun(simulation, stops)
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,8 +74,6 @@ class PlayedRun:
     simulation: Simulation
     stops: tuple[int, int]
     """The last events of the steps in which the bug first matters, and in which it does harm."""
-    violation: Event | None
-    """The first violation of the bug's property. A run that stalls or floods has none."""
 
 
 @functools.cache

@@ -4,13 +4,12 @@ import { NO_BUGS } from '../compare/targets.js';
 import { FAILURE_BRANCH } from '../export/links.js';
 import { linkedBug } from '../lib/bug_runs.js';
 import { createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
-import { language, t } from '../lib/i18n.js';
-import { propertyName } from '../lib/property_names.js';
+import { t } from '../lib/i18n.js';
+import { propertyName, propertyText } from '../lib/property_names.js';
 import { isTeaching } from '../lib/teaching.js';
 import { createReplay } from '../rules/finding_replay.js';
 import { createPreviousRunButton } from '../rules/previous_run.js';
 import { bugDescription, propertyViolatedBy } from '../views/parts/options.js';
-import { fetchBugRun } from './runs.js';
 
 /** @import { Model } from '../types.js' */
 
@@ -23,7 +22,7 @@ import { fetchBugRun } from './runs.js';
  * @returns {import('../types.js').ViewPart}
  */
 export function createBugGuide(notes, context) {
-  /** @type {(NonNullable<ReturnType<typeof linkedBug>> & {replay: ReturnType<typeof createReplay>, statement: string})|null} */
+  /** @type {(NonNullable<ReturnType<typeof linkedBug>> & {replay: ReturnType<typeof createReplay>})|null} */
   let shown = null;
   /** @type {string|null} */
   let room = null;
@@ -50,26 +49,22 @@ export function createBugGuide(notes, context) {
     shown?.replay.root.remove();
     const linked = linkedBug(model);
     const replay = linked && createReplay(context, { stops: linked.stops, target: NO_BUGS }, () => compare.focus());
-    const entered = (shown = linked && replay && { ...linked, replay, statement: '' });
-    if (!entered) return;
-    buttons.prepend(entered.replay.root);
-    // Without the statement, the caption still names the property.
-    fetchBugRun(model.protocol.name, entered.name).then(
-      ({ property }) => {
-        entered.statement = property?.[language()] ?? '';
-        context.changed();
-      },
-      () => {},
-    );
+    shown = linked && replay && { ...linked, replay };
+    if (!replay) return;
+    replay.root.removeAttribute('class'); // It would be styled as the footer of a pane.
+    buttons.prepend(replay.root);
   }
 
   /** @param {Model} model @param {NonNullable<typeof shown>} run @returns {[title: string, detail: string]} */
-  function captionOf({ seq, protocol }, { name, stops: [cause, harm], statement }) {
+  function captionOf({ seq, protocol, violation }, { name, stops: [cause, harm] }) {
     const what = bugDescription(name, protocol);
     if (seq < cause) return [t('bug.run.start', { name }), t('bug.run.start.detail')];
     if (seq < harm) return [t('bug.run.cause', { name }), what];
+    const broken = propertyViolatedBy(protocol, name);
+    const property = propertyName(broken);
+    // A violation explains itself, but no check reports a stall or a flood.
+    const statement = violation ? '' : propertyText({ name: broken, text: '' });
     // The two stops may be one event, so the description stays.
-    const property = propertyName(propertyViolatedBy(protocol, name));
     return [t('bug.run.harm', { name, property }), statement ? t('bug.run.harm.detail', { what, statement }) : what];
   }
 

@@ -11,7 +11,6 @@ import { urlOf } from '../lib/urls.js';
  * @typedef {object} BugRun
  * @property {Record<string, any>} session
  * @property {number[]} stops The event at which the bug first matters, and that of the harm.
- * @property {Record<string, string>} [property] The property's statement by language, if no check reports the harm.
  */
 
 /** The runs that have arrived, by protocol and bug. @type {Map<string, Record<string, BugRun>>} */
@@ -23,7 +22,7 @@ const cache = new Map();
  * @param {string} name
  * @returns {Promise<BugRun>}
  */
-export async function fetchBugRun(protocol, name) {
+async function fetchBugRun(protocol, name) {
   if (!cache.has(protocol)) {
     const response = await fetchOrExplain(urlOf(`/api/bugs/${protocol}.json`));
     if (response.ok) cache.set(protocol, await response.json());

@@ -68,7 +68,7 @@ export function bugNoticeText(bugs, earlier) {
 export function createBugNotice(root, dispatch) {
   const label = html('strong');
   const detail = html('span');
-  const offers = html('span', { class: 'mistake-offers' });
+  const offers = html('span', { class: 'bug-offers' });
   const badge = html('p', { class: 'mistake-badge', role: 'note', hidden: true }, [label, ' ', detail, ' ', offers]);
   root.append(badge);
 

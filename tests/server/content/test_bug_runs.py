@@ -9,6 +9,7 @@ import requests
 
 from raftviz import session
 from raftviz.bug_runs import PROTOCOLS_WITH_RUNS
+from raftviz.server.http.catalogs import browser_ui_catalog, property_key
 from raftviz.server.http.protocols import protocols_json
 from tests.server.process import DEADLINE, Server
 
@@ -25,10 +26,9 @@ def test_each_offered_run_opens_and_names_its_harm(server: Server, name: str) ->
         sim = opened.line("main").simulation
         assert not opened.differs and list(sim.options["bugs"]) == [bug]
         assert 1 < run["stops"][0] <= run["stops"][1] <= len(sim.events)
-        if sim.violations:
-            assert "property" not in run
-        else:
-            assert run["property"]["en"] != run["property"]["zh"]
+        if not sim.violations:
+            statement = f"{property_key(protocol['mistakes'][bug])}.text"
+            assert browser_ui_catalog("en")[statement] != browser_ui_catalog("zh")[statement]
 
 
 @pytest.mark.parametrize("name", ["2pc", "nothing"])
