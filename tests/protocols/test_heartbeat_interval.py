@@ -61,6 +61,11 @@ def test_typed_value_equals_the_clean_one(value: object) -> None:
     assert repr(Simulation(options={NAME: value}).options[NAME]) == "400"
 
 
+@pytest.mark.parametrize("value", [1, 60_000])
+def test_limits_are_accepted(value: int) -> None:
+    assert Simulation(options={NAME: value}).options[NAME] == value
+
+
 @pytest.mark.parametrize("value", [0, 60_001, True, float("nan"), "200-300", [50], {"node1": 50}])
 def test_invalid_interval_is_rejected(value: object) -> None:
     with pytest.raises(OptionError) as raised:

@@ -203,3 +203,23 @@ def test_lesson_prefetches_and_keeps_an_experiment(visitor: BrowserContext, visi
     assert room.page.evaluate(RUN) == run
     room.page.reload()
     expect(room.node("node3", "crashed")).to_be_visible()
+
+
+def test_bug_run_survives_a_reload_compares_and_returns(visit: Visit) -> None:
+    room = visit(f"{SANDBOX}&bugs=vote-twice")
+    guide = room.page.locator(".bug-guide")
+    room.button("Show me").click()
+    room.wait_for("model.seq === model.stops?.events[0] && !model.playing")
+    guide.get_by_role("button", name="Continue").click()
+    at_harm = "model.seq === model.stops?.events[1] && !model.playing && model.violation"
+    room.wait_for(at_harm)
+
+    room.page.reload()
+    wait_for_room(room)
+    room.wait_for(at_harm)
+    guide.get_by_role("button", name="Compare").click()
+    room.wait_for("model.parallelRun && !model.parallelRun.at(model).violation")
+    guide.get_by_role("button", name="Previous run").click()
+    room.wait_for("model.connection === 'open' && model.session.seed === 7")
+    expect(guide).to_be_hidden()
+    expect(room.button("Show me")).to_be_visible()

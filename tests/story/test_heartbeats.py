@@ -42,7 +42,7 @@ def test_slow_heartbeats_explain_a_timeout_and_the_changes_of_leader(protocol):
 
 
 @each_protocol
-@pytest.mark.parametrize("fault", ["crash", "pause", "isolate", "deaf", "timeout"])
+@pytest.mark.parametrize("fault", ["crash", "pause", "disk", "isolate", "deaf", "timeout"])
 def test_heartbeats_are_not_blamed_if_something_else_is_wrong(protocol, fault):
     sim = elected(protocol, 3)
     leader = sim.leader
@@ -52,11 +52,37 @@ def test_heartbeats_are_not_blamed_if_something_else_is_wrong(protocol, fault):
     if fault == "deaf":
         for node in followers:
             sim.do({"cut": {"from": leader, "to": node}})
+    elif fault == "disk":
+        sim.do({"pause": {"disk": leader}})
     else:
         sim.do({fault: followers[0] if fault == "timeout" else leader})
     sim.do({"advance": 10 if fault == "timeout" else 300})
     assert any(each.kind == "campaign" and each.time > 1_000_000 for each in sim.story())
     assert not blames(sim)
+
+
+@each_protocol
+@pytest.mark.parametrize("is_deposed", [False, True])
+def test_heartbeats_of_a_deposed_leader_are_not_blamed(protocol, is_deposed):
+    timeouts = {f"node{n}": 1000 if n == 2 else 9000 for n in range(1, 6)}
+    options = {"heartbeat_interval": 5000, "election_timeouts": timeouts}
+    sim = Simulation(5, 7, protocol, options, timers="auto")
+    sim.do({"timeout": "node1"})
+    sim.do({"advance": 400})
+    others = ["node3", "node4", "node5"]
+    sim.do({"partition": [["node1", "node2"], others]})
+    # The running timers keep their deadlines.
+    sim.do({"option": {"heartbeat_interval": None, "election_timeouts": {}}})
+    if is_deposed:
+        # In ZAB, a node that still follows a leader does not vote.
+        for node in others if protocol == "zab" else others[:1]:
+            sim.do({"timeout": node})
+    sim.do({"advance": 400})
+    assert sim.state("node1")["state"] == "leader"
+    assert (sim.leader in others) == is_deposed
+    sim.do({"advance": 600})
+    assert any(each.kind == "campaign" and "node2" in each.nodes for each in sim.story())
+    assert bool(blames(sim)) != is_deposed
 
 
 @each_protocol
@@ -81,6 +107,30 @@ def test_blame_accounts_for_clock_drift(protocol, is_leader, rate, claim, interv
     sim.do({"clock": {"node": node, "rate": rate}})
     sim.do({"advance": 400 if is_leader else 100})
     assert blames(sim)[claim]["interval"] == interval
+
+
+def test_fast_clocks_explain_the_changes_of_leader():
+    sim = elected("raft", 3)
+    for node in sim.node_ids:
+        sim.do({"clock": {"node": node, "rate": 2}})
+    sim.do({"option": {"heartbeat_interval": 400}})
+    sim.do({"advance": 1000})
+    assert blames(sim).keys() == {"heartbeats.clock", "heartbeats.earlier.clock"}
+
+
+def test_heartbeats_are_not_blamed_if_a_node_times_out_while_it_joins():
+    sim = Simulation(3, 7, "zab", timers="auto")
+    sim.do({"crash": "node3"})
+    sim.do({"advance": 1000})
+    sim.do({"option": {"election_timeouts": {"node3": 20}}})
+    sim.do({"restart": "node3"})
+    sim.do({"drop": "all"})
+    sim.do({"heartbeat": sim.leader})
+    sim.do({"deliver": {"to": "node3"}})
+    *_, dropped = sim.do({"drop": "all"})
+    sim.do({"advance": 25})
+    assert any(each.kind == "campaign" and each.seq > dropped.seq for each in sim.story())
+    assert not blames(sim)
 
 
 @each_protocol

@@ -6,6 +6,8 @@ import { linkedBug, offersBugRun } from '../../../static/js/lib/bug_runs.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { test } from '../suite.js';
 
+globalThis.location ??= { origin: 'http://localhost' };
+
 const session = { nodes: ['node1'], cluster: { options: { bugs: ['vote-twice'] } } };
 const sandbox = { protocol: PROTOCOLS.raft, session, role: 'presenter' };
 
@@ -23,9 +25,15 @@ test('Show me is not offered for a bug without a run', () => {
 });
 
 test('a URL names a bug only if the run has it and the stops are whole', () => {
-  globalThis.location ??= { origin: 'http://localhost' };
   const linked = (query) => linkedBug({ session, classroom: { detour: { query } } });
   assert.deepEqual(linked('?bug=vote-twice&stops=12-40'), { name: 'vote-twice', stops: [12, 40] });
   for (const query of ['?bug=forget-vote&stops=12-40', '?bug=vote-twice&stops=12-', '?bug=vote-twice', '?stops=1-2'])
     assert.equal(linked(query), null, query);
+  for (const stops of ['x12-40', '12-40-50']) assert.equal(linked(`?bug=vote-twice&stops=${stops}`), null, stops);
+});
+
+test('a URL names no bug in a lesson or a challenge', () => {
+  const classroom = { detour: { query: '?bug=vote-twice&stops=12-40' } };
+  for (const kind of ['lesson', 'challenge'])
+    assert.equal(linkedBug({ session: { ...session, [kind]: {} }, classroom }), null, kind);
 });
