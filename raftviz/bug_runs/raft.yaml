@@ -453,6 +453,8 @@ refusal-hides-vote:
     - deliver: {type: RequestVote, to: node2, term: 1}
   matters: {kind: message_delivered, node: node1, voteGranted: true}
   then:
+    - advance: 40
+    - deliver: {type: RequestVote, reply: true, from: node2, term: 2}
     - settle: true
     - write: {key: x, value: 1, to: node1, client: ann}
     - settle: true
