@@ -112,6 +112,8 @@ export function labelForms(exchange, vocabulary, otherEnd = '') {
     ],
     [subject, end, result, ending],
     [[...subject, ...end, ...result, ...ending]],
+    // What a reply reports matters more than the request's name.
+    ...(reported.length > 0 ? [subject, []].map((title) => [title, end, outcome, reported, ending]) : []),
     [subject, end, outcome, ending],
     [withoutTerm, end, outcome, ending],
     [[...cells, ...end, ...outcome, ...ending]],

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { lessonSections, momentSections } from '../../../static/js/handout/sections.js';
 import { MAX_EVENTS, exchangesSince } from '../../../static/js/trail/exchanges.js';
-import { wordingOf } from '../../../static/js/trail/labels.js';
+import { labelForms, wordingOf } from '../../../static/js/trail/labels.js';
 import { selectExchanges } from '../../../static/js/trail/selection.js';
 import { createTrailCache, trailOf } from '../../../static/js/trail/trail.js';
 import { openRoom, request } from '../room_page.js';
@@ -70,6 +70,13 @@ test.slow('a slow reply from an earlier term does not replace the vote that won'
     .exchanges.map(({ request }) => request.message)
     .filter(({ from }) => from === 'node3');
   assert.ok(votes.length > 0 && votes.every((message) => message.term === term));
+});
+
+test.slow('a narrow label still shows the value that a promise reports', async () => {
+  const model = await atStep('highest-ballot', 9);
+  const promise = trailOf(model).exchanges.find(({ peer }) => peer === 'node2');
+  const { items } = labelForms(promise, model).find(({ width }) => width < 120);
+  assert.ok(items.some(({ text }) => text?.includes('tea')));
 });
 
 test.slow('the key trail turns a trail off, or on in a first step', async () => {
