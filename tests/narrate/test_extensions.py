@@ -89,7 +89,7 @@ def test_disks() -> None:
         "node2's disk resumes. Any pending writes complete, and the work that was waiting on them continues.",
         "node2 writes to disk: term 1, voted for node1, empty log.",
         "node2 replies to node1: vote granted for term 1.",
-        "node3 restarts as a follower and recovers its term, vote and log from disk. Its "
+        "node3 restarts as a follower, with whatever term, vote and log it saved to disk. Its "
         "commitIndex resets to 0.",
     )
 
