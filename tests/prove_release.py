@@ -47,7 +47,7 @@ RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "0.7.0": "25d3bfde"}
 INTENDED: dict[str, str] = {
     r"^\[/api/search/.*\[body\] was ": "Lessons are reworded.",
     r"\[say\]\[0\] was .*, and is '[\w.]+\.bare'$": "A given entry is not called a no-op.",
-    r"\[say\]\[1\](\[entry\] was '\(no-op\)'|\[term\] is missing)": "It is named by its term.",
+    r"\[say\]\[1\](\[entry\] was '\(no-op\)'|\[(entry|term)\] is missing)": "It is named by its term.",
     r"\[say\]\[0\] was 'zab\.delivered.*, and is 'zab\.delivered\.": "A delivery says what it changes.",
     r"\[say\]\[0\] was .*, and is 'vote_changed\.joined\.": "A ZAB vote gives its reason.",
     r"\[moment\]\[\w+\](\[| was | had )": "The story is retold. Its moments keep their fields.",
