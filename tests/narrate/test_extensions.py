@@ -108,7 +108,7 @@ def test_snapshots() -> None:
         "machine is now {k: 1}.",
         "node3 writes to disk: snapshot through index 3, log through index 3.",
         "node3 replies to node1 that it has everything through index 3.",
-        "node3 restarts as a follower and recovers its term, vote, log and snapshot from disk. "
+        "node3 restarts as a follower, with whatever term, vote, log and snapshot it saved to disk. "
         "Its commitIndex resets to 3, the last index in the snapshot.",
     )
     expect(
