@@ -42,6 +42,10 @@ def test_laptop_shows_the_question_with_the_explanation_of_a_mistake(context, se
     assert broken_rules(room, [1, 11]) == []  # Neither answer fits the pane as a whole.
 
 
+def test_small_projector_keeps_the_votes_beside_the_gutter(context, server) -> None:
+    assert broken_rules(open_lesson(context, server, "figure-8", "small_projector"), [11]) == []
+
+
 def test_reveal_is_in_view_after_a_wrong_vote(context, server) -> None:
     projector = open_lesson(context, server, "log-repair", "small_projector")
     student = join(

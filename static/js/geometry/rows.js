@@ -26,6 +26,9 @@ const CLIENT_COLUMN = Object.freeze({ from: 760, width: 116 });
  */
 const GUTTER = Object.freeze({ wide: 132, min: 60, share: 0.16, enlargedShare: 0.21 });
 
+/** The width that a row keeps before the gutter is enlarged, px. A narrower one may have no room for votedFor. */
+const FIELDS_WIDTH = 320;
+
 /** The minimum stage width, px. */
 const MIN_WIDTH = ROW.minWidth + 50;
 
@@ -84,7 +87,8 @@ export function placeRows(groups, stage, hasChosen, mayBeThin = false) {
   const margin = isWide ? 24 : 10;
   const column = isWide ? CLIENT_COLUMN.width + 12 : 0;
   const spare = stage.width - margin - column;
-  const narrow = Math.max(GUTTER.min, stage.width * (mayBeThin ? GUTTER.enlargedShare : GUTTER.share));
+  const enlarged = mayBeThin ? Math.min(stage.width * GUTTER.enlargedShare, spare - FIELDS_WIDTH) : 0;
+  const narrow = Math.max(GUTTER.min, stage.width * GUTTER.share, enlarged);
   const gutter = Math.min(spare - ROW.minWidth, isWide ? GUTTER.wide : Math.min(GUTTER.wide, narrow));
   const width = Math.floor(Math.min(ROW.maxWidth, spare - gutter));
   const x = margin + Math.floor((spare - gutter - width) / 2);
