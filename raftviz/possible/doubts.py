@@ -38,6 +38,9 @@ class Guess(NamedTuple):
     """The names of the rows to check."""
     left_out: list[str]
     """The lines that are probably not nodes, quoted."""
+    has_name_lists: bool = False
+    has_indexes: bool = False
+    """Whether a cell looks like "index:term"."""
 
 
 def guess_grid(text: str, protocol: str, error: Error) -> Guess | None:
@@ -63,7 +66,7 @@ def guess_grid(text: str, protocol: str, error: Error) -> Guess | None:
     except ClusterError:  # The text is too large.
         return None
     has_indexes = any(_INDEXED.match(cell) for row in grid.rows for cell in row.log)
-    nodes = [(name, row) for row in grid.rows for name in name_lists.get(row.name, [row.name])]
+    nodes = [each for row in grid.rows for each in _expand(row, name_lists.get(row.name))]
     if len(nodes) > MAX_NODES:
         return None
     # `error` may quote a list of names, which no row has now.
@@ -79,8 +82,9 @@ def guess_grid(text: str, protocol: str, error: Error) -> Guess | None:
             fitted = _with_roles(fitted, protocol, [each.name for each in (*rows, *grid.rows)])
             doubted.append(fitted.name)
         rows.append(fitted)
-    left_out += sorted(lines - {"", *left_out, *(row.line for row in rows)})
-    return Guess(rows, doubted, left_out) if rows and (doubted or left_out) else None
+    left_out += sorted(lines - {"", *left_out, *(row.line for row in grid.rows)})
+    guess = Guess(rows, doubted, left_out, bool(name_lists), has_indexes)
+    return guess if rows and (doubted or left_out) else None
 
 
 def _is_cell_too_long(error: ClusterError) -> bool:
@@ -89,7 +93,7 @@ def _is_cell_too_long(error: ClusterError) -> bool:
     return error.kind == "grid.value"
 
 
-def _take_name_lists(text: str) -> tuple[str, dict[str, list[str]]]:
+def _take_name_lists(text: str) -> tuple[str, dict[str, str]]:
     """Shorten each "S3,S4,S5:" to "S3:". Return the text, and the lists by their first names."""
     lists = {}
 
@@ -98,10 +102,18 @@ def _take_name_lists(text: str) -> tuple[str, dict[str, list[str]]]:
         has_note = roles_in(found[2]) or re.fullmatch(f"{ANY_LABEL}|logs?", names[-1], re.I)
         if has_note or len(set(map(name_shape, names))) > 1:
             return found[0]
-        lists[names[0]] = names
+        lists[names[0]] = found[2]
         return found[1] + names[0]
 
     return _NAME_LIST.sub(shorten, text), lists
+
+
+def _expand(row: Row, name_list: str | None) -> list[tuple[str, Row]]:
+    """Pair a row with each name in its list, and quote its line as it was typed."""
+    if not name_list:
+        return [(row.name, row)]
+    typed = replace(row, line=row.line.replace(row.name, name_list, 1))
+    return [(name, typed) for name in _NAME.findall(name_list)]
 
 
 def _restore_first_index(row: Row) -> Row:

@@ -133,6 +133,15 @@ def test_each_name_in_a_list_gets_a_row(text, protocol, reading):
     assert form_of(text, protocol) == reading
 
 
+def test_listed_names_quote_the_line_as_it_was_typed():
+    assert {row.line for row in page_of("S1, S2,S3: 1").rows} == {"'S1, S2,S3: 1'"}
+
+
+def test_each_notation_is_explained_instead_of_an_error():
+    names, indexes = page_of("A,B,C: 1"), page_of("A: 1:1\nB: 1:1\nC: 1:2")
+    assert page_of("A,B,C: 1:1 2:1").sentences == [*names.sentences, *indexes.sentences]
+
+
 def test_listed_names_are_doubted_and_count_toward_the_limit():
     page = page_of("S1: 1\nS2,S3,S4: 1")
     assert (page.doubted, page.left_out) == (["S2", "S3", "S4"], [])

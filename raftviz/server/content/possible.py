@@ -152,7 +152,13 @@ def _ask_to_confirm(text: str, protocol: str, guess: Guess, why: Error, language
     """Return a page whose form has the likeliest reading of `text`, and no verdict."""
     page = GridPage(pad_rows(guess.rows, protocol), text, "doubt")
     page.doubted, page.left_out = guess.doubted, guess.left_out
-    page.sentences = explain_error(why, None, language)[:1]
+    # The reader does not know these notations, so its error would blame something else.
+    notations = {
+        "possible.doubt.names": guess.has_name_lists,
+        "possible.doubt.indexes": guess.has_indexes,
+    }
+    sentences = [translate(key, language) for key, is_used in notations.items() if is_used]
+    page.sentences = sentences or explain_error(why, None, language)[:1]
     return page
 
 
