@@ -53,8 +53,7 @@ def guess_grid(text: str, protocol: str, error: Error) -> Guess | None:
     if len(text) > MAX_CHARACTERS:
         return None
     text, name_lists = _take_name_lists(clean_pasted(text))
-    decorations = filter(_DECORATION.fullmatch, re.split("[;\r\n]", text))
-    left_out = list(dict.fromkeys(Line(each, "").quoted for each in decorations))
+    left_out = _find_decorations(text)
     try:
         while True:
             grid = read_grid(text, protocol, left_out=left_out, spare=SPARE_ROWS)
@@ -85,6 +84,19 @@ def guess_grid(text: str, protocol: str, error: Error) -> Guess | None:
     left_out += sorted(lines - {"", *left_out, *(row.line for row in grid.rows)})
     guess = Guess(rows, doubted, left_out, bool(name_lists), has_indexes)
     return guess if rows and (doubted or left_out) else None
+
+
+def decoration_error(text: str, protocol: str, lines: Iterable[object]) -> ClusterError | None:
+    """Return an error if one of the quoted `lines` of `text` has only marks, such as "-->"."""
+    decorations = _find_decorations(clean_pasted(text))
+    line = next((each for each in lines if each in decorations), None)
+    return ClusterError(kind=f"grid.title.{protocol}", line=line) if line else None
+
+
+def _find_decorations(text: str) -> list[str]:
+    """Return the distinct lines that have only marks, quoted."""
+    decorations = filter(_DECORATION.fullmatch, re.split("[;\r\n]", text))
+    return list(dict.fromkeys(Line(each, "").quoted for each in decorations))
 
 
 def _is_cell_too_long(error: ClusterError) -> bool:

@@ -114,9 +114,23 @@ def test_form_holds_only_the_terms_that_are_understood(row, reading):
     assert form_of(f"{row}\nS2: 1\nS3: 1") == f"{reading};S2: 1;S3: 1"
 
 
-@for_each("line", ["=====", "  ^  ^", "↑", "⬆", "^--", "=>", "==\n" * 12])
+@for_each("line", ["=====", "  ^  ^", "↑", "⬆", "^--", "=>", "-->", "<--", "==\n" * 12])
 def test_decoration_is_not_a_row_but_an_empty_log_is(line):
     assert form_of(f"1 2\n{line}\n-\n∅\n1") == "S1: 1 2;S2:;S3:;S4: 1"
+
+
+@pytest.mark.parametrize("protocol", ["raft", "paxos"])
+@for_each("line", ["=", "  ^  ^", "↑", "->", "-->", "<--", "--＞"])
+def test_decoration_after_named_rows_is_explained_like_a_title(line, protocol):
+    rows = "A: 1\nB: 1\nC: 1"
+    page, titled = page_of(f"{rows}\n{line}", protocol), page_of(f"Figure\n{rows}", protocol)
+    assert (page.status, [row.name for row in page.rows]) == ("doubt", ["A", "B", "C"])
+    assert page.sentences == [titled.sentences[0].replace(*titled.left_out, *page.left_out)]
+
+
+def test_decoration_does_not_hide_the_error_in_a_row():
+    rows = "A: 1 2x\nB: 1\nC: 1"
+    assert page_of(f"{rows}\n^").sentences == page_of(rows).sentences
 
 
 @for_each(
