@@ -18,6 +18,7 @@ from raftviz.server.room.event_store import BLOCK
 from raftviz.server.room.moments import Moments
 from raftviz.server.wire.serialize import RecapMoment, wire_moment
 from raftviz.simulation import Simulation
+from raftviz.utils.yielding import yield_point
 
 _MAX_CHANGED_BLOCKS = 4
 """Number of blocks with changes that are read from each end of a range that has not been told."""
@@ -91,6 +92,7 @@ def _changed(state: Callable[[int], object], low: int, end: int, backward: bool)
 
 def _lasting_state(simulation: Simulation, seq: int) -> object:
     """Return the part of the state that neither heartbeats nor failing elections change."""
+    yield_point()  # With very long logs, each view can take a second.
     view, leading = simulation.view_at(seq), leading_roles()
     return view["clients"], [
         (

@@ -5,6 +5,7 @@ from __future__ import annotations
 import gc
 import json
 import weakref
+from itertools import groupby
 from pathlib import Path
 from typing import Any
 from unittest.mock import MagicMock
@@ -23,6 +24,7 @@ from raftviz.server.wire.requests import Do, Fork, HistoryPoint, Play
 from raftviz.server.wire.serialize import Json
 from raftviz.simulation import Simulation
 from raftviz.story import Teller
+from raftviz.utils.yielding import pacer
 from tests.server.room_helpers import LOST_WRITE, lost_write, sandbox, screen_of, wire
 from tests.server.storage_helpers import StoredRooms
 
@@ -159,6 +161,27 @@ def test_reopened_run_finds_a_moment_long_after_the_last_action() -> None:
     latest, last = simulation.story()[-1].seq, len(simulation.event_log)
     assert simulation.last_action(last) + 3 * BLOCK < latest < last - 2 * BLOCK
     assert shown(join(simulation, is_reopened=True)) == shown({"events": wire(simulation)})
+
+
+@pytest.mark.slow
+def test_search_for_moments_yields_between_its_views(monkeypatch: pytest.MonkeyPatch) -> None:
+    state = {"term": 1, "log": [1] * 2 * BLOCK, "commitIndex": 2 * BLOCK}
+    simulation = Simulation(nodes=3, given=dict.fromkeys(("node1", "node2", "node3"), state))
+    calls: list[str] = []
+    view_at = Simulation.view_at
+
+    def record_view(simulation: Simulation, seq: int) -> Any:
+        calls.append("view")
+        return view_at(simulation, seq)
+
+    monkeypatch.setattr(Simulation, "view_at", record_view)
+    token = pacer.set(lambda: calls.append("yield"))
+    try:
+        join(simulation, is_reopened=True)
+    finally:
+        pacer.reset(token)
+    # The teller starts from a view of its own, right after the last one of the search.
+    assert max(len(list(run)) for call, run in groupby(calls) if call == "view") <= 2
 
 
 @pytest.mark.slow
