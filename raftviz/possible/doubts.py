@@ -86,10 +86,10 @@ def guess_grid(text: str, protocol: str, error: Error) -> Guess | None:
     return guess if rows and (doubted or left_out) else None
 
 
-def decoration_error(text: str, protocol: str, lines: Iterable[object]) -> ClusterError | None:
-    """Return an error if one of the quoted `lines` of `text` has only marks, such as "-->"."""
+def decoration_error(text: str, protocol: str, quoted: Iterable[object]) -> ClusterError | None:
+    """Return an error if one of the `quoted` lines of `text` has only marks, such as "-->"."""
     decorations = _find_decorations(clean_pasted(text))
-    line = next((each for each in lines if each in decorations), None)
+    line = next((each for each in quoted if each in decorations), None)
     return ClusterError(kind=f"grid.title.{protocol}", line=line) if line else None
 
 
