@@ -39,20 +39,12 @@ from tests.server.process import DEADLINE, Client, Server
 SHORT_CASE = "test_term_before_a_log_is_read_as_before[HEAD]"
 """A shallow clone has no earlier commit."""
 
-PREVIOUS_RELEASE = "61e4e4f4"
+PREVIOUS_RELEASE = "3e1687a6"
 
 RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "0.7.0": "25d3bfde"}
 """The commits of the releases that some checks need, whatever the baseline is."""
 
-INTENDED: dict[str, str] = {
-    r"^\[/api/search/.*\[body\] was ": "Lessons are reworded.",
-    r"\[say\]\[0\] was .*, and is '[\w.]+\.bare'$": "A given entry is not called a no-op.",
-    r"\[say\]\[1\](\[entry\] was '\(no-op\)'|\[(entry|term)\] is missing)": "It is named by its term.",
-    r"\[say\]\[0\] was 'zab\.delivered.*, and is 'zab\.delivered\.": "A delivery says what it changes.",
-    r"\[say\]\[0\] was .*, and is 'vote_changed\.joined\.": "A ZAB vote gives its reason.",
-    r"\[moment\]\[\w+\](\[| was | had )": "The story is retold. Its moments keep their fields.",
-    r"\[moment\](\[pace\])? is missing": "Both are optional, and the new story places them differently.",
-}
+INTENDED: dict[str, str] = {}
 """Patterns of differences that break nothing, with the reason. Empty this after a release."""
 
 PROSE = {
