@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 from collections import deque
 from collections.abc import Callable, Sequence
 from typing import Any
@@ -58,6 +59,19 @@ class Teller:
         self._beats: deque[Beat] = deque()
         self._watch_until = 0
         """The event up to which a delivered or dropped message may hold an entry's last copy."""
+
+    def copy_for(
+        self,
+        log: EventLog,
+        view_at: Callable[[int], View],
+        committed: Callable[[int], CommittedEntries],
+    ) -> Teller:
+        """Return an independent teller that continues in a fork, which shares all events read so far."""
+        teller = copy.copy(self)
+        teller._log, teller._view_at, teller._committed = log, view_at, committed
+        # A beat does not change after its step, so both tellers can hold it.
+        teller._view, teller._beats = copy_view(self._view), self._beats.copy()
+        return teller
 
     def read(self, end: int) -> list[StoryMoment]:
         """Return the moments after the previous `end`, up to and including event `end`."""
