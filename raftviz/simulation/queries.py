@@ -176,6 +176,10 @@ class SimulationQueries:
 
         return Teller(self._events, self.view_at, self._committed_by, start)
 
+    def copy_teller(self, teller: Teller) -> Teller:
+        """Return a copy of a parent run's teller that reads this fork. It is not a public interface."""
+        return teller.copy_for(self._events, self.view_at, self._committed_by)
+
     def _committed_by(self, seq: int) -> CommittedEntries:
         return self._monitor.committed(seq)  # A rollback replaces the monitor.
 

@@ -22,6 +22,13 @@ class RangeTeller:
         self._idle: dict[int, Teller] = {}
         """The idle teller, if any, by the last event that it has read."""
 
+    def copy_for(self, fork: Simulation) -> RangeTeller:
+        """Return a reader for a new fork of this run, which need not reread the shared events."""
+        copy, end = RangeTeller(fork), len(fork.event_log)
+        if teller := self._idle.get(end):
+            copy._idle[end] = fork.copy_teller(teller)
+        return copy
+
     def read(self, first: int, end: int) -> list[StoryMoment]:
         """Return the moments after event `first` up to event `end`, or none after logging a fault."""
         if first >= end:

@@ -190,6 +190,10 @@ class Branch:
                 self._record_first_command(events[first:])
         self.simulation.forget(keeping=RETAINED_EVENTS)
 
+    def teller_for(self, fork: Simulation) -> RangeTeller:
+        """Return a reader that continues this branch's story in a new fork of its run."""
+        return self._teller.copy_for(fork)
+
     def _record_first_command(self, events: Sequence[Event]) -> None:
         """Remember the narration of this branch's first own command, if it is among `events`."""
         for event in events:

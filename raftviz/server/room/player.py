@@ -153,14 +153,14 @@ class RoomPlayer:
         seconds = moment and moment.reading
         self._reading = Reading(moment.seq, now + seconds) if moment and seconds else None
 
-    def _wait_at(self, now: float, simulation: Simulation) -> float:
+    def _wait_at(self, now: float, branch: Branch) -> float:
         """Return the virtual time at which playback must wait for the reader, or infinity."""
         playback, reading = self._playback, self._reading
         if not reading or not playback.narrated or playback.is_held:
             return math.inf
         if now + SLOW_TICK > reading.until:
             return math.inf
-        stop = reading.stop_us(simulation, now, playback.rate)
+        stop = reading.stop_us(branch, now, playback.rate)
         return math.inf if stop is None else stop
 
     def _stop(self, why: StopReason | None) -> None:
@@ -180,7 +180,7 @@ class RoomPlayer:
         branch = self._branches.active
         simulation = branch.simulation
         self._playback.expire_pace(now, simulation.now_us)
-        wait_at = self._wait_at(now, simulation)
+        wait_at = self._wait_at(now, branch)
         target = int(min(self._playback.target(now), wait_at))
         self._outbox.time_passed |= not self._playback.is_held
         start_seq = branch.last

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from raftviz.server.core.telling import RangeTeller
-from raftviz.simulation import Simulation
+from raftviz.server.room.branches import Branch
 from raftviz.story import StoryMoment
 
 _SLICE_US = 25_000
@@ -22,22 +21,22 @@ class Reading:
     _has_looked: bool = False
     _stop_us: int | None = None
 
-    def stop_us(self, simulation: Simulation, now: float, rate: float) -> int | None:
+    def stop_us(self, branch: Branch, now: float, rate: float) -> int | None:
         """Return the virtual time just before the next moment, if playback may have to wait there.
 
         The result holds until the next command, which ends the reading.
         """
         if not self._has_looked:
             self._has_looked = True
-            moment = _next_moment(simulation, round((self.until - now) * rate * 1_000_000))
+            moment = _next_moment(branch, round((self.until - now) * rate * 1_000_000))
             self._stop_us = moment.time - 1 if moment and moment.reading else None
         return self._stop_us
 
 
-def _next_moment(simulation: Simulation, within_us: int) -> StoryMoment | None:
+def _next_moment(branch: Branch, within_us: int) -> StoryMoment | None:
     """Look ahead in a copy, so that a command during the wait applies to the state on screen."""
-    future = simulation.fork()
-    teller, log = RangeTeller(future), future.event_log
+    future = branch.simulation.fork()
+    teller, log = branch.teller_for(future), future.event_log
     end, last = future.now_us + within_us, len(log) + _MAX_EVENTS
     try:
         while future.now_us < end and len(log) < last and not future.nothing_pending:

@@ -6,8 +6,11 @@ from itertools import pairwise
 
 import pytest
 
+from raftviz.server.core.telling import RangeTeller
 from raftviz.server.room.playback import SLOW_TICK
 from raftviz.server.wire.requests import Pause, Play
+from raftviz.story import teller
+from raftviz.story.steps import steps
 from tests.campaigns import campaign
 from tests.server.room_helpers import sandbox
 
@@ -64,6 +67,38 @@ def test_constant_speed_never_waits():
     harness.do(WRITE)
     harness.play_until(lambda: harness.room.active.told.kind == "learn")
     assert not any("wait" in frame["playing"] for frame in harness.sent("frame"))
+
+
+def test_look_ahead_rereads_no_past_events(monkeypatch):
+    harness = sandbox(nodes=3)
+    harness.do({"advance": 500})
+    harness.request(NARRATED)
+    harness.do(WRITE)
+    live = harness.room.active.simulation.event_log
+    present, starts = len(live), []
+
+    def record_start(log, after, end):
+        if log is not live:
+            starts.append(after)
+        return steps(log, after, end)
+
+    monkeypatch.setattr(teller, "steps", record_start)
+    harness.play_until(lambda: starts)
+    assert min(starts) >= present
+
+
+def test_copied_teller_tells_the_fork_and_leaves_the_original_alone():
+    run = sandbox(nodes=3).room.active.simulation.fork()
+    run.do({"advance": 500})
+    run.do(WRITE)
+    original, present = RangeTeller(run), len(run.event_log)
+    original.read(0, present)
+    fork = run.fork()
+    for simulation, reader in ((fork, original.copy_for(fork)), (run, original)):
+        for command in ({"advance": 100}, {"crash": "leader"}, {"advance": 500}):
+            simulation.do(command)
+        expected = [moment for moment in simulation.story() if moment.seq > present]
+        assert expected and reader.read(present, len(simulation.event_log)) == expected
 
 
 def play_until_rest(harness):
