@@ -9,15 +9,19 @@ from raftviz.engine.core.events import Event, Handler, on
 from raftviz.i18n.narration import Sentence, catalog, chained
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.description import leading_roles
-from raftviz.story import campaigns, clients, elections, faults, followers, writes
+from raftviz.story import campaigns, clients, elections, faults, writes
+from raftviz.story.catch_ups import gains
 from raftviz.story.kinds import KINDS
 from raftviz.story.labels import find_labels
+from raftviz.story.leftovers import stranded
 from raftviz.story.losses import losses
 from raftviz.story.messages import find_messages
 from raftviz.story.moment import Beat, StoryMoment
 from raftviz.story.notable import MINOR, headline, is_direction, narrate
-from raftviz.story.pace import pace_of, reading_time
+from raftviz.story.pace import find_timing
+from raftviz.story.repetition import omit_if_known
 from raftviz.story.scene import PREFIX, Scene
+from raftviz.story.topics import Fact
 
 Handlers = Mapping[str, Handler[Scene, Any, Beat | None]]
 """The function that finds the beat for each kind of event.
@@ -34,9 +38,8 @@ def _departure(scene: Scene, event: Event, data: ev.RuleUsed) -> Beat | None:
     """Tell that a changed rule differs from Raft's, but only once: every heartbeat may use it."""
     if data["value"] == data["raft"]:
         return None
-    beat = Beat("event", event.seq, (str(event.node),), topic=(event.node, data["rule"]))
-    if not any(each.topic == beat.topic for each in scene.earlier("event")):
-        beat.said = narrate(event, scene.lookup).said
+    beat = narrate(event, scene.lookup)
+    beat.topic = Fact((event.node, data["rule"]))
     return beat
 
 
@@ -94,7 +97,9 @@ def find_beats(scene: Scene) -> list[Beat]:
     # The first step only sets up the initial state.
     has_story = scene.protocol.has_story and scene.step[0].seq > 1
     beats = scene.found
-    beats += (*losses(scene), *followers.gains(scene)) if has_story else ()
+    if has_story:
+        beats += losses(scene)
+        beats += gains(scene)
     # Replies come last, because other beats tell most of them.
     for handlers in (_WITH_STORY, _REPLIES) if has_story else (_ANY_PROTOCOL,):
         for event in scene.step:
@@ -103,12 +108,14 @@ def find_beats(scene: Scene) -> list[Beat]:
                 continue
             if beat := handler(scene, event, event.data):
                 scene.covered.add(event.seq)
-                beats.append(beat)
+                beats.append(omit_if_known(scene, beat))
+    if has_story and (beat := stranded(scene)):
+        beats.append(omit_if_known(scene, beat))
     rest = [event for event in scene.step if event.seq not in scene.covered]
     if any(beat.said for beat in beats):
         rest = [event for event in rest if event.kind not in MINOR]
     if beat := headline(rest, scene.lookup):
-        beats.append(beat)
+        beats.append(omit_if_known(scene, beat))
     return sorted(beats, key=lambda beat: _order(beat, beats))
 
 
@@ -134,6 +141,7 @@ def to_moment(scene: Scene, beats: Sequence[Beat]) -> StoryMoment | None:
         ranked = _join(each for beat in sorted(told, key=_rank) for each in beat.said)
     lost = [beat.loss for beat in told if beat.loss]
     named = (main, *(beat for beat in told if not KINDS[beat.kind].is_aside))
+    pace, reading = find_timing(scene, told, joined)
     last = scene.step[-1]
     return StoryMoment(
         last.seq,
@@ -144,12 +152,12 @@ def to_moment(scene: Scene, beats: Sequence[Beat]) -> StoryMoment | None:
         main.about,
         any(_is_verdict(scene.lookup(beat.about), beat) for beat in told),
         _join(lost) if lost else None,
-        pace_of(scene, told, joined),
+        pace,
         ranked,
         tuple(sorted(_told_events(scene, told) - {main.about})),
         all(is_direction(scene.lookup(beat.about)) for beat in told),
         labels=tuple(find_labels(scene.step)),
-        reading=reading_time(scene, told, joined),
+        reading=reading,
         messages=find_messages(scene, told),
     )
 

@@ -14,12 +14,13 @@ from raftviz.protocols import event_data as ev
 from raftviz.story.moment import Beat
 from raftviz.story.notable import narrate
 from raftviz.story.scene import MAX_NAMED_ENTRIES, Scene
+from raftviz.story.topics import Append, Fact, Request, Retry
 
 _MAX_CLIENT_EVENTS = 1000
 """Maximum number of client events to search for the request that a reply answers."""
 
 
-def requests_of(scene: Scene, request: tuple[str, int]) -> Iterator[Event]:
+def requests_of(scene: Scene, request: Request) -> Iterator[Event]:
     """Yield the attempts of a request, given by its client and serial number, the latest first."""
     events = scene.journal.client_events
     end = bisect_right(events, scene.step[-1].seq, key=attrgetter("seq"))
@@ -60,8 +61,8 @@ def _command_of(write: ev.Operation) -> ev.EntryCommand:
 def requested(scene: Scene, event: Event, data: ev.ClientRequest) -> Beat | None:
     """Tell why a leader does not answer a read at once. Remember the retry of an appended write."""
     node, request, key = str(event.node), data["request"], (data["client"], data["serial"])
-    if any(each.topic.request == key for each in scene.earlier("append", ())):
-        return Beat("retry", event.seq, topic=key)
+    if any(each.request == key for each in scene.topics(Append, ())):
+        return Beat("retry", event.seq, topic=Retry(key))
     if request["op"] != "read" or node not in scene.leaders or scene.has(ev.CLIENT_REPLY):
         return None
     if not scene.is_faithful or (not scene.has(ev.MESSAGE_SENT) and "waits" not in data):
@@ -70,7 +71,7 @@ def requested(scene: Scene, event: Event, data: ev.ClientRequest) -> Beat | None
     said = [scene.say(claim, node=node, key=request["key"])]
     if scene.reaches_majority(node) is False:
         said.append(scene.say("campaign.minority"))
-    return scene.once(Beat("read", event.seq, (node,), tuple(said), (key, node)))
+    return Beat("read", event.seq, (node,), tuple(said), Fact((key, node)))
 
 
 def replied(scene: Scene, event: Event, data: ev.ClientReply) -> Beat:
@@ -92,6 +93,9 @@ def replied(scene: Scene, event: Event, data: ev.ClientReply) -> Beat:
         beat.said = (
             scene.say("duplicate.ok", node=node, entry=format_write(_command_of(request))),
         )
-    # A client that retries may be turned away by one node after another.
-    beat.topic = (data["client"], data["serial"]) if beat.kind == "redirect" else beat.said
-    return beat if data["outcome"] == "ok" else scene.once(beat)
+    if beat.kind == "redirect":
+        # A client that retries may be turned away by one node after another.
+        beat.topic = Fact((data["client"], data["serial"]))
+    elif data["outcome"] != "ok":
+        beat.topic = Fact(beat.said)
+    return beat

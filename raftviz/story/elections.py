@@ -1,4 +1,4 @@
-"""The beats of an election's results: new leaders, what they inherit, and step-downs."""
+"""The beats of an election's results: new leaders, their followers, and step-downs."""
 
 from __future__ import annotations
 
@@ -9,17 +9,15 @@ from raftviz.i18n.narration import Sentence
 from raftviz.narrate.context import triggering_input
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.description import LEADER
-from raftviz.story.campaigns import (
-    FRESH_STARTS,
-    campaign,
-    find_occasion,
-    first_early_timeout,
-    keeps_changing,
-)
+from raftviz.story.attempts import Attempt, find_occasion, first_early_timeout, keeps_changing
+from raftviz.story.campaigns import campaign
 from raftviz.story.clients import unknown_outcomes
-from raftviz.story.heartbeats import recall_timeout
+from raftviz.story.heartbeats import explain_quorum_check, recall_timeout
+from raftviz.story.kinds import FRESH_STARTS
+from raftviz.story.leftovers import inherited
 from raftviz.story.moment import Beat
 from raftviz.story.scene import Scene
+from raftviz.story.topics import Fact, Rejoin
 
 _NAMED = ("news", "failing")
 """The occasions on which a campaign is told with its term."""
@@ -33,7 +31,7 @@ def role_changed(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat | Non
         return _step_down(scene, event, data)
     if data["to"] == "preparing":
         return campaign(scene, event, data["term"])
-    return Beat("role", event.seq, (str(event.node),), topic=data["why"])
+    return Beat("role", event.seq, (str(event.node),))
 
 
 def phase_changed(scene: Scene, event: Event, data: ev.PhaseChanged) -> Beat | None:
@@ -43,13 +41,12 @@ def phase_changed(scene: Scene, event: Event, data: ev.PhaseChanged) -> Beat | N
         return None
     said = [scene.say("agreed" if scene.needs_majority(node) else "agreed.plain", node=node)]
     said += _outranks(scene, node)
-    if scene.needs_majority(node):
+    if scene.needs_majority(node) and not any(scene.earlier("agreed")):
         said.append(scene.say("agreed.next"))
-    beat = scene.once(Beat("agreed", event.seq, (node,), tuple(said), node), FRESH_STARTS)
     # Name the winner's uncommitted entries now, because it commits them as it becomes the leader.
-    if beat.said and (left := scene.uncommitted(node)):
-        beat.said += (scene.say("inherited.plain", entries=scene.labels(left)),)
-    return beat
+    if left := scene.uncommitted(node):
+        said.append(scene.say("inherited.plain", entries=scene.labels(left)))
+    return Beat("agreed", event.seq, (node,), tuple(said), Fact(node, FRESH_STARTS))
 
 
 def _outranks(scene: Scene, node: str) -> list[Sentence]:
@@ -82,15 +79,16 @@ def leader_known(scene: Scene, event: Event, data: ev.LeaderKnown) -> Beat | Non
     is_back = restart is not None and (before is None or before.about < restart.about)
     has_synchronized = any(d["why"] == "synchronised" for _, d in scene.find(ev.ROLE_CHANGED, node))
     is_new_leader = any(scene.earlier("elected"))
-    others = set(scene.peers(leader)).intersection(scene.voters(leader))
+    others = scene.reachable_voters(leader) - {leader}
     is_early = has_synchronized and any(
         scene.nodes[each]["leader"] != leader and not scene.nodes[each]["paused"] for each in others
     )
-    beat = Beat("rejoin", event.seq, (node, leader), topic=is_early)
+    beat = Beat("rejoin", event.seq, (node, leader), topic=Rejoin(node, leader, is_early))
     if (is_back or has_synchronized) and not is_new_leader and not is_early:
         # The beat of the last follower to synchronize also names the followers before it.
-        early = [each.nodes for each in takewhile(lambda b: b.topic, scene.earlier("rejoin"))]
-        nodes = [each for each in scene.nodes if each == node or (each, leader) in early]
+        early = takewhile(lambda each: each.is_early, scene.topics(Rejoin))
+        joined = {node, *(each.node for each in early if each.leader == leader)}
+        nodes = [each for each in scene.nodes if each in joined]
         term = scene.nodes[node]["term"]
         beat.said = (scene.say("rejoin", nodes=nodes, leader=leader, term=term),)
     return beat
@@ -111,7 +109,7 @@ def _elected(scene: Scene, event: Event, term: int) -> Beat:
             said.append(scene.say(claim, node=node, term=term, count=tallies[-1], size=size))
         else:
             said.append(scene.say("elected.plain", node=node, term=term))
-    said += _inherited(scene, node, term)
+    said += inherited(scene, node, term)
     stale = [other for other in scene.leaders if scene.nodes[other]["term"] < term]
     if stale:
         said.append(scene.say("stale", nodes=stale))
@@ -132,24 +130,10 @@ def _untold_campaign(scene: Scene, node: str, term: int) -> list[Sentence]:
     # In ZAB, `phase_changed` has already named the winner. A lone voter wins without a campaign.
     if scene.protocol.shared_rounds or any(each.kind == "campaign" for each in scene.found):
         return []
-    latest = next((each for each in scene.earlier("campaign", ()) if each.nodes == (node,)), None)
+    latest = next((each for each in scene.topics(Attempt, ()) if each.node == node), None)
     if not latest or find_occasion(scene, latest) in _NAMED:
         return []
     return [scene.say("campaign.untold", node=node, term=term)]
-
-
-def _inherited(scene: Scene, node: str, term: int) -> list[Sentence]:
-    """Tell which uncommitted entries a new leader takes over from earlier ones."""
-    gaps = []
-    if scene.protocol.has_acceptors:
-        proposals = (*scene.find(ev.ACCEPTED, node), *scene.find(ev.PROPOSED, node))
-        left = [data["entry"] for _, data in proposals if data["why"] == "reported"]
-        gaps = [data["index"] for _, data in proposals if data["why"] == "gap"]
-    else:
-        left = [entry for entry in scene.uncommitted(node) if entry["term"] < term]
-    claim = "inherited" if scene.is_faithful else "inherited.plain"
-    said = [scene.say(claim, entries=scene.labels(left), term=term)] if left else []
-    return [*said, scene.say("gaps", count=len(gaps))] if gaps else said
 
 
 def _step_down(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat:
@@ -168,4 +152,6 @@ def _step_down(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat:
     else:
         claim = "step_down.message"
     said = scene.say(claim, node=node, term=data["term"], sender=message["from"] if message else "")
-    return Beat("step_down", event.seq, (node,), (said, *unknown_outcomes(scene, node)))
+    lacks_cause = claim == "step_down.minority" and not first_early_timeout(scene, event.seq)
+    cause = explain_quorum_check(scene, event) if lacks_cause else ()
+    return Beat("step_down", event.seq, (node,), (said, *cause, *unknown_outcomes(scene, node)))

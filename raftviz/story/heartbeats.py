@@ -1,4 +1,4 @@
-"""Election timeouts that expire between two heartbeats of a running, connected leader."""
+"""Timeouts that expire between two heartbeats of a running, connected leader."""
 
 from __future__ import annotations
 
@@ -6,10 +6,13 @@ from typing import NamedTuple
 
 from raftviz.engine.core.events import Event, Timer
 from raftviz.i18n.narration import Sentence
-from raftviz.narrate.context import triggering_input
+from raftviz.narrate.context import preceding_events, triggering_input
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.node import ELECTION, HEARTBEAT
 from raftviz.story.scene import Scene
+
+_MAX_JITTER = 0.1
+"""A heartbeat that takes longer than the last message by more of the interval counts as delayed."""
 
 
 class EarlyTimeout(NamedTuple):
@@ -34,13 +37,10 @@ def find_early_timeout(scene: Scene, event: Event) -> EarlyTimeout | None:
     message = heard.data_if(ev.MESSAGE_DELIVERED)
     if not message or not _is_active_leader(scene, message["from"], node):
         return None
-    heartbeat = scene.timer(message["from"], HEARTBEAT)
-    if not heartbeat or heartbeat["due"] is None:
+    interval_us = _current_interval(scene, heard) or _interval_just_ended(scene, heard)
+    if not interval_us:
         return None
-    # If the leader has sent a heartbeat since that message, it was lost or is still in flight.
-    if not heartbeat["set"] <= _sent_at(heard) <= fired.time <= heartbeat["due"]:
-        return None
-    timeout_us, interval_us = fired.time - timer.set_us, heartbeat["due"] - heartbeat["set"]
+    timeout_us = fired.time - timer.set_us
     return EarlyTimeout(
         node,
         message["from"],
@@ -50,10 +50,35 @@ def find_early_timeout(scene: Scene, event: Event) -> EarlyTimeout | None:
     )
 
 
+def _current_interval(scene: Scene, heard: Event) -> int | None:
+    """Return the leader's interval if it has sent no heartbeat since a follower last heard it."""
+    timer = scene.timer(heard.data["from"], HEARTBEAT)
+    if not timer or timer["due"] is None:
+        return None
+    is_current = timer["set"] <= _sent_at(heard) and scene.step[0].time <= timer["due"]
+    return timer["due"] - timer["set"] if is_current else None
+
+
+def _interval_just_ended(scene: Scene, heard: Event) -> int | None:
+    """Return the leader's interval if its only heartbeat since `heard` is arriving on schedule."""
+    leader, sent = heard.data["from"], _sent_at(heard)
+    recent = preceding_events(scene.step[0], scene.lookup)
+    fired = (each.payload for each in recent if each.kind == ev.TIMER_FIRED and each.node == leader)
+    timer = next((t for t in fired if isinstance(t, Timer) and t.name == HEARTBEAT), None)
+    if not timer or timer.due_us is None or not timer.set_us <= sent < timer.due_us:
+        return None
+    interval = timer.due_us - timer.set_us
+    latest_arrival = timer.due_us + (heard.time - sent) + _MAX_JITTER * interval
+    for message in scene.messages:
+        if (message["from"], message["to"], message["sent"]) == (leader, heard.node, timer.due_us):
+            is_on_time = scene.step[0].time <= message["arrives"] <= latest_arrival
+            return interval if is_on_time and not message["lost"] else None
+    return None
+
+
 def _is_active_leader(scene: Scene, leader: str, follower: str) -> bool:
     """Return whether a node is the latest leader, is running, and is linked to a follower."""
-    state = scene.nodes[leader]
-    is_running = not (state["paused"] or state["stalled"])
+    is_running = not scene.is_blocked(leader)
     return scene.leaders[:1] == [leader] and is_running and leader in scene.peers(follower)
 
 
@@ -64,8 +89,13 @@ def _sent_at(delivery: Event) -> int:
 
 def explain_timeout(scene: Scene, early: EarlyTimeout) -> Sentence:
     """Tell why a follower times out although it has missed no heartbeat."""
+    if early.timeout_ms >= early.interval_ms:
+        # Heartbeats that leave 150 ms apart can arrive 158 ms apart, after a timeout of 153 ms.
+        claim = "heartbeats.narrow"
+    else:
+        claim = "heartbeats.clock" if early.has_fast_clock else "heartbeats"
     return scene.say(
-        "heartbeats.clock" if early.has_fast_clock else "heartbeats",
+        claim,
         node=early.node,
         leader=early.leader,
         timeout=early.timeout_ms,
@@ -77,3 +107,18 @@ def recall_timeout(scene: Scene, early: EarlyTimeout) -> Sentence:
     """Tell an earlier timeout as the reason for a change of leader."""
     claim = "heartbeats.earlier.clock" if early.has_fast_clock else "heartbeats.earlier"
     return scene.say(claim, node=early.node, leader=early.leader, interval=early.interval_ms)
+
+
+def explain_quorum_check(scene: Scene, event: Event) -> tuple[Sentence, ...]:
+    """Tell that a connected leader checks its quorum more often than it sends heartbeats."""
+    node, fired = str(event.node), triggering_input(event, scene.lookup)
+    check = fired.payload
+    if not isinstance(check, Timer) or check.due_us != fired.time:
+        return ()
+    heartbeat = scene.timer(node, HEARTBEAT) if scene.reaches_majority(node) else None
+    if not heartbeat or heartbeat["due"] is None:
+        return ()
+    interval = round((heartbeat["due"] - heartbeat["set"]) / 1000)
+    period = round((fired.time - check.set_us) / 1000)
+    said = scene.say("step_down.heartbeats", interval=interval, period=period)
+    return (said,) if interval > period else ()

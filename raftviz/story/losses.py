@@ -1,4 +1,4 @@
-"""The beat of entries that leave a log, and are lost once no node or message has them."""
+"""The beat of entries that leave a log, and are lost once nothing can commit them."""
 
 from __future__ import annotations
 
@@ -9,9 +9,11 @@ from raftviz.i18n.narration import Value
 from raftviz.protocols import event_data as ev
 from raftviz.story.moment import Beat
 from raftviz.story.scene import Scene
+from raftviz.story.topics import Carried, Removal, Revival
 from raftviz.utils.yielding import yield_point
 
 _DISK_FAULTS = (ev.CRASHED, ev.DISK_RESTORED)
+_MESSAGE_ENDS = (ev.MESSAGE_DELIVERED, ev.MESSAGE_DROPPED)
 
 
 def losses(scene: Scene) -> Iterator[Beat]:
@@ -28,8 +30,12 @@ def losses(scene: Scene) -> Iterator[Beat]:
         unheld = [entry for entry in entries if not _holders(scene, entry)]
         lost = [entry for entry in unheld if _is_lost(scene, entry)]
         if carried := [entry for entry in unheld if entry not in lost]:
-            yield Beat("carried", event.seq, topic=carried)
+            yield Beat("carried", event.seq, topic=Carried(carried))
+        revived = [entry for each in scene.topics(Revival, ()) for entry in each.entries]
+        lost = [entry for entry in lost if not _is_among(scene, entry, revived)]
         if lost and lost == told:
+            # One command has repaired several nodes, and the first beat names them all.
+            yield Beat("replaced", event.seq, topic=Removal(str(event.node), entries))
             continue
         told = lost or told
         if event.kind in _DISK_FAULTS:
@@ -38,31 +44,60 @@ def losses(scene: Scene) -> Iterator[Beat]:
             yield _loss(scene, event, lost or entries, bool(lost), [*gone])
     for node in gone:
         scene.covered.update(event.seq for event, _ in scene.find(ev.LOG_TRUNCATED, node))
-    yield from _losses_with_messages(scene)
+    yield from _delayed_losses(scene)
+    yield from _revivals(scene)
 
 
-def _losses_with_messages(scene: Scene) -> Iterator[Beat]:
-    """Yield a beat if a message had the last copy of some entries, and no node has stored them."""
-    carried = [entry for beat in scene.earlier("carried", ()) for entry in beat.topic]
+def _delayed_losses(scene: Scene) -> Iterator[Beat]:
+    """Yield a beat if the step settles the fate of entries that only a message still had."""
+    removed = [entry for _, entry in scene.removed]
     lost: list[ev.Entry] = []
-    for event, entry in ended_entries(scene.step) if carried else ():
-        told = (*lost, *(each for _, each in scene.removed))
-        if any(scene.is_same(each, entry) for each in told):
+    for entry in (entry for each in scene.topics(Carried, ()) for entry in each.entries):
+        if _is_among(scene, entry, (*lost, *removed)):
             continue
-        if any(scene.is_same(each, entry) for each in carried) and _is_lost(scene, entry):
+        if (event := _find_ending(scene, entry)) and _is_lost(scene, entry):
             lost.append(entry)
             last = event
     if lost:
-        names = _names(scene, lost)
-        beat = Beat(
-            "lost", last.seq, (last.data["from"],), (scene.say("uncarried", entries=names),)
-        )
-        yield _with_verdict(scene, beat, lost, names)
+        node = last.data["from"] if last.kind in _MESSAGE_ENDS else last.node
+        beat = Beat("lost", last.seq, (node,) if node else ())
+        yield _with_verdict(scene, beat, lost, _names(scene, lost))
+
+
+def _find_ending(scene: Scene, entry: ev.Entry) -> Event | None:
+    """Return the event with which the step ends a message with an entry, or supersedes the entry."""
+    if _is_superseded(scene, entry, scene.step[0].seq - 1):
+        return None
+    for event, ended in reversed(ended_entries(scene.step)):
+        if scene.is_same(ended, entry):
+            return event
+    # If no message has it anymore, the loss was told when the last one ended.
+    if _is_superseded(scene, entry, scene.step[-1].seq) and _is_carried(scene, entry):
+        return next(each for each in scene.step if _is_superseded(scene, entry, each.seq))
+    return None
+
+
+def _revivals(scene: Scene) -> Iterator[Beat]:
+    """Yield a beat if a late message brings lost entries back to a node that is out of date."""
+    stores = (each for each in scene.step if each.kind in (ev.LOG_APPENDED, ev.ACCEPTED))
+    before = scene.step[0].seq - 1
+    revived = [
+        each
+        for each in stores
+        if _is_superseded(scene, each.data["entry"], before)
+        and each.node not in scene.leaders
+        and _holders(scene, each.data["entry"]) == [each.node]
+        and not _is_among(scene, each.data["entry"], [entry for _, entry in scene.removed])
+    ]
+    if revived:
+        node, entries = str(revived[0].node), [each.data["entry"] for each in revived]
+        said = scene.say("revived", node=node, entries=scene.labels(entries))
+        yield Beat("event", revived[0].seq, (node,), (said,), Revival(entries))
 
 
 def ended_entries(step: Sequence[Event]) -> list[tuple[Event, ev.Entry]]:
     """Return the entries in the messages that a step delivers or drops."""
-    ends = (event for event in step if event.kind in (ev.MESSAGE_DELIVERED, ev.MESSAGE_DROPPED))
+    ends = (event for event in step if event.kind in _MESSAGE_ENDS)
     return [(event, entry) for event in ends for entry in event.data.get("entries", ())]
 
 
@@ -70,42 +105,47 @@ def _holders(scene: Scene, entry: ev.Entry) -> list[str]:
     return [node for node in scene.nodes if scene.has_entry(node, entry)]
 
 
+def _is_among(scene: Scene, entry: ev.Entry, entries: Sequence[ev.Entry]) -> bool:
+    return any(scene.is_same(each, entry) for each in entries)
+
+
 def _is_lost(scene: Scene, entry: ev.Entry) -> bool:
-    """Return whether no log, snapshot or pending message has an entry."""
+    """Return whether no node has an entry, and no message could still get it committed."""
     if _holders(scene, entry):
         return False
+    return _is_superseded(scene, entry, scene.step[-1].seq) or not _is_carried(scene, entry)
+
+
+def _is_superseded(scene: Scene, entry: ev.Entry, seq: int) -> bool:
+    """Return whether another entry is committed for good at an entry's index, as of an event."""
+    committed, index = scene.committed(seq), entry["index"]
+    has_other = committed(index) is not None and not committed.is_copy(index, entry["term"])
+    return has_other and scene.has_guarantees
+
+
+def _is_carried(scene: Scene, entry: ev.Entry) -> bool:
+    """Return whether a pending message has an entry, possibly in a snapshot."""
     is_committed = scene.committed(scene.step[-1].seq).is_copy(entry["index"], entry["term"])
     for message in scene.messages:
         snapshot = message.get("snapshot") or {"index": message.get("lastIncludedIndex", 0)}
         if is_committed and snapshot["index"] >= entry["index"]:
-            return False
-        if any(scene.is_same(each, entry) for each in message.get("entries", ())):
-            return False
-    return True
+            return True
+        if _is_among(scene, entry, message.get("entries", ())):
+            return True
+    return False
 
 
 def _loss(
     scene: Scene, event: Event, entries: list[ev.Entry], is_lost: bool, losers: list[str]
 ) -> Beat:
     node, first = str(event.node), entries[0]
-    topic = first["index"], first["term"]
+    topic = Removal(node, entries)
     holders = _holders(scene, first)
     beat = Beat("lost" if is_lost else "replaced", event.seq, (node,), topic=topic)
     if scene.is_faithful and scene.leaders and set(holders) & set(scene.peers(scene.leaders[0])):
         return beat  # The removal is told once, when the leader's last follower drops the entry.
     new = None if event.kind in _DISK_FAULTS else scene.entry(node, first["index"])
-    others = {each.nodes[0] for each in scene.earlier("replaced") if each.topic == topic}
-    nodes = [
-        each
-        for each in scene.nodes
-        if each == node
-        or (
-            (each in others or each in losers)
-            and scene.entry(each, first["index"]) == new
-            and not any(scene.has_entry(each, entry) for entry in entries)
-            and len(entries) == 1
-        )
-    ]
+    nodes = _fellow_losers(scene, topic, losers)
     names = _names(scene, entries)
     if new:
         found = (scene.entry(node, entry["index"]) for entry in entries)
@@ -118,11 +158,28 @@ def _loss(
             "delete" if event.kind == ev.LOG_TRUNCATED else "drop", nodes=nodes, entries=names
         )
     if not is_lost:
-        kept = scene.say("kept" if holders else "carried", nodes=holders, entry=scene.label(first))
-        beat.said = (act, kept)
+        kept = scene.say("kept", nodes=holders, entry=scene.label(first))
+        beat.said = (act, kept) if holders else (act,)
         return beat
     beat.nodes, beat.said = tuple(nodes), (act,)
     return _with_verdict(scene, beat, entries, names)
+
+
+def _fellow_losers(scene: Scene, removal: Removal, losers: list[str]) -> list[str]:
+    """Return the nodes that have lost the same entries, and have the same ones in their place."""
+
+    def replacements(node: str) -> list[ev.Entry | None]:
+        return [scene.entry(node, entry["index"]) for entry in removal.entries]
+
+    earlier = (each for each in scene.topics(Removal) if removal.entries[-1] in each.entries)
+    candidates = {*losers, *(each.node for each in earlier)}
+    return [
+        node
+        for node in scene.nodes
+        if node in candidates
+        and replacements(node) == replacements(removal.node)
+        and not any(scene.has_entry(node, entry) for entry in removal.entries)
+    ]
 
 
 def _with_verdict(scene: Scene, beat: Beat, entries: list[ev.Entry], names: list[Value]) -> Beat:
@@ -141,8 +198,11 @@ def _with_verdict(scene: Scene, beat: Beat, entries: list[ev.Entry], names: list
         if not number and scene.label(first) != scene.say("entry.noop") and "noop" in first:
             subject = "entry.of"  # The initial state gave only this entry's term.
         names = [scene.say(subject, count=len(entries), index=first["index"], term=first["term"])]
-    beat.said += (scene.say(claim + number, entries=names),)
+    verdict = scene.say(claim + number, entries=names)
     beat.loss = scene.say("loss" + number, entries=names)
+    if not beat.said and "entries" not in verdict.params:
+        beat.said = (beat.loss,)  # "They were never committed" needs something to refer to.
+    beat.said += (verdict,)
     return beat
 
 
@@ -154,7 +214,7 @@ def _names(scene: Scene, entries: list[ev.Entry]) -> list[Value]:
             other = scene.entry(node, index)
             if not other or scene.label(other) not in names:
                 continue
-            if not any(scene.is_same(other, entry) for entry in entries):
+            if not _is_among(scene, other, entries):
                 claim = "entry.count" if len(entries) > 1 else "entry.old"
                 term = entries[0]["term"]
                 return [scene.say(claim, count=len(entries), entry=names[0], term=term)]

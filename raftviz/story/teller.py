@@ -18,6 +18,7 @@ from raftviz.story.moment import Beat, StoryMoment
 from raftviz.story.notable import is_action
 from raftviz.story.scene import Scene
 from raftviz.story.steps import steps
+from raftviz.story.topics import Action
 from raftviz.utils.yielding import yield_point
 
 WINDOW = 3000
@@ -96,7 +97,8 @@ class Teller:
         while beats and beats[0].about <= horizon:
             beats.popleft()
         if is_action(step[0]):
-            beats.append(Beat("action", step[0].seq, topic=next(iter(step[0].data["command"]))))
+            action = Action(next(iter(step[0].data["command"])), step[0].seq)
+            beats.append(Beat("action", action.seq, topic=action))
         scene = Scene(
             self._protocol,
             step,
@@ -105,15 +107,16 @@ class Teller:
             beats,
             self._lookup,
             self._committed,
-            self._log.journal,
+            self._log,
             self._view_at,
             horizon,
         )
         found = find_beats(scene)
+        moment = to_moment(scene, found) if step[-1].seq > self.seq else None
         beats.extend(found)
         if any(beat.kind == "carried" for beat in found):
             self._watch_until = step[-1].seq + WINDOW
-        return to_moment(scene, found) if step[-1].seq > self.seq else None
+        return moment
 
     def _lookup(self, seq: int) -> Event:
         return self._log[seq - 1]

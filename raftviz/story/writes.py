@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from itertools import takewhile
-from typing import NamedTuple
 
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence
@@ -13,27 +12,10 @@ from raftviz.story.clients import request_of
 from raftviz.story.followers import learned
 from raftviz.story.kinds import FAULTS
 from raftviz.story.moment import Beat
+from raftviz.story.repetition import previous_overlaps
 from raftviz.story.retries import retry_outcomes
 from raftviz.story.scene import MAX_NAMED_ENTRIES, Scene
-
-
-class Append(NamedTuple):
-    """The topic of an append's beat."""
-
-    entry: ev.Entry
-    request: tuple[str, int] | None
-    """The client and the serial number of the request that the entry came from."""
-    overlaps: int = 0
-    """How many of the leader's earlier writes are pending, counted up to two."""
-
-
-class Commit(NamedTuple):
-    """The topic of a commit's beat, which covers the indexes after `base` through `last`."""
-
-    base: int
-    last: int
-    is_burst: bool
-    """Whether the leader's next write is already pending."""
+from raftviz.story.topics import Append, Commit, Fact
 
 
 def appended(scene: Scene, event: Event, data: ev.LogAppended | ev.Accepted) -> Beat | None:
@@ -42,7 +24,7 @@ def appended(scene: Scene, event: Event, data: ev.LogAppended | ev.Accepted) -> 
         return None
     node, entry = str(event.node), scene.label(data["entry"])
     asked = triggering_input(event, scene.lookup).data_if(ev.CLIENT_REQUEST)
-    topic = Append(data["entry"], (asked["client"], asked["serial"]) if asked else None)
+    topic = Append(node, data["entry"], (asked["client"], asked["serial"]) if asked else None)
     beat = Beat("append", event.seq, (node,), topic=topic)
     index, committed = data["index"], scene.nodes[node]["commitIndex"]
     if index <= committed:
@@ -55,14 +37,12 @@ def appended(scene: Scene, event: Event, data: ev.LogAppended | ev.Accepted) -> 
         beat.said = (scene.say(claim, node=node, entry=entry, peers=peers),)
     elif overlaps:
         beat.topic = topic._replace(overlaps=overlaps)
-        own = (each for each in scene.earlier("append", FAULTS) if each.nodes == beat.nodes)
-        previous = next((each.topic.overlaps for each in own), 0)
-        if previous >= overlaps:
+        if previous_overlaps(scene, node) >= overlaps:
             # The overlap has been told. Cover the write command, or `headline` would narrate it.
             scene.covered.add(scene.step[0].seq)
         else:
             claim = "append.second" if overlaps == 1 else "append.burst"
-            beat.said, beat.is_repeat = (scene.say(claim, node=node, entry=entry),), previous > 0
+            beat.said = (scene.say(claim, node=node, entry=entry),)
     else:
         sent = (message.get("entries", ()) for _, message in scene.find(ev.MESSAGE_SENT, node))
         claim = "append" if any(data["entry"] in each for each in sent) else "append.plain"
@@ -97,8 +77,7 @@ def _commit(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:
     before = scene.committed(scene.step[0].seq - 1)
     fresh = [entry for entry in entries if not before(entry["index"])]
     is_burst = _is_own_write(scene, node, last + 1)
-    beat = Beat("commit", event.seq, (node,), topic=Commit(data["from"], last, is_burst))
-    beat.is_repeat = beat.is_fleeting = is_burst  # Playback holds only for a burst's last commit.
+    beat = Beat("commit", event.seq, (node,), topic=Commit(node, data["from"], last, is_burst))
     retries = retry_outcomes(scene, node, entries)
     if data["why"] == "new_leader":
         if fresh:
@@ -106,9 +85,9 @@ def _commit(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:
         return beat
     own = [entry for entry in entries if entry["term"] == entries[-1]["term"]]
     is_ok = _covers_replies(scene, node, own)
-    earlier = scene.earlier("commit", ("elected", *FAULTS))
-    burst = [*takewhile(lambda each: each.nodes == (node,) and each.topic.is_burst, earlier)]
-    if burst and (count := last - burst[-1].topic.base) > MAX_NAMED_ENTRIES:
+    earlier = scene.topics(Commit, ("elected", *FAULTS))
+    burst = [*takewhile(lambda each: each.node == node and each.is_burst, earlier)]
+    if burst and (count := last - burst[-1].base) > MAX_NAMED_ENTRIES:
         # Each commit of a burst gives the total so far, because a crash could make it the last.
         claim = "commit.burst.ok" if is_ok else "commit.burst"
         said = [scene.say(claim, node=node, count=count, index=last)]
@@ -170,7 +149,7 @@ def _confirmed(scene: Scene, node: str, entries: list[ev.Entry], is_ok: bool) ->
 def snapshot_taken(scene: Scene, event: Event, data: ev.SnapshotTaken) -> Beat:
     """Tell the first node that compacts its log up to an index."""
     said = scene.say("snapshot", node=str(event.node), index=data["index"])
-    return scene.once(Beat("snapshot", event.seq, (str(event.node),), (said,), data["index"]))
+    return Beat("snapshot", event.seq, (str(event.node),), (said,), Fact(data["index"]))
 
 
 def snapshot_installed(scene: Scene, event: Event, data: ev.SnapshotInstalled) -> Beat:

@@ -7,8 +7,8 @@ from itertools import takewhile
 
 from raftviz.i18n.narration import Sentence
 from tests.story.oracle_clauses import Clause, listed, named
-from tests.story.oracle_entries import told_commits
-from tests.story.oracle_facts import TIME_COMMANDS, Entry, Step
+from tests.story.oracle_entries import open_entries, told_commits, unknown_commits
+from tests.story.oracle_facts import TIME_COMMANDS, Entry, Step, leaders
 from tests.story.oracle_heartbeats import untold_heartbeats
 from tests.story.oracle_nodes import campaigns, tally
 
@@ -27,7 +27,8 @@ def missing_causes(step: Step, clauses: list[Clause], told: list[Clause]) -> Omi
     if step.number:
         yield from _step_downs(step, clauses)
         yield from _winners(step, clauses, told)
-        yield from _retries(step, clauses)
+        yield from _retries(step, clauses, told)
+        yield from _dashed_commits(step, clauses)
         yield from untold_heartbeats(step, clauses, told)
         yield from _inheritances(step, told)
         yield from _commit_counts(step, clauses)
@@ -49,13 +50,28 @@ def untold_catch_ups(steps: Sequence[Step], told: list[Clause]) -> Iterator[tupl
 
 
 def _missed(step: Step, node: str) -> list[Entry]:
-    gained, since = step.gained(node), step.number
+    gained, since = step.caught_up(node), step.number
     if not gained or any(step.so_far("invariant_violated")):
+        return []
+    if step.find("accepted", node, why="reported") or not _lost_a_message(step, node, gained[0]):
         return []
     if step.run.sim.protocol != "raft" and node not in step.run.sim.quorums.voters:
         # Such a node is sent only committed entries, so it misses one only during a fault.
         since = next((each.number for each in _recent(step) if _is_repair(each)), 0)
     return [e for e in gained if step.run.committed.get(step.run.identity(e), since) < since]
+
+
+def _lost_a_message(step: Step, node: str, entry: Entry) -> bool:
+    """Return whether a node was more than slow since an entry's last proposal."""
+    for each in (step, *step.earlier()):
+        if each.find("message_dropped", to=node):
+            return True
+        if any(each.find(kind, node) for kind in ("restarted", "resumed", "role_changed")):
+            return True
+        stores = (each.find(kind, entry=entry) for kind in ("log_appended", "accepted", "proposed"))
+        if any(event.node in leaders(each.after) for events in stores for event in events):
+            return node not in each.after["nodes"]
+    return True
 
 
 def _rest_after(step: Step) -> Step | None:
@@ -105,7 +121,7 @@ def _winners(step: Step, clauses: list[Clause], told: list[Clause]) -> Omissions
             yield "untold count", node
 
 
-def _retries(step: Step, clauses: list[Clause]) -> Omissions:
+def _retries(step: Step, clauses: list[Clause], told: list[Clause]) -> Omissions:
     """Yield each told campaign that does not say why its node's previous one has not succeeded."""
     if any(each.name.startswith("retry.") or each.name.endswith(".minority") for each in clauses):
         return
@@ -122,8 +138,21 @@ def _retries(step: Step, clauses: list[Clause]) -> Omissions:
             if any(each.data.get("leader", True) for each in news):
                 break
             if any(each.kind != "pre_voted" for each in campaigns(earlier, clause.node)):
-                yield "untold reason for a retry", clause.node
+                splits = {each.term for each in told if each.name == "retry.split"}
+                is_old_news = earlier.node(clause.node)["term"] in splits
+                if earlier.reaches_majority(clause.node) and not is_old_news:
+                    yield "untold reason for a retry", clause.node
                 break
+
+
+def _dashed_commits(step: Step, clauses: list[Clause]) -> Omissions:
+    """Yield each new Raft leader that is not said to have the commits which it does not know of."""
+    for event in step.find("role_changed", to="leader") if step.run.sim.protocol == "raft" else ():
+        terms = {each["term"] for each in open_entries(step, event.node)}
+        if unknown_commits(step, event.node) and event.data["term"] not in terms:
+            claim = "inherited.safe" if step.has_guarantees else "inherited.unaware"
+            if not any(each.name == claim for each in clauses):
+                yield "untold dashed commit", event.node
 
 
 def _inheritances(step: Step, told: list[Clause]) -> Omissions:

@@ -193,14 +193,23 @@ def counted(c):
     yield c.count == len(heard & voters), f"it counts {heard}"
 
 
+@checks("received.promises")
+def recovered(c):
+    (node,) = c.nodes
+    yield c.step.find("promise_counted", node), "it counts no promise"
+    promises = c.step.so_far("message_delivered", node, type="Prepare", reply=True)
+    reported = [entry for each in promises for entry in each.data.get("entries", ())]
+    gained = [each for each in c.step.gained(node) if each in reported]
+    yield named(c.entries, gained), f"the promises bring {gained}"
+
+
 @checks("received", "received.various")
 def received(c):
-    committing = {node for node, _ in c.step.commits}
-    committing |= {each.node for each in c.step.find("snapshot_installed")}
-    yield any(c.step.gained(n) or n in committing for n in c.nodes), "none of them advances now"
+    has_arrival = any(map(c.step.gained, c.step.after["nodes"]))
+    yield has_arrival or c.step.find("snapshot_installed"), "nothing arrives now"
     for node in c.nodes:
         steps = [each for each in (c.step, *c.step.earlier()) if node in each.after["nodes"]]
-        gains = ((s, entry) for s in steps if s.number for entry in s.gained(node))
+        gains = ((s, entry) for s in steps if s.number for entry in s.caught_up(node))
         missed = [entry for s, entry in gains if next(s.earlier()).was_committed(entry)]
         yield missed, f"{node} missed nothing"
         if c.name == "received":
@@ -277,18 +286,41 @@ def kept(c):
         yield named(c.entry, compacted + log(c.step.after, node)), f"{node} does not have it"
 
 
-@checks("carried")
-def carried(c):
-    entries = named(c.entry, told_removals(c))
-    yield entries and c.step.is_carried(entries[0]), "no message has it"
-    yield not c.step.holders(entries[0]), "a node has it"
+@checks("revived")
+def revived(c):
+    entries = named(c.entries, c.step.gained(c.node))
+    yield entries, "it stores no such entries"
+    yield all(map(c.step.was_lost, entries)), "they were not lost"
 
 
-@checks("uncarried")
-def uncarried(c):
-    names = {*map(c.step.run.identity, c.step.released)}
-    entries = named(c.entries, c.step.lost)
-    yield entries and names >= {*map(c.step.run.identity, entries)}, "no such message ends"
+@checks("stranded")
+def stranded(c):
+    step = c.step
+    leader = max(leaders(step.after), key=lambda node: step.node(node)["term"])
+    for node in c.nodes:
+        tail = [each for each in open_entries(step, node) if each["index"] >= c.index]
+        starts = (named(c.entries, tail[: end + 1]) for end in range(len(tail)))
+        entries = next(filter(None, starts), None)
+        yield entries and entries[0]["index"] == c.index, f"{node} has {tail}"
+    yield not step.entry(leader, c.index), "the leader has an entry there"
+
+
+@checks("inherited.safe", "inherited.unaware")
+def unknown_commit(c):
+    step, node = c.step, c.recall("node")
+    entries = named(c.entries, unknown_commits(step, node))
+    yield entries, f"its open entries are {open_entries(step, node)}"
+    if c.name == "inherited.safe":
+        yield c.count == len(entries), "the count is wrong"
+        answers = (a for a in step.run.sim.waiting(step.seq) if a.about[:2] == ("entry", node))
+        verdicts = {each.verdict for each in answers if each.about[2] <= entries[-1]["index"]}
+        yield verdicts == {"committed"}, f"the verdicts of Why? are {verdicts}"
+
+
+def unknown_commits(step: Step, node: str) -> list[Entry]:
+    """Return a node's dashed entries whose indexes some node has committed."""
+    done = {at for at, (number, _) in step.run.first_commits.items() if number <= step.number}
+    return [each for each in open_entries(step, node) if each["index"] in done]
 
 
 @checks(*LOSSES, "loss", "loss.several")
@@ -298,7 +330,8 @@ def lost(c):
     yield (len(entries) > 1) == c.name.endswith(".several"), f"they are {len(entries)}"
     for entry in entries:
         yield not c.step.holders(entry), f"{c.step.holders(entry)} still have {entry}"
-        yield not c.step.is_carried(entry), f"a message still has {entry}"
+        yield c.step.is_lost(entry), f"a message still has {entry}"
+        yield not c.step.was_lost(entry), f"the loss of {entry} has been told"
         if c.name.startswith("lost") and ".plain" not in c.name:
             is_committed = c.step.was_committed(entry)
             yield is_committed == (".committed" in c.name), f"{entry} committed: {is_committed}"

@@ -16,6 +16,7 @@ from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import Event
 from raftviz.protocols.bugs import INVARIANT_SAFE
 from raftviz.simulation import CORRECTED
+from tests.explanations.facts import Facts
 
 Entry = dict[str, Any]
 View = dict[str, Any]
@@ -86,6 +87,8 @@ class Run:
         """When a node first regarded an entry as committed or chosen."""
         self.chosen: dict[str, int] = {}
         """When a quorum had accepted a Paxos value in one ballot, even if no node knew."""
+        self.first_commits: dict[int, tuple[int, str]] = {}
+        """When each index was first committed or chosen, and with which entry."""
         self.stored: dict[tuple[str, str], int] = {}
         self._acceptors: dict[tuple[str, int], set[str]] = defaultdict(set)
         harmless = {*INVARIANT_SAFE, *CORRECTED[sim.protocol]}
@@ -101,6 +104,7 @@ class Run:
         self.steps.append(step)
         for _, entry in step.commits:
             self.committed.setdefault(self.identity(entry), step.number)
+            self.first_commits.setdefault(entry["index"], (step.number, self.identity(entry)))
         for event in step.events:
             if event.kind in ("log_appended", "accepted", "proposed", "learned"):
                 name = self.identity(event.data["entry"])
@@ -110,6 +114,7 @@ class Run:
                     acceptors.add(event.node)
                     if len(acceptors) >= self.sim.quorums.commit:
                         self.chosen.setdefault(name, step.number)
+                        self.first_commits.setdefault(event.data["index"], (step.number, name))
 
     def _compacted(self, step: Step) -> dict[str, dict[int, str]]:
         found = self.steps[-1].compacted if self.steps else {}
@@ -242,12 +247,32 @@ class Step:
         return list({self.run.identity(entry): entry for entry in found}.values())
 
     @cached_property
+    def has_guarantees(self) -> bool:
+        """Whether *Why?* gives verdicts after the step."""
+        return not Facts(self.run.sim.fork(self.seq), ()).voided and self.run.keeps_rules
+
+    def is_superseded(self, entry: Entry) -> bool:
+        """Return whether another entry is committed for good at an entry's index."""
+        number, name = self.run.first_commits.get(entry["index"], (self.number + 1, ""))
+        return number <= self.number and name != self.run.identity(entry) and self.has_guarantees
+
+    def is_lost(self, entry: Entry) -> bool:
+        """Return whether no node has an entry, and no message could get it committed."""
+        return not self.holders(entry) and (not self.is_carried(entry) or self.is_superseded(entry))
+
+    @cached_property
     def lost(self) -> list[Entry]:
-        """The entries whose last copy left the logs and the pending messages in this step."""
-        nodes = self.after["nodes"] if self.after is not self.before else ()
-        gone = [*self.released, *(entry for node in nodes for entry in self.removed(node))]
-        gone = list({self.run.identity(entry): entry for entry in gone}.values())
-        return [entry for entry in gone if not self.holders(entry) and not self.is_carried(entry)]
+        """The entries that are lost in this step, for the first time."""
+        gone = [*self.released]
+        if self.after is not self.before:
+            gone += (entry for node in self.after["nodes"] for entry in self.removed(node))
+            gone += (entry for each in self.pending.values() for entry in each.get("entries", ()))
+        found = {self.run.identity(entry): entry for entry in gone}
+        return [e for e in found.values() if self.is_lost(e) and not self.was_lost(e)]
+
+    def was_lost(self, entry: Entry) -> bool:
+        """Return whether an earlier step has lost an entry that a message still carried."""
+        return any(each.is_carried(entry) and each.is_lost(entry) for each in self.earlier())
 
     def gained(self, node: str) -> list[Entry]:
         """Return the entries that a node stores in this step, and did not have before it."""
@@ -256,6 +281,11 @@ class Step:
         previous = next(self.earlier(), None)
         is_new = previous and node in previous.after["nodes"]
         return [each for each in entries if not is_new or node not in previous.holders(each)]
+
+    def caught_up(self, node: str) -> list[Entry]:
+        """Return the entries that a node gains, except those that replace one of its own."""
+        replaced = {entry["index"] for entry in self.removed(node)}
+        return [entry for entry in self.gained(node) if entry["index"] not in replaced]
 
     def node(self, name: str) -> dict[str, Any]:
         return self.after["nodes"][name]

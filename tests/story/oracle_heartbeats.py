@@ -24,15 +24,28 @@ def early_timeout(step: Step) -> dict[str, Any] | None:
     is_cut = step.is_cut(leader, node) or step.is_cut(node, leader)
     if is_cut or step.node(leader)["paused"] or step.node(leader)["stalled"]:
         return None
-    beat = next(step.so_far("timer_set", leader, name="heartbeat"))
+    beats = step.so_far("timer_set", leader, name="heartbeat")
+    beat = next(beats)
     reset = next(each for each in step.earlier() if each.find("timer_set", node, name="election"))
     timer = reset.find("timer_set", node, name="election")[-1]
     if timer.data["due"] != now or (beat.data["due"] or -1) < now:
         return None
-    sent = takewhile(lambda each: each.time >= beat.time, step.so_far("message_sent", leader))
     heard = {_message_id(each) for each in reset.find("message_delivered", node)}
-    if heard.isdisjoint(map(_message_id, sent)):
+    sent = next((e for e in step.so_far("message_sent", leader) if _message_id(e) in heard), None)
+    if not sent:
         return None
+    if sent.time < beat.time:
+        # The next heartbeat is on its way. It must be the only one, and about as fast as the last.
+        latest, beat = beat, next(beats, None)
+        if not beat or beat.time > sent.time or beat.data["due"] != latest.time:
+            return None
+        flights = [m for m in step.pending.values() if (m["from"], m["to"]) == (leader, node)]
+        flights = [each for each in flights if not each["lost"]]
+        slowest = timer.time - sent.time + (latest.time - beat.time) / 10
+        if not any(
+            m["sent"] == latest.time and m["arrives"] - m["sent"] <= slowest for m in flights
+        ):
+            return None
     return {
         "node": node,
         "leader": leader,
@@ -63,6 +76,21 @@ def _states(clause: Clause, facts: dict[str, Any] | None) -> bool:
 def times_out_early(c):
     yield _states(c, early_timeout(c.step)), f"the early timeout is {early_timeout(c.step)}"
     yield c.timeout <= c.interval, "the timeout outlasts the interval"
+
+
+@checks("heartbeats.narrow")
+def times_out_narrowly(c):
+    facts = early_timeout(c.step) or {}
+    yield c.sentence.params.items() <= facts.items(), f"the early timeout is {facts}"
+
+
+@checks("step_down.heartbeats")
+def checks_too_often(c):
+    node, before = c.recall("node"), next(c.step.earlier())
+    for name, said in (("heartbeat", c.interval), ("check_quorum", c.period)):
+        timer = next(before.so_far("timer_set", node, name=name))
+        yield said == round((timer.data["due"] - timer.time) / 1000), f"wrong {name} timer"
+    yield c.interval > c.period and c.step.reaches_majority(node), "that is not the cause"
 
 
 @checks("heartbeats.earlier", "heartbeats.earlier.clock")

@@ -133,7 +133,6 @@ RETRIES = tuple(
         "few.pre_vote",
         "refused",
         "refused.plain",
-        "minority",
         "unlinked",
         "outbid",
         "unsynchronized",
@@ -146,9 +145,9 @@ def has_not_won(c):
     attempt, since = _last_attempt(c)
     yield campaigns(attempt, c.candidate), "it never campaigned"
     yield not any(each.find("role_changed", c.candidate, to="leader") for each in since), "it won"
-    if c.name == "retry.minority":
-        yield not attempt.reaches_majority(c.candidate), "it reached a majority"
-    elif c.name == "retry.unlinked":
+    if c.name.startswith("retry.few"):
+        yield campaigns(c.step, c.candidate), "it has not given up"
+    if c.name == "retry.unlinked":
         linked = {n for n, s in c.step.after["nodes"].items() if not s["crashed"]}
         linked -= {
             n for n in linked if c.step.is_cut(n, c.candidate) or c.step.is_cut(c.candidate, n)
@@ -172,6 +171,10 @@ def has_not_won(c):
 def split_vote(c):
     votes = [*c.step.so_far("voted", term=c.term, granted=True)]
     yield not any(c.step.so_far("role_changed", to="leader", term=c.term)), "that term had a winner"
+    voters = c.step.voter_sets(c.nodes[0])[0]
+    refusers = ({e.node for e in c.step.so_far("voted", term=c.term, for_=n)} for n in c.nodes)
+    abstainers = set.intersection(*refusers) - {each.node for each in votes}
+    yield c.step.is_majority(c.nodes[0], voters - abstainers), f"{abstainers} refused them all"
     for node in c.nodes:
         backers = {each.node for each in votes if each.data["for"] == node}
         yield node in backers, f"{node} was not a candidate"

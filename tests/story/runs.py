@@ -25,6 +25,14 @@ def write(sim: Simulation, key: str, value: int, ms: int = 300, **more: Any) -> 
         sim.do({"advance": ms})
 
 
+def after(sim: Simulation, *commands: object) -> list[StoryMoment]:
+    """Run commands, of which a number advances time, and return their moments."""
+    teller = sim.teller(len(sim.event_log))
+    for command in commands:
+        sim.do({"advance": command} if isinstance(command, int) else command)
+    return teller.read(len(sim.event_log))
+
+
 def cut_off_leader(sim: Simulation) -> str:
     """Leave the leader with one follower, and return it."""
     leader = str(sim.leader)

@@ -11,7 +11,16 @@ from raftviz.narrate import describe_event
 from raftviz.story import StoryMoment
 from tests.errors import is_error
 from tests.lab_tests.nodes import make
-from tests.story.runs import PROTOCOLS, claims, crash, cut_off_leader, elected, partition, write
+from tests.story.runs import (
+    PROTOCOLS,
+    after,
+    claims,
+    crash,
+    cut_off_leader,
+    elected,
+    partition,
+    write,
+)
 
 ELECTION, WRITE = ["campaign", "elected"], ["append", "commit", "learn"]
 CONTEST = ["campaign", *ELECTION]
@@ -22,15 +31,7 @@ def kinds(moments: list[StoryMoment]) -> list[str]:
     return [moment.kind for moment in moments]
 
 
-def after(sim: Simulation, *commands: object) -> list[StoryMoment]:
-    """Run commands, of which a number advances time, and return their moments."""
-    teller = sim.teller(len(sim.event_log))
-    for command in commands:
-        sim.do({"advance": command} if isinstance(command, int) else command)
-    return teller.read(len(sim.event_log))
-
-
-def test_partition_is_told_as_its_transcript() -> None:
+def test_partition_is_told_with_its_facts() -> None:
     story = partition().story()
     healing = ["heal", "step_down", "append", "lost", "commit", "learn"]
     assert kinds(story) == [*CONTEST, *WRITE, "cut", "append", *ELECTION, *healing]
@@ -56,7 +57,7 @@ def test_partition_is_told_as_its_transcript() -> None:
     assert [n for n, moment in enumerate(story) if moment.verdict] == [6, 7, 9, 10, 11, 13]
 
 
-def test_crash_is_told_as_its_transcript() -> None:
+def test_crash_is_told_with_its_facts() -> None:
     story = crash().story()
     assert kinds(story) == [*CONTEST, "append", "crash", *CONTEST, "restart", "rejoin", *WRITE]
     assert claims(story[4]) == {
@@ -109,10 +110,11 @@ def test_loss_does_not_hide_a_catch_up() -> None:
     sim = elected()
     write(sim, "y", 2, 1000, to=cut_off_leader(sim))
     write(sim, "z", 3)
+    write(sim, "w", 4)
     story = after(sim, {"heal": True}, 500)
     assert sum(bool(moment.loss) for moment in story) == 1
     both = [claims(moment) for moment in story if {"replace", "received"} <= claims(moment).keys()]
-    assert [each["received"]["entries"] for each in both] == [["z=3"]]
+    assert [each["received"]["entries"] for each in both] == [["w=4"]]
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)
@@ -132,7 +134,7 @@ def test_entry_is_not_lost_while_a_message_carries_it(protocol: str) -> None:
     sim = elected(protocol, 3)
     write(sim, "x", 1, 0)
     (wipe,) = after(sim, {"wipe": "leader"})
-    assert "carried" in claims(wipe) and not wipe.loss
+    assert "drop" in claims(wipe) and not wipe.loss
     delivered, dropped = sim.fork(len(sim.event_log)), sim
     assert not any(moment.loss for moment in after(delivered, 1000))
     (lost,) = after(dropped, {"drop": "all"})

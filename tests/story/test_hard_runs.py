@@ -23,6 +23,8 @@ RUNS = {
     "missed entry is compacted at once": ("raft", 234),
     "snapshot commits the missed entries": ("raft", 145),
     "only the receiver regards the entry as committed": ("zab", 149),
+    "split is untold because a step-down intervenes": ("raft", 35),
+    "split is untold because the retry is hopeless": ("raft", 122),
 }
 
 

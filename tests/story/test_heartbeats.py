@@ -96,6 +96,22 @@ def test_lost_or_late_heartbeats_are_not_blamed(protocol, link):
     assert not blames(sim)
 
 
+@pytest.mark.parametrize("link", [{}, {"loss": 1}, {"latency": [100, 100]}])
+def test_heartbeat_in_flight_is_blamed_only_if_it_is_on_schedule(link):
+    sim = elected("raft", 3)
+    sim.do({"network": {"latency": [15, 15]}})
+    sim.do({"option": {"heartbeat_interval": 140}})
+    sim.do({"advance": 100})
+    sim.do({"option": {"election_timeouts": {"node1": 135}}})
+    sim.do({"heartbeat": "leader"})
+    sim.do({"advance": 20})
+    if link:
+        sim.do({"link": {"from": sim.leader, "to": "node1", **link}})
+    sim.do({"advance": 131})
+    assert sim.state("node1")["state"] == "candidate"
+    assert bool(blames(sim)) == (not link)
+
+
 @each_protocol
 @pytest.mark.parametrize(
     ("is_leader", "rate", "claim", "interval"),

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from tests.story.oracle import check_story
+from tests.story.oracle_facts import record
 from tests.story.transcript import TRANSCRIPTS, play
 
 each_transcript = pytest.mark.parametrize("path", TRANSCRIPTS, ids=lambda path: path.stem)
@@ -14,3 +16,10 @@ def test_story_matches_its_transcript(path):
     expected = path.read_text(encoding="utf-8")
     _, current = play(expected)
     assert current == expected, "regenerate: python -m tests.story.transcript"
+
+
+@pytest.mark.slow
+@each_transcript
+def test_transcript_is_true_and_complete(path):
+    sim, steps = record(lambda: play(path.read_text(encoding="utf-8"))[0])
+    assert not list(check_story(sim.story(), steps))

@@ -1,0 +1,101 @@
+"""The attempts of an election, and which of them are worth telling."""
+
+from __future__ import annotations
+
+from typing import Literal, NamedTuple
+
+from raftviz.story.heartbeats import EarlyTimeout
+from raftviz.story.kinds import FAULTS, FRESH_STARTS
+from raftviz.story.scene import Scene
+
+_REMINDER_US = 1_000_000
+"""While elections keep failing, one campaign is told in each period of this length."""
+
+Stance = Literal["open", "rival", "joined", "hopeless", "pre_vote"]
+"""A campaign's position in its election.
+
+A "rival" competes with a peer, and a "hopeless" candidate cannot reach a majority. A node that has
+"joined" a peer's shared or hopeless election is usually left out of the story.
+"""
+Occasion = Literal["news", "stuck", "failing"]
+"""Why a campaign is told: for itself, because its node keeps trying, or because nobody wins."""
+
+
+class Attempt(NamedTuple):
+    """The topic of a campaign's beat."""
+
+    node: str
+    seq: int
+    time: int
+    term: int
+    stance: Stance
+    is_pre_vote: bool
+    is_hopeless: bool
+    is_forced: bool
+    leader: str | None
+    """The leader that a majority still follows, if any."""
+    early_timeout: EarlyTimeout | None
+
+
+def earlier_attempts(scene: Scene, attempt: Attempt, *stances: Stance) -> list[Attempt]:
+    """Return the attempts with these stances that `attempt` could repeat, the latest first."""
+    # A write or an election on the other side of a partition changes nothing for a cut-off node.
+    is_endless = attempt.stance == "hopeless" and not attempt.is_forced
+    earlier = scene.topics(Attempt, FAULTS if is_endless else FRESH_STARTS, attempt.seq)
+    return [each for each in earlier if each.stance in stances]
+
+
+def first_early_timeout(scene: Scene, before: int) -> EarlyTimeout | None:
+    """Return the first timeout between two heartbeats since the last election or user action."""
+    attempts = reversed([*scene.topics(Attempt, FRESH_STARTS, before)])
+    return next((each.early_timeout for each in attempts if each.early_timeout), None)
+
+
+def keeps_changing(scene: Scene, before: int) -> bool:
+    """Return whether two leaders have been elected between the user's last action and an event."""
+    return len([*scene.earlier("elected", before=before)]) >= 2
+
+
+def find_occasion(scene: Scene, attempt: Attempt) -> Occasion | None:
+    """Return why a campaign is worth telling, or None if it is not."""
+    if keeps_changing(scene, attempt.seq):
+        return None  # Each further election is summed up when it has a winner.
+    if attempt.early_timeout and not first_early_timeout(scene, attempt.seq):
+        return "news"
+    if attempt.stance == "joined":
+        return None
+    similar = earlier_attempts(scene, attempt, attempt.stance)
+    if not similar and attempt.stance != "rival":
+        return "news"
+    if attempt.stance in ("hopeless", "pre_vote"):
+        return "stuck" if _is_first_retry(attempt, similar) else None
+    return _occasion_in_contest(scene, attempt)
+
+
+def _occasion_in_contest(scene: Scene, attempt: Attempt) -> Occasion | None:
+    """Return the occasion for a campaign that could win, but is not the first of its election."""
+    contest = earlier_attempts(scene, attempt, "open", "rival")
+    own_tries = sum(each.node == attempt.node for each in contest)
+    if attempt.leader and own_tries:
+        # For example, one follower cannot hear a leader that the others still follow.
+        return "stuck" if own_tries == 1 else None
+
+    rounds = sum(each.stance == "open" for each in contest)
+    is_leaderless = not attempt.leader and sum(not each.leader for each in contest) >= 2
+    if attempt.stance == "rival":
+        if not own_tries or _is_first_retry(attempt, contest):
+            return "news"
+    elif rounds == 1:
+        # ZAB nodes share their rounds, so a second one usually just completes the first election.
+        return None if scene.protocol.shared_rounds else "news"
+    elif rounds == 2:
+        return "failing" if is_leaderless else "news"
+
+    is_reminder_due = contest[0].time // _REMINDER_US < attempt.time // _REMINDER_US
+    return "failing" if is_reminder_due and is_leaderless and own_tries else None
+
+
+def _is_first_retry(attempt: Attempt, earlier: list[Attempt]) -> bool:
+    """Return whether an attempt's node is the first one to try twice."""
+    nodes = [each.node for each in earlier]
+    return attempt.node in nodes and len(set(nodes)) == len(nodes)
