@@ -90,7 +90,10 @@ def leader_known(scene: Scene, event: Event, data: ev.LeaderKnown) -> Beat | Non
         joined = {node, *(each.node for each in early if each.leader == leader)}
         nodes = [each for each in scene.nodes if each in joined]
         term = scene.nodes[node]["term"]
-        beat.said = (scene.say("rejoin", nodes=nodes, leader=leader, term=term),)
+        # A ZAB node that returns within its epoch can follow before its missing entries arrive.
+        is_behind = min(map(scene.last_index, nodes)) < scene.nodes[leader]["commitIndex"]
+        claim = "rejoin.behind" if has_synchronized and is_behind else "rejoin"
+        beat.said = (scene.say(claim, nodes=nodes, leader=leader, term=term),)
     return beat
 
 

@@ -25,6 +25,8 @@ def learned(scene: Scene, event: Event, index: int) -> Beat | None:
     commit = next(scene.topics(Commit, ()), None)
     if commit and commit.last == index:
         if Learning(index, is_last=True) not in scene.topics(Learning, ()):
+            if any(scene.earlier(("restart", "heal"), since=("commit", "learn"))):
+                informed = [node]  # The others knew before this node came back.
             return _tell_learning(scene, beat, leader, informed if is_last else [])
         if node not in awaited and any(scene.earlier("commit")):
             # The others did not wait for this follower, because its link works only one way.

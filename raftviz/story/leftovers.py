@@ -39,7 +39,7 @@ def _unknown_commits(scene: Scene, node: str, term: int) -> list[Sentence]:
     if not entries:
         return []
     claim = "inherited.safe" if scene.has_guarantees else "inherited.unaware"
-    return [scene.say(claim, entries=scene.labels(entries), count=len(entries))]
+    return [scene.say(claim, entries=scene.labels(entries))]
 
 
 def stranded(scene: Scene) -> Beat | None:

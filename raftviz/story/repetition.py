@@ -8,7 +8,7 @@ from raftviz.story.attempts import Attempt, earlier_attempts, find_occasion
 from raftviz.story.kinds import FAULTS, KINDS
 from raftviz.story.moment import Beat
 from raftviz.story.scene import Scene
-from raftviz.story.topics import Append, Commit, Fact, Gain
+from raftviz.story.topics import Append, Commit, Fact, Gain, Rejoin
 
 Novelty = Literal["new", "series", "repeat"]
 """A new beat sets the pace. One of a series is read, but not slowed. A repeat gets no time at all."""
@@ -27,6 +27,8 @@ def find_novelty(scene: Scene, beat: Beat) -> Novelty:
             return "series"
         case Commit(is_burst=True):
             return "repeat"  # Playback holds only for a burst's last commit.
+        case Rejoin(node=node) if any(each.node == node for each in scene.topics(Rejoin)):
+            return "repeat"
         case Gain():
             return _catch_up_novelty(scene)
     return "new"

@@ -98,6 +98,9 @@ def _commit(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:
             if len(older) == 1 and names == scene.labels(own):  # A retry has the same command.
                 names = [scene.say("entry.old", entry=names[0], term=older[0]["term"])]
             said.append(scene.say("commit.also", node=node, entries=names))
+        known = [entry for entry in entries if before(entry["index"]) and entry not in own]
+        if known and scene.is_safe and not scene.protocol.has_acceptors:
+            said.append(scene.say("commit.covers", entries=scene.labels(known)))
     beat.said = (*said, *retries)
     return beat
 

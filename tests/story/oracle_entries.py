@@ -158,6 +158,13 @@ def commit(c):
         yield any(c.step.run.identity(each) in answered for each in entries), "it replies no OK"
 
 
+@checks("commit.covers")
+def covers(c):
+    before = next(c.step.earlier())
+    known = [each for each in decided(c.step, c.recall("node")) if before.was_committed(each)]
+    yield named(c.entries, known), f"it covers {known}"
+
+
 @checks("commit", "commit.ok")
 def confirmed(c):
     step, peers = c.step, set(listed(c.peers))
@@ -311,7 +318,6 @@ def unknown_commit(c):
     entries = named(c.entries, unknown_commits(step, node))
     yield entries, f"its open entries are {open_entries(step, node)}"
     if c.name == "inherited.safe":
-        yield c.count == len(entries), "the count is wrong"
         answers = (a for a in step.run.sim.waiting(step.seq) if a.about[:2] == ("entry", node))
         verdicts = {each.verdict for each in answers if each.about[2] <= entries[-1]["index"]}
         yield verdicts == {"committed"}, f"the verdicts of Why? are {verdicts}"

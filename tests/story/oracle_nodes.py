@@ -347,7 +347,7 @@ def step_down(c):
         yield why == "removed" and c.node not in c.step.node(c.node)["members"], "it is a member"
 
 
-@checks("rejoin")
+@checks("rejoin", "rejoin.behind")
 def rejoin(c):
     heard = (c.step.find("message_delivered", node, from_=c.leader) for node in c.nodes)
     yield any(heard), "none of them hears from it now"
