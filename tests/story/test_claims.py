@@ -126,7 +126,7 @@ def test_series_of_repairs_is_told_once_at_its_last_member(protocol: str) -> Non
     told = [(key, facts) for moment in story for key, facts in claims(moment).items()]
     assert [facts["nodes"] for key, facts in told if key == "received"] == [away]
     if protocol == "zab":
-        assert [facts["nodes"] for key, facts in told if key == "rejoin.zab"] == [away]
+        assert [facts["nodes"] for key, facts in told if key.startswith("rejoin")] == [away]
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)

@@ -102,12 +102,12 @@ def test_heartbeat_in_flight_is_blamed_only_if_it_is_on_schedule(link):
     sim.do({"network": {"latency": [15, 15]}})
     sim.do({"option": {"heartbeat_interval": 140}})
     sim.do({"advance": 100})
-    sim.do({"option": {"election_timeouts": {"node1": 135}}})
+    sim.do({"option": {"election_timeouts": {"node1": 127}}})
     sim.do({"heartbeat": "leader"})
     sim.do({"advance": 20})
     if link:
         sim.do({"link": {"from": sim.leader, "to": "node1", **link}})
-    sim.do({"advance": 131})
+    sim.do({"advance": 123})
     assert sim.state("node1")["state"] == "candidate"
     assert bool(blames(sim)) == (not link)
 
