@@ -220,3 +220,44 @@ test('a redirected client is offered the leader, until the user does something e
   await room.run({ write: { key: 'x', value: 8, to } }, { advance: 100 }, { crash: to });
   assert.notEqual(shownMove(), 'redirect');
 });
+
+const UNTIL_OK = { run_until: { committed: 1 } };
+
+/** Opens a sandbox, writes, runs the command `wait`, and applies `fault` to the leader. */
+async function interruptWrite(wait, fault) {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  await room.run({ advance: 500 }, { write: { key: 'x', value: 1 } }, wait);
+  await room.run({ [fault]: 'leader' }, { advance: 600 });
+  return room;
+}
+
+for (const [fault, next] of Object.entries({ crash: 'restart', isolate: 'stranded' })) {
+  test.slow(`an acknowledged write that looks undone after "${fault}" leads to Write`, async () => {
+    const room = await interruptWrite(UNTIL_OK, fault);
+    const { name, node, params } = suggested(room);
+    assert.deepEqual([name, params?.entry], ['resolve', 'x=1']);
+    assert.deepEqual(texts('#suggestion b'), [t('suggest.press', { button: t('tool.write') })]);
+    click();
+    await room.run();
+    assert.notEqual(shownMove(), 'resolve', 'one write is enough');
+    await room.run({ advance: 200 });
+    assert.equal(room.model().view.nodes[node].stateMachine.x, 1);
+    assert.equal(shownMove(), next);
+  });
+}
+
+test.slow('a leader that has lost its quorum is not asked to confirm an acknowledged write', async () => {
+  const room = await interruptWrite(UNTIL_OK, 'crash');
+  const { nodes, view, situation } = room.model();
+  await room.run({ crash: nodes.find((id) => id !== situation.leader && !view.nodes[id].crashed) });
+  assert.equal(shownMove(), 'restart');
+});
+
+test.slow('a write that was never committed does not delay the restart, also after rewinding', async () => {
+  const room = await interruptWrite({ advance: 1 }, 'crash');
+  const { p } = room.model();
+  assert.equal(shownMove(), 'restart');
+  await room.run({ advance: 10 }, { write: { key: 'y', value: 2 } }, { advance: 200 });
+  room.seek(p);
+  assert.equal(shownMove(), 'restart');
+});

@@ -126,6 +126,9 @@ test.slow('after an early heal, one more write resolves the old entry and ends t
   await run(...move.commands);
   assert.equal((await next()).name, 'lost');
   await run({ crash: leaderOf(model()) });
+  const confirm = await next();
+  assert.equal(confirm.name, 'resolve', 'the leader crashed before its followers learned of the commit');
+  await run(...confirm.commands);
   assert.equal((await next()).name, 'restart');
 });
 

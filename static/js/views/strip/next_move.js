@@ -224,12 +224,41 @@ function resolveOldEntry(model) {
   const entry = Object.values(model.view.nodes)
     .flatMap(({ log, commitIndex }) => log.filter(({ index }) => index > Math.max(commitIndex, leader.commitIndex)))
     .find(({ term, gap }) => term < leader.term && !gap);
-  if (!entry) return null;
+  return entry ? writeToResolve(model, id, entry) : null;
+}
+
+/**
+ * Suggests a write if a new Raft leader does not know that one of its inherited writes is committed. Until the leader
+ * commits an entry of its own, that write looks undone, so this comes before repairing any fault.
+ * @param {Model} model
+ * @returns {Move|null}
+ */
+function confirmInheritedWrite(model) {
+  const id = leaderOf(model);
+  if (model.protocol.name !== 'raft' || !id || id !== model.situation?.leader) return null;
+  const leader = model.view.nodes[id];
+  if (lastTerm(leader) === leader.term) return null;
+  const entry = leader.log.find(
+    ({ index, noop, configuration }) => index > leader.commitIndex && !noop && !configuration,
+  );
+  return entry && wasApplied(model, entry) ? writeToResolve(model, id, entry) : null;
+}
+
+/**
+ * Returns whether any node has applied an entry. The view cannot tell, because a restart resets the commit index.
+ * @param {Model} model
+ * @param {Entry} entry
+ */
+const wasApplied = (model, { index }) =>
+  model.events.some(({ kind, seq, data }) => kind === 'applied' && seq <= model.seq && data.index === index);
+
+/** @param {Model} model @param {string} leader @param {Entry} entry @returns {Move} A write that decides `entry`. */
+function writeToResolve(model, leader, entry) {
   const params = {
     entry: entry.bare ? `#${entry.index}` : entryLabel(entry),
     term: termText(model.protocol, entry.term),
   };
-  return { name: 'resolve', node: id, params, commands: writeCommands(model, requestCount(model)) };
+  return { name: 'resolve', node: leader, params, commands: writeCommands(model, requestCount(model)) };
 }
 
 /** Returns whether the protocol's nodes prepare a transaction, and then depend on its coordinator. @param {Model} model */
@@ -331,6 +360,7 @@ function candidateMoves(model) {
   return [
     dropInFlight(model),
     followRedirect(model),
+    confirmInheritedWrite(model),
     ...(heal.length > 0 ? partitionMoves(model) : []),
     count === 0 && model.situation?.outlook !== 'blocked' && (watchRival(model) || write),
     heal.length > 0 && { name: 'heal', commands: heal },
