@@ -24,6 +24,7 @@ PARTS: dict[str, Callable[[Pair], Iterator[Result]]] = {
     "start": processes.server_start,
     "reopen": rooms.reopen,
     "class": classroom.playing_class,
+    "study": classroom.self_study,
     "messages": processes.messages,
     "memory": processes.memory,
     "explore": processes.explore,

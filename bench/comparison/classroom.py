@@ -1,4 +1,4 @@
-"""Comparison of the server's CPU time while a class watches a playing sandbox."""
+"""Comparison of the server's CPU time while a class watches one sandbox, or each student plays one."""
 
 from __future__ import annotations
 
@@ -6,12 +6,13 @@ import asyncio
 import tempfile
 import time
 from collections.abc import Iterator
+from itertools import cycle, islice
 from pathlib import Path
 
 from bench.comparison.results import Metric, Result
 from bench.comparison.rooms import SANDBOX
 from bench.comparison.versions import Pair, Version
-from bench.crowd import connect_viewers
+from bench.crowd import Viewer, connect_viewer, connect_viewers
 from bench.server import LocalServer
 from raftviz.protocols.command_types import Command
 
@@ -25,6 +26,24 @@ COMMANDS: tuple[Command, ...] = (
     {"write": {"key": "y", "value": 2, "to": "node3"}},
     {"heal": True},
 )
+
+STUDENTS = 30
+SECONDS_PER_ACTION = 10
+MEASURED_ACTIONS = 3
+WRITE: Command = {"write": {"key": "x", "value": 1, "to": "node3", "client": "ann"}}
+"""A write without `to` would be rejected during an election, so this one follows redirects."""
+ACTIONS: tuple[Command, ...] = (
+    WRITE,
+    {"split": [2, 3]},
+    WRITE,
+    {"heal": True},
+    WRITE,
+    {"crash": "node2"},
+    WRITE,
+    {"restart": "node2"},
+)
+HISTORY = 16
+"""The least number of actions that a student has already made: a few minutes of work."""
 
 
 def _cpu_seconds(server: LocalServer) -> float:
@@ -76,3 +95,50 @@ def playing_class(pair: Pair) -> Iterator[Result]:
         for rate in RATES
     ]
     yield from pair.compare_cpu(metrics, sample, rounds=3)
+
+
+async def _open_used_sandbox(server: LocalServer, seed: int) -> tuple[Viewer, Iterator[Command]]:
+    """Open a sandbox and give it a history. Return its student and their next actions."""
+    student, actions = await connect_viewer(server.url), cycle(ACTIONS)
+    sandbox = {"nodes": 5, "seed": seed}
+    await student.request(
+        "open", {"protocol": 1, "sandbox": sandbox, "packed": True, "frames": True}
+    )
+    await student.do({"client": {"client": "ann", "tries": 2}})
+    await student.do({"advance": 1000})
+    # Histories differ in length, so that even a short measurement covers every action.
+    for action in islice(actions, HISTORY + seed % len(ACTIONS)):
+        await student.do(action)
+        await student.do({"advance": 400})
+    return student, actions
+
+
+async def _study(server: LocalServer, play: dict[str, object]) -> float:
+    """Let the students act in turn, and return the server's CPU usage in percent of a core."""
+    students = await asyncio.gather(*(_open_used_sandbox(server, seed) for seed in range(STUDENTS)))
+    for student, _ in students:
+        await student.request("play", play)
+    start_time, spent = time.monotonic(), _cpu_seconds(server)
+    for turn, (student, actions) in enumerate(students * MEASURED_ACTIONS, start=1):
+        await student.do(next(actions))
+        await asyncio.sleep(start_time + turn * SECONDS_PER_ACTION / STUDENTS - time.monotonic())
+    usage = 100 * (_cpu_seconds(server) - spent) / (time.monotonic() - start_time)
+    for student, _ in students:
+        student.writer.close()
+    return usage
+
+
+def self_study(pair: Pair) -> Iterator[Result]:
+    """Compare the cost of students who each work in a narrated sandbox of their own."""
+
+    def sample(version: Version) -> list[float]:
+        with tempfile.TemporaryDirectory() as data:
+            server = LocalServer(data, root=version.root)
+            try:
+                return [asyncio.run(_study(server, _play_request(version, RATES[0])))]
+            finally:
+                server.stop()
+
+    metric = Metric(f"server CPU for {STUDENTS} students in their own sandboxes", "% of a core")
+    # The versions take turns, because together they could saturate the core of `compare_cpu`.
+    yield from pair.compare([metric], sample, rounds=3)
