@@ -202,7 +202,6 @@
  * @property {Say} [loss] If entries were lost, a short sentence to keep beside later moments.
  * @property {number} [reading] The seconds for which the speed Narrated keeps it in view. A mere repeat has none.
  * @property {{rate: number, seconds: number}} [pace] The slow motion after it at the speed Narrated. Rate 0 is a hold.
- * @property {Say} [ranked] The text with its most important sentence first, unless `say` starts with that.
  * @property {number[]} [covers] The events of its step that it tells, besides `about`.
  * @property {number[]} [messages] The ids of the messages that it is about. Some may still be in flight.
  * @property {true} [outcome] Present if it tells what came of an action.

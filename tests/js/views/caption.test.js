@@ -158,7 +158,7 @@ test('a step is told once the cursor has moved, and not live, in a challenge, on
   assert.equal(show({ ...STEPPED, origin: { ...room.model().origin, seq } }).last, t('caption.free'));
 });
 
-test('a line that is cut off starts with its most important sentence, and the menu keeps the order', async () => {
+test('a line that is cut off keeps its order, and the menu has all of it', async () => {
   const { room, root, show } = await openCaption();
   const { seq } = room.model();
   const line = root.querySelector('.caption-last button > span');
@@ -169,7 +169,7 @@ test('a line that is cut off starts with its most important sentence, and the me
     return [line.lastChild.textContent, root.hasAttribute('data-cut')];
   };
   assert.deepEqual(tell('short'), ['short news', false]);
-  assert.deepEqual(tell('long'), ['news long', true]);
+  assert.deepEqual(tell('long'), ['long news', true]);
   const menu = [...document.querySelectorAll('#caption-more-menu')].at(-1);
   menu.dispatchEvent(Object.assign(new window.Event('beforetoggle'), { newState: 'open' }));
   assert.ok(menu.querySelector('[data-line=last]').textContent.includes('long news'));
@@ -194,15 +194,15 @@ test('the menu has the legend and all of a long Last, which starts with its loss
   assert.ok(menu.querySelector('.legend').textContent);
 });
 
-test.slow('Last has its own Why?, which asks about its moment', async () => {
+test.slow('the only Why? is beside Last, and asks about its moment', async () => {
   const { room, root, show, asked } = await openCaption();
   const labels = () => [...root.querySelectorAll('.caption-why:not([hidden])')];
   show();
   for (const label of labels()) label.click();
-  assert.deepEqual(asked, [['all'], ['event', latestMoment(room.model()).about]]);
+  assert.deepEqual(asked, [['event', latestMoment(room.model()).about]]);
   show({ situation: null });
-  assert.equal(labels().length, 1, 'without Now, one label is enough');
+  assert.equal(labels().length, 1);
   room.seek(0);
   show();
-  assert.equal(labels().length, 1, 'nothing has happened yet');
+  assert.equal(labels().length, 0, 'nothing has happened yet');
 });

@@ -20,7 +20,7 @@ import { dismissItems } from './suggestion.js';
 /** The width, in Latin letters, beyond which a phone needs smaller text. One step can tell several things. */
 const MAX_NORMAL_WIDTH = 140;
 
-/** The same for the projector. */
+/** The same for the projector, and for a phone's smallest text. */
 const MAX_PROJECTED_WIDTH = 220;
 
 /** How far tall glyphs may reach beyond a line that is not cut off, px. */
@@ -86,21 +86,17 @@ function createLine(name, ask) {
     html('button', { type: 'button' }, [clamped]),
   ]);
   const item = dropdownItem('', () => ask(root.dataset.ask ?? whyTopic('all')), t('tab.why'), { 'data-line': name });
-  /** The words in their natural order and, if there is one, in the order for a line that is cut off. */
-  let orders = /** @type {Array<Array<Element|string>>} */ ([[]]);
-  let shown = orders[0];
-  const overflows = () => clamped.scrollHeight > clamped.clientHeight + OVERHANG;
   return {
     root,
     item,
     /**
-     * @param {{text: string, ranked?: string}} sentence
+     * @param {string} sentence
      * @param {string[]} nodes
      * @param {boolean} isLabeled
      * @param {import('./last_line.js').Last|null} [lost] It comes first, so that a long sentence cannot displace it.
      * @returns {boolean} Whether the words have changed.
      */
-    draw({ text: sentence, ranked }, nodes, isLabeled, lost = null) {
+    draw(sentence, nodes, isLabeled, lost = null) {
       text(label, sentence && isLabeled ? `${t(`caption.${name}`)} ` : '');
       hide(item, !sentence);
       text(loss, lost ? `${lost.text} ` : '');
@@ -110,19 +106,11 @@ function createLine(name, ask) {
       hide(root, !sentence);
       attr(root, 'title', whole);
       attr(root, 'data-long', widthOf(whole) > MAX_PROJECTED_WIDTH ? 'more' : widthOf(whole) > MAX_NORMAL_WIDTH);
-      orders = (ranked ? [sentence, ranked] : [sentence]).map((each) => withBoldNames(each, nodes));
+      words.replaceChildren(...withBoldNames(sentence, nodes));
       item.children[0].replaceChildren(html('b', { text: t(`caption.${name}`) }), ' ', whole);
       return true;
     },
-    /** Shows the first order that fits, or else the last one. @returns {boolean} Whether the line is cut off. */
-    fit() {
-      for (const order of orders) {
-        if (order !== shown) words.replaceChildren(...order);
-        shown = order;
-        if (!overflows()) return clamped.clientHeight > root.offsetHeight + OVERHANG;
-      }
-      return true;
-    },
+    isCut: () => clamped.scrollHeight > Math.min(clamped.clientHeight, root.offsetHeight) + OVERHANG,
   };
 }
 
@@ -143,13 +131,12 @@ export function createCaption(root, dispatch) {
   const hint = html('p', { class: 'caption-hint', hidden: true });
   const [nowLine, lastLine] = [createLine('now', ask), createLine('last', ask)];
   const output = html('samp', { class: 'caption-output', hidden: true });
-  const lastWhy = html('span', { class: 'caption-why why-last', text: t('tab.why') });
+  const lastWhy = html('span', { class: 'caption-why', text: t('tab.why') });
   const sentences = html('div', { class: 'caption-event', hidden: true, onclick: askAboutTarget }, [
     html('span', { class: 'caption-lines' }, [
       html('span', { class: 'caption-text' }, [lastLine.root, ' ', nowLine.root]),
       output,
     ]),
-    html('span', { class: 'caption-why', text: t('tab.why') }),
     lastWhy,
   ]);
   const name = t('caption.more');
@@ -161,14 +148,12 @@ export function createCaption(root, dispatch) {
   const legend = createLegend(legendRoot);
   attachDropdown(more, name, () => [lastLine.item, nowLine.item, ...dismissItems(), legendRoot]);
   root.append(joint, hint, sentences, more);
-  new ResizeObserver(fit).observe(root);
+  new ResizeObserver(markCut).observe(root);
 
-  /** Fits both lines to the strip, and offers the arrow if either is cut off. "Now" gets what "Last" leaves. */
-  function fit() {
-    attr(root, 'data-cut', false);
-    const isCut = [lastLine.fit(), nowLine.fit()].includes(true);
-    attr(root, 'data-cut', isCut);
-    if (isCut) lastLine.fit(); // The arrow may take some of the width.
+  /** Offers the arrow if either line is cut off. "Now" gets what "Last" leaves. */
+  function markCut() {
+    attr(root, 'data-cut', false); // The arrow may take some of the width.
+    attr(root, 'data-cut', lastLine.isCut() || nowLine.isCut());
   }
 
   /** Asks about the line that was clicked, or else about the caption's own topic. @param {Event} event */
@@ -200,26 +185,21 @@ export function createCaption(root, dispatch) {
     const now = situation && model.explain(/** @type {WireEvent} */ ({ say: nowPhrase(model, situation), kind: '' }));
     const lost = last && describeLosses(model, last);
     const changes = [
-      nowLine.draw(now ?? { text: '' }, nodes, true),
-      lastLine.draw(
-        last?.text ? last : { text: hasSituation ? hintText : '' },
-        nodes,
-        hasNow && Boolean(last?.text),
-        lost,
-      ),
+      nowLine.draw(now?.text ?? '', nodes, true),
+      lastLine.draw(last?.text || (hasSituation ? hintText : ''), nodes, hasNow && Boolean(last?.text), lost),
     ];
     const lastTopic = last && whyTopic('event', last.seq);
     attr(sentences, 'data-ask', hasSituation || !lastTopic ? whyTopic('all') : lastTopic);
     attr(lastLine.root, 'data-ask', lastTopic);
     attr(lastWhy, 'data-ask', lastTopic);
-    hide(lastWhy, !hasSituation || !last?.text); // Without a situation, the other label is about "Last".
+    hide(lastWhy, !last?.text);
     hide(output, !last?.output);
     text(output, last?.output?.replaceAll('\n', ' ⏎ ') ?? '');
     hide(sentences, !hasSituation && !last?.text);
     hide(more, Boolean(sentences.hidden));
     hide(hint, !isFree || !sentences.hidden);
     text(hint, hint.hidden ? '' : hintText);
-    if (changes.includes(true)) fit();
+    if (changes.includes(true)) markCut();
   }
 
   return {

@@ -12,7 +12,6 @@ import { stepText, withDecisions } from './last_step.js';
 /**
  * @typedef {object} Last
  * @property {string} text
- * @property {string} [ranked] The text with its most important sentence first, unless `text` starts with that.
  * @property {number} seq The event to ask Why? about.
  * @property {string} [output] What a lab program printed.
  * @property {StoryMoment} [moment]
@@ -30,12 +29,8 @@ function addOutput(model, last) {
 
 /** @param {Model} model @param {StoryMoment} moment @returns {Last} */
 function describeMoment(model, moment) {
-  const ranked = moment.ranked && momentText(model, moment.ranked);
-  return addOutput(model, { text: momentText(model, moment.say), ranked, seq: moment.about, moment });
+  return addOutput(model, { text: momentText(model, moment.say), seq: moment.about, moment });
 }
-
-/** Changes both orders of the words alike. @param {Last} last @param {(text: string) => string} change */
-const reword = (last, change) => ({ ...last, text: change(last.text), ranked: last.ranked && change(last.ranked) });
 
 /**
  * Describes the step at the cursor, with its moment if it has one.
@@ -47,7 +42,7 @@ function describeStep(model, moment) {
   const step = findStep(model, model.seq, -1);
   if (moment && moment.seq >= (step?.start ?? 0)) {
     const last = describeMoment(model, moment);
-    return step ? reword(last, (text) => withDecisions(model, step, moment, text)) : last;
+    return step ? { ...last, text: withDecisions(model, step, moment, last.text) } : last;
   }
   const words = stepText(model);
   return words && addOutput(model, words);
@@ -58,7 +53,7 @@ function addCrossing(model, last) {
   const crossing = describeCrossing(model);
   if (!crossing) return last;
   if (!last || crossing.endsInside) return { text: crossing.text, seq: last?.seq ?? model.seq };
-  return reword(last, (second) => t('step.two', { first: crossing.text, second }));
+  return { ...last, text: t('step.two', { first: crossing.text, second: last.text }) };
 }
 
 /**
