@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable
+from urllib.parse import urljoin
 
 import pytest
 from playwright.sync_api import BrowserContext, Locator, WebSocketRoute, expect
@@ -160,17 +161,35 @@ COUNT_CHANGES = """() => {
 """Script that records DOM changes."""
 
 
+HIDE = (
+    "hidden => { Object.defineProperty(document, 'hidden', { configurable: true, get: () => hidden });"
+    " document.dispatchEvent(new Event('visibilitychange')); }"
+)
+
+
+def test_hidden_sandbox_waits_and_continues_even_after_a_reload(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=3&seed=1")
+    room.speed(6)
+    room.press("Play")
+    room.wait_for("model.live")
+    for come_back in (lambda: room.page.evaluate(HIDE, arg=False), room.page.reload):
+        room.page.evaluate(HIDE, arg=True)
+        room.page.wait_for_function("() => !raftviz.store.playing().on")
+        last = room.model("last")
+        come_back()
+        room.wait_for(f"model.live && model.seq > {last}")
+
+
 def test_background_page_draws_nothing_and_catches_up_when_shown(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     room.speed(6)
     room.press("Play")
     room.wait_for("model.live")
     room.wait_until_loaded()
-    hide = (
-        "hidden => { Object.defineProperty(document, 'hidden', { configurable: true, get: () => hidden });"
-        " document.dispatchEvent(new Event('visibilitychange')); }"
-    )
-    room.page.evaluate(hide, arg=True)
+    viewer = room.page.context.new_page()  # A shared room keeps playing.
+    viewer.goto(urljoin(room.page.url, f"/room/{room.model('room')}"))
+    viewer.wait_for_function("() => window.raftviz?.model().last > 0")
+    room.page.evaluate(HIDE, arg=True)
     room.evaluate(COUNT_CHANGES)
     seq, last = room.model("seq"), room.model("last")
     # At this speed virtual time is real time. After a second away, the page skips what it missed.
@@ -178,7 +197,7 @@ def test_background_page_draws_nothing_and_catches_up_when_shown(open_room: Open
     room.wait_for(f"model.last > {last + 60} && model.events.at(-1).time > {later}")
     assert room.page.evaluate("window.drawn") == []
     assert room.model("seq") == seq
-    room.page.evaluate(hide, arg=False)
+    room.page.evaluate(HIDE, arg=False)
     room.wait_for("model.live && model.last - model.seq < 60")
 
 

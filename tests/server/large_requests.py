@@ -61,6 +61,7 @@ MESSAGES: dict[str, list[object]] = {
     "drop": [{"branch": "b1"}],
     "play": [{"rate": 10}],
     "pause": [{}],
+    "visibility": [{}],
     "teach": [{"on": True}],
     "show": [{"place": {"seq": 1, "more": [0] * 500}}],
     "press": [{"button": "forward", "version": 0, "device": "laptop", "number": 1}],

@@ -153,6 +153,7 @@ def test_class_messages_are_rejected_and_the_other_released_messages_are_not() -
         *("replay", "report", "pair", "redeem", "unpair", "invite", "dismiss", "copy"),
     } <= CLASS_MESSAGES
     assert MESSAGE_KINDS.keys() - CLASS_MESSAGES >= {
+        "visibility",
         *("open", "do", "play", "pause", "fork", "branch", "resync", "earlier", "save", "record"),
         *("notes", "answer", "goals", "decide", "rename", "drop", "delete", "variant", "why"),
         *("find_failure", "cancel"),

@@ -6,6 +6,7 @@ import logging
 import math
 from collections.abc import Callable, Collection
 
+from raftviz.engine.core.commands import TIME_COMMANDS
 from raftviz.errors import Error, Part
 from raftviz.server.core.errors import internal_error
 from raftviz.server.core.logs import room_extra
@@ -17,6 +18,7 @@ from raftviz.server.room.programs import faults
 from raftviz.server.room.quota import RoomQuota
 from raftviz.server.room.reading import Reading
 from raftviz.server.wire.broadcasts import StopReason
+from raftviz.server.wire.requests import Play
 from raftviz.server.wire.responses import PlaybackResponse
 from raftviz.simulation import Simulation
 from raftviz.story import StoryMoment
@@ -55,31 +57,31 @@ class RoomPlayer:
         self._members = members
         self._stopwatch = stopwatch
         self._unwatched_since: float | None = None
-        self._variant_pending = False
-        """Whether the run shown side by side with this one still has pending work."""
+        self._request: Play | None = None
+        """The request that last started playback. It is not stored with the room."""
         self._paced: StoryMoment | None = None
         """The moment that last set the pace."""
         self._told: StoryMoment | None = None
         self._reading: Reading | None = None
 
-    def start(
-        self,
-        rate: float | None,
-        now: float,
-        beside: bool = False,
-        narrated: bool = False,
-        resumed: bool = False,
-    ) -> PlaybackResponse:
+    def resume(self, now: float) -> None:
+        """Continue as last requested, or after a reload of the room at its stored rate."""
+        try:
+            self.start(self._request or Play(), now, resumed=self._request is None)
+        except Error as error:
+            self._outbox.queue_notice("warn", Error(kind="stopped", why=error))
+
+    def start(self, request: Play, now: float, resumed: bool = False) -> PlaybackResponse:
         """Start playback and return the response.
 
         Playback stops at once if nothing is pending, unless `beside` says that a side-by-side run
         still has work. Raises RequestError if the event quota is exhausted.
         """
         self._quota.check_available()
-        self._variant_pending = beside
+        self._request, rate = request, request.rate
         if self._playback.on:  # This is *Skip*. A command during a pause keeps its reading time.
             self._reading = None
-        self._playback.narrated, self._playback.resumed = narrated, resumed
+        self._playback.narrated, self._playback.resumed = request.narrated, resumed
         active = self._branches.active
         if self._is_idle(active):
             self._playback.rate = self._playback.rate if rate is None else rate
@@ -126,6 +128,15 @@ class RoomPlayer:
                 self._playback.anchor(now, branch.simulation.now_us)
             if violated:
                 self._stop("violation")
+
+    def stops_at_violations(self, simulation: Simulation, known: int) -> bool:
+        """Return whether the violations after the first `known` ones stop playback."""
+        violations = simulation.violations
+        new = {event.data["property"] for event in violations[known:]}
+        if new and self._request and self._request.stops_once:
+            since = _before_last_action(simulation)
+            new -= {event.data["property"] for event in violations[:known] if event.seq > since}
+        return bool(new)
 
     def play(self, now: float, started: float) -> None:
         """Advance virtual time if a tick is due. On failure, stop playback and notify the clients."""
@@ -197,7 +208,7 @@ class RoomPlayer:
                 target, wait_at = simulation.now_us, math.inf
                 if branch.paced is not self._paced:
                     self._set_pace(now, holds=True)
-            if len(simulation.violations) > violations_before:
+            if self.stops_at_violations(simulation, violations_before):
                 why = "violation"
             elif len(faults(simulation)) > faults_before:
                 why = "fault"
@@ -225,7 +236,7 @@ class RoomPlayer:
 
     def _is_idle(self, branch: Branch) -> bool:
         """Return whether nothing is pending, either on `branch` or in the side-by-side run."""
-        return branch.simulation.nothing_pending and not self._variant_pending
+        return branch.simulation.nothing_pending and not (self._request and self._request.beside)
 
     def _is_unwatched(self, now: float) -> bool:
         """Return whether the room has been empty for longer than `SECONDS_UNWATCHED`."""
@@ -235,3 +246,13 @@ class RoomPlayer:
         if self._unwatched_since is None:
             self._unwatched_since = now
         return now - self._unwatched_since > SECONDS_UNWATCHED
+
+
+def _before_last_action(simulation: Simulation) -> int:
+    """Return the event before the latest command that did more than advance time, or 0."""
+    entries = simulation.event_log.journal.entries
+    for position in range(len(entries) - 1, 0, -1):
+        command = entries[position].command
+        if command and command.name not in TIME_COMMANDS:
+            return entries[position - 1].end_seq
+    return 0

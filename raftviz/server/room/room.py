@@ -52,6 +52,7 @@ from raftviz.server.wire.requests import (
     Reply,
     Submit,
     SwitchBranch,
+    Visibility,
 )
 from raftviz.server.wire.responses import (
     BranchResponse,
@@ -132,7 +133,9 @@ class Room:
         """Whether the room is persisted and survives a restart."""
         self.save_error: Error | None = None
         self.resumes = False
-        """Whether playback resumes as soon as a presenter or helper connects."""
+        """Whether playback resumes as soon as a presenter or helper is watching."""
+        self._hidden_member: str | None = None
+        """The client whose page was hidden while it was alone in the room."""
         self.session = session
         self.library_match: tuple[SessionInfo, SessionInfo, bool] | None = None
         """The room's and the library's session that were last compared, and whether they matched."""
@@ -320,14 +323,22 @@ class Room:
         return sum(role is not ClientRole.VIEWER for role in self.members.values())
 
     def _check_presence(self, now: float) -> None:
-        """Pause playback when the teacher is away, and resume a reloaded room's playback when a teacher returns."""
+        """Pause playback when the teacher is away or nobody sees it, and resume it if it only waits."""
         teachers = self.teachers
         away = self.classroom.update_presence(now, teachers, len(self.members) - teachers)
         if away and self.playback.on:
             self._player.pause()
-        if self.resumes and teachers:
+        if self._is_hidden_sandbox():
+            if self.playback.on:
+                self._player.pause()
+                self.resumes = True
+        elif self.resumes and teachers:
             self.resumes = False
-            self._player.start(None, now, resumed=True)
+            self._player.resume(now)
+
+    def _is_hidden_sandbox(self) -> bool:
+        is_unseen = self.members.keys() == {self._hidden_member}
+        return is_unseen and self.session["kind"] == "sandbox" and self.classroom.code is None
 
     def _process_queue(
         self, now: float, started: float
@@ -368,9 +379,14 @@ class Room:
         if isinstance(request, Play):
             if self.attempt and self.attempt.stops_time:
                 return self._player.pause()
-            return self._player.start(request.rate, now, request.beside, request.narrated)
+            return self._player.start(request, now)
         if isinstance(request, Pause):
+            self.resumes = False
             return self._player.pause()
+        if isinstance(request, Visibility):
+            is_alone = len(self.members) == 1
+            self._hidden_member = next(iter(self.members)) if request.hidden and is_alone else None
+            return Ok(ok=True)
         if isinstance(request, Fork):
             return self._evict_branches(self._fork(request.at, now))
         if isinstance(request, SwitchBranch):
@@ -553,7 +569,7 @@ class Room:
             branch,
             now,
             jumped=branch.simulation.now_us != time_before,
-            violated=len(branch.simulation.violations) > violations_before,
+            violated=self._player.stops_at_violations(branch.simulation, violations_before),
         )
         if request.by_student:
             position = self.classroom.position

@@ -308,17 +308,26 @@ class Play(ControlRequest):
     """Request to play at `rate`, or at the previous rate if it is None.
 
     `beside` means that a side-by-side run still has pending work, so time advances even if this run
-    is idle. `narrated` lets the story's moments slow down and hold playback.
+    is idle. `narrated` lets the story's moments slow down and hold playback. With `stops_once`, each
+    violated property stops playback only once between two actions.
     """
 
     rate: Annotated[float | None, _RATE] = None
     beside: Annotated[bool, _FLAG] = False
     narrated: Annotated[bool, _FLAG] = False
+    stops_once: Annotated[bool, _FLAG] = False
 
 
 @message("pause", "presenter", cost=1)
 class Pause(ControlRequest):
     """Request to pause playback."""
+
+
+@message("visibility", "presenter", cost=1)
+class Visibility(ControlRequest):
+    """Report that the page is hidden, or visible again. A sandbox that nobody sees waits."""
+
+    hidden: Annotated[bool, _FLAG] = False
 
 
 @message("fork", "presenter", cost=2)

@@ -19,6 +19,7 @@ import { isPresenting } from '../lib/presenting.js';
 import { respondsByItself } from '../store/lesson_texts.js';
 import { createModel } from '../store/model.js';
 import { adjacentEvent, nextMark, nodesAt, previousMark } from '../store/queries.js';
+import { nextViolationStop } from '../store/violation_stops.js';
 import { gestureText } from '../ui/gesture_text.js';
 import { rememberSpeed } from './speed.js';
 import { createStepper, finishAnimation } from './stepper.js';
@@ -305,7 +306,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
       return;
     }
     const comparison = uiState.parallelRun?.pending ? { beside: true } : {};
-    room.ask('play', { ...player.speed(), ...comparison }).catch(showError);
+    room.ask('play', { ...player.speed(), ...comparison, stops_once: true }).catch(showError);
   }
 
   function play() {
@@ -336,7 +337,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
   /** Plays the events after the cursor and then continues live. Like the server, it pauses at a safety violation. */
   function playRecorded() {
     const journal = player.journal();
-    const violation = nextMark(journal.marks, player.seq(), ['violation']);
+    const violation = nextViolationStop(journal, player.seq());
     const { stops } = uiState;
     const stop = stops?.branch === store.active() && stops.events.find((seq) => seq > player.seq());
     if (stop) playToStop({ player, now }, stop);

@@ -114,7 +114,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     if (knowsLostPace(playing))
       page
         .room()
-        .ask('play', player.speed())
+        .ask('play', { ...player.speed(), stops_once: true })
         .catch(() => {}); // The room keeps playing.
     else if (store.role() === 'viewer' || playing.narrated !== player.speed().narrated) setSpeed(playing);
   }
@@ -232,7 +232,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     if (warning && response.session.kind === 'sandbox') uiState.warning ??= warning;
     else if (warning) uiState.notice = warning;
     if (returns) {
-      goTo(same.seq);
+      goTo(same.atPresent ? store.journal().last() : same.seq);
       lessonPlayer.locate(same.step);
     } else {
       seekToUrlEvent(response);

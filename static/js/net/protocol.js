@@ -11,6 +11,7 @@ export const REQUEST = Object.freeze({
   do: 'do',
   play: 'play',
   pause: 'pause',
+  visibility: 'visibility',
   fork: 'fork',
   branch: 'branch',
   resync: 'resync',

@@ -16,12 +16,14 @@ const TOKENS_KEY = 'raftviz:tokens';
  *   room: string,
  *   branch: string,
  *   seq: number,
+ *   atPresent?: boolean,
  *   step: number,
  *   rate: number,
  *   narrated?: boolean,
  *   answers: Record<string, number>,
  *   compare?: string|null,
- * }} SavedPosition A saved position. `compare` is the comparison target, in URL form.
+ * }} SavedPosition A saved position. `compare` is the comparison target, in URL form. `atPresent` means that the
+ *   cursor was at the end of the run, which may have grown since.
  */
 
 /** The id of the lesson's own branch. */

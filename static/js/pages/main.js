@@ -223,7 +223,15 @@ function onVisible() {
   }
   loop.resume();
 }
+
+/** Tells a sandbox whether this page is hidden, so that it does not play to nobody. */
+function reportVisibility() {
+  if (store.session()?.kind !== 'sandbox' || store.role() !== 'presenter') return;
+  room.ask('visibility', { hidden: document.hidden }).catch(() => {}); // A new connection reports it again.
+}
+
 document.addEventListener('visibilitychange', () => {
+  reportVisibility();
   if (document.hidden) {
     pageTime.pause(wallNow());
     loop.suspend();
@@ -301,6 +309,7 @@ const { room, preview, createActions, advance } = wireRoom(
       if (queryParam('screen') === 'projector') showProjector();
       if (!again && queryParam('screen') === 'handout') dialogs.handout();
       if (!again) detours.arrive();
+      if (document.hidden) reportVisibility();
       lastPicture.release();
     },
     leaves(id, state) {
@@ -445,6 +454,7 @@ function savePosition() {
     room: uiState.room,
     branch: store.active(),
     seq,
+    atPresent: present !== null,
     step: lessonPlayer.lastStep(),
     ...player.speed(),
     answers: uiState.answers,

@@ -125,14 +125,14 @@ function serveCommands({ store, player, answers, onRunChanged }) {
 test('Play sends a request at the head, and replays up to the head first when behind it', async () => {
   const uiState = page('sandbox');
   uiState.dispatch({ type: 'play' });
-  assert.deepEqual(uiState.asked, [['play', { rate: 1 / 20 }]]);
+  assert.deepEqual(uiState.asked, [['play', { stops_once: true, rate: 1 / 20 }]]);
   uiState.asked.length = 0;
   uiState.dispatch({ type: 'seekSeq', seq: uiState.store.last('main') - 40 });
   uiState.dispatch({ type: 'play' });
   assert.deepEqual(uiState.asked, []);
   assert.equal(uiState.model().playing, true);
   uiState.run(5000);
-  assert.deepEqual(uiState.asked, [['play', { rate: 1 / 20 }]]);
+  assert.deepEqual(uiState.asked, [['play', { stops_once: true, rate: 1 / 20 }]]);
 });
 
 test('an idle run can be played while the compared run continues, and stepping it shows a notice', async () => {
@@ -140,7 +140,7 @@ test('an idle run can be played while the compared run continues, and stepping i
   uiState.parallelRun = { pending: true, at: (model) => model };
   dispatch({ type: 'play' });
   await settle();
-  assert.deepEqual(asked, [['play', { rate: 1 / 20, beside: true }]]);
+  assert.deepEqual(asked, [['play', { stops_once: true, rate: 1 / 20, beside: true }]]);
   answers.do = () => Promise.reject(new RequestError({ code: 'command', where: 'step', message: 'nothing is left' }));
   dispatch({ type: 'step' });
   await settle();
@@ -616,6 +616,31 @@ test('playing recorded events pauses at a safety violation', () => {
   dispatch({ type: 'play' });
   run(30_000);
   assert.equal(model().seq, last + 2);
+});
+
+test('a replay stops once for each property between two actions', () => {
+  const { store, player, dispatch, run, model } = page('sandbox');
+  const [branch, last, time] = [store.active(), store.journal().last(), store.journal().now()];
+  const violation = (property) => ({ kind: 'invariant_violated', data: { property } });
+  const command = (name) => ({ kind: 'command', data: { command: { [name]: true } } });
+  const [safety, matching] = ['election_safety', 'log_matching'].map(violation);
+  const events = [safety, command('settle'), safety, matching, command('heal'), safety, safety].map((each, index) =>
+    event(last + index + 1, { time: time + (index + 1) * 50_000, ...each }),
+  );
+  store.frame({
+    branch,
+    first: last + 1,
+    last: last + 7,
+    events,
+    now: time + 350_000,
+    playing: { on: false, rate: 1 },
+  });
+  player.seekSeq(last);
+  for (const stop of [1, 4, 6]) {
+    dispatch({ type: 'play' });
+    run(10_000);
+    assert.equal(model().seq, last + stop);
+  }
 });
 
 test('autoplay stops after a step with a safety violation', () => {

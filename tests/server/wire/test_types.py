@@ -37,6 +37,7 @@ CONVERSATION = [
     ("do", {"command": {"timeout": "node1"}, "at": POINT}, responses.BranchResponse),
     ("do", {"command": {"crash": "node99"}}, ErrorResponse),
     ("play", {"rate": 1}, responses.PlaybackResponse),
+    ("visibility", {}, responses.Ok),
     ("pause", {}, responses.PlaybackResponse),
     ("record", {"branch": "b1"}, responses.RecordResponse),
     ("resync", {"branch": "b1", "have": 0}, responses.ResyncResponse),
