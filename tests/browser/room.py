@@ -139,6 +139,10 @@ class Room:
         """Return all nodes on the stage whose labels have all of `traits`."""
         return self.node(r"node\d+", *traits)
 
+    def current_moment(self) -> Locator:
+        """Return the current line of the story panel."""
+        return self.page.locator("#story [aria-current]")
+
     def expect_step(self, number: int) -> None:
         """Wait until the lesson is at this step, counted from 1."""
         text = re.compile(rf"^Step {number} of \d+$")

@@ -24,7 +24,7 @@ def test_admin_actions_work_from_the_node_menu(open_room: Open) -> None:
 
     room.do_to_node("node2", "Back up disk")
     room.do_to_node("node2", "Restore disk from backup")
-    expect(room.page.locator("#caption")).to_contain_text(re.compile("node2.*backup"))
+    expect(room.current_moment()).to_contain_text(re.compile("node2.*backup"))
 
     room.do_to_node("node1", "Force a new cluster…")
     expect(room.menu()).to_contain_text(

@@ -81,8 +81,8 @@ def test_each_client_sees_a_shared_room_in_its_own_language(
     key, params = viewer.model("moments.at(-1).say")
     phrase = narrate.sentence(key, **params)
     for room, language in ((presenter, "en"), (viewer, "zh")):
-        caption = room.page.locator("#caption")
-        expect(caption.get_by_role("button", name=narrate.text(phrase, language))).to_be_visible()
+        moment = room.current_moment()
+        expect(moment.get_by_role("button", name=narrate.text(phrase, language))).to_be_visible()
 
 
 REJECTED = (

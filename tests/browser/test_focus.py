@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.room import Room, elected
@@ -85,9 +86,14 @@ def test_messages_take_the_focus_only_while_paused(open_room: Open) -> None:
     expect(room.page.locator(".node:focus")).to_be_visible()
 
 
-def test_enter_on_why_goes_to_the_answer_and_escape_returns(open_room: Open) -> None:
-    page = elected(open_room).page
-    asker = page.locator(".caption-last button")
+@pytest.mark.parametrize(
+    ("width", "selector"), [(1100, ".caption-last button"), (1440, "#story .story[data-ask]")]
+)
+def test_enter_on_why_goes_to_the_answer_and_escape_returns(
+    open_room: Open, width: int, selector: str
+) -> None:
+    page = elected(open_room, viewport={"width": width, "height": 900}).page
+    asker = page.locator(selector)
     asker.press("Enter")
     answer = page.locator("#panel-why .why")
     expect(answer).to_be_focused()

@@ -78,7 +78,7 @@ def test_exported_session_has_no_presenter_or_live_position(
     room = Room(page)
     room.node("node1").wait_for()
     page.keyboard.press("Home")
-    expect(page.locator("#caption")).to_contain_text("This is a recorded run.")
+    expect(page.locator("#story .story-note")).to_contain_text("This is a recorded run.")
     expect(page.get_by_role("button", name="Back to now")).to_have_count(0)
     room.branch("What if 1").click()
     expect(room.node("node1", "crashed")).to_be_visible()

@@ -108,7 +108,8 @@ def test_attaching_changes_no_pixel(
 
 
 @pytest.mark.parametrize(
-    ("path", "options"), [("sandbox?play=no", PHONE), ("challenge/paxos-gap?lang=zh", {})]
+    ("path", "options"),
+    [("sandbox?play=no", PHONE), ("sandbox?play=no", {}), ("challenge/paxos-gap?lang=zh", {})],
 )
 def test_attaching_a_sandbox_or_a_challenge_changes_no_pixel(
     context: Context, server: Server, path: str, options: dict[str, Any]

@@ -24,9 +24,9 @@ def test_hold_marks_its_node_and_offers_a_button_that_covers_no_card(open_room, 
           raftviz.dispatch({ type: 'play' });
         }"""
     )
-    skip = room.page.locator("#countdown button")
+    skip = room.page.locator(".countdown button:visible")
     expect(room.page.locator(".node.held")).to_have_attribute("data-role", "leader")
-    bar = room.page.locator(".countdown-bar")
+    bar = room.page.locator(".countdown-bar:visible")
     expect(bar).to_have_css("animation-duration", "600s")
     room.page.emulate_media(reduced_motion="reduce")
     expect(bar).to_have_css("animation-name", "none")

@@ -195,7 +195,7 @@ def test_paxos_starts_over_once_a_value_is_chosen(open_room: Open) -> None:
     room.wait_for("model.branches.length === 3 && model.events.some(e => e.data.command?.duel)")
     assert room.model("error") is None
 
-    room.page.locator("#caption-more").click()
+    room.press("Legend")
     room.press("Hide suggestions")
     open_room("/sandbox?nodes=3", page=room.page)
     expect(room.page.locator("#suggestion")).to_be_hidden()

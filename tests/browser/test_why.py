@@ -152,7 +152,7 @@ def test_election_and_waiting_write_are_answered_in_one_sentence(open_room: Open
 
 
 def test_w_and_now_ask_about_the_cluster_and_last_about_its_moment(open_room: Open) -> None:
-    room = open_room("/sandbox?nodes=3&seed=1&play=no")
+    room = open_room("/sandbox?nodes=3&seed=1&play=no", viewport={"width": 1100, "height": 900})
     caption = room.page.locator(".caption-event")
     for command in ("advance: 1000", "crash: 'leader'", "advance: 1000"):
         room.do(command)

@@ -105,12 +105,12 @@ def test_write_reaches_every_store_without_a_quorum(
         expect(room.node(node).locator("[data-key=x]")).to_have_text("x: 1")
 
 
-def test_strip_follows_steps_and_a_rewind_after_a_reload(
+def test_story_follows_steps_and_a_rewind_after_a_reload(
     browser: Browser, built_site: HostedSite
 ) -> None:
     with browser.new_context(reduced_motion="reduce") as context:
         room = Room(context.new_page())
-        now, last = (room.page.locator(f".caption-{line}") for line in ("now", "last"))
+        now, last = room.page.locator(".story-now"), room.current_moment()
         room.page.goto(f"{built_site.url}/sandbox/?nodes=3&seed=7&play=no")
         room.wait_for("model.room && model.situation")
         leaderless = now.text_content() or ""

@@ -17,6 +17,7 @@ import { startsElsewhere } from '../opening/start.js';
 import { dateNow } from '../store/clock.js';
 import { INSPECT_KEY, SHOW_EVERYTHING_KEY } from '../store/model.js';
 import { createTheme } from '../ui/theme.js';
+import { createStoryPlacer } from '../views/parts/story_place.js';
 import { stageSize } from '../views/parts/when_visible.js';
 import { NO_SUGGESTIONS_KEY } from '../views/strip/suggestion.js';
 
@@ -44,6 +45,7 @@ const opensDifferently = () =>
 function draw() {
   const { words, still } = JSON.parse(find('#skeleton').dataset.opening ?? '');
   setLanguage(document.documentElement.lang, words);
+  createStoryPlacer(find('#desk'))();
   const [stage, text] = [find('#stage'), find('.lesson-body')];
   const drawPicture = createPicture(stage, still);
   function fit() {

@@ -1,11 +1,19 @@
 /** Sets the attributes that select the page's layout in css/grid.css. */
 
-import { attr } from '../lib/dom.js';
+import { attr, hide } from '../lib/dom.js';
 import { showsRules } from '../lib/rule_editing.js';
 import { createBottomSheet } from './parts/bottom_sheet.js';
+import { markWatched } from './parts/reveal_limit.js';
+import { createStoryPlacer } from './parts/story_place.js';
 
 /** The largest cluster that leaves more than half of a phone's height to the text. */
 const MAX_SMALL_CLUSTER = 3;
+
+/** Returns whether the run has a story, and nothing else needs its column. @param {import('../types.js').Model} model */
+function allowsStoryPanel({ session, lesson, inspect, compare, classroom }) {
+  const hasPoll = (classroom.question?.id ?? 0) > classroom.dismissed;
+  return session.nodes.length > 0 && !(lesson || session.challenge || session.program || inspect || compare || hasPoll);
+}
 
 /**
  * Creates the view that keeps the layout in sync with the model.
@@ -14,6 +22,8 @@ const MAX_SMALL_CLUSTER = 3;
  */
 export function createDesk(root) {
   root.append(createBottomSheet(root));
+  const storyPanel = /** @type {HTMLElement} */ (root.querySelector('#story'));
+  const placeStory = createStoryPlacer(root);
   // Reserve the pane's place, so that the stage is first drawn at its final size.
   const opensRules = root.dataset.mode === 'sandbox' && new URLSearchParams(location.search).has('edit');
   for (const name of ['data-rules', 'data-pane']) attr(root, name, opensRules);
@@ -34,6 +44,9 @@ export function createDesk(root) {
       attr(root, 'data-beside', model.screen.beside !== null);
       attr(root, 'data-tools', lesson ? model.trying : Boolean(challenge) || root.dataset.mode === 'sandbox');
       if (previous?.screen !== model.screen) attr(root, 'data-hidden', model.screen.hidden.join(' '));
+      hide(storyPanel, !allowsStoryPanel(model) || root.hasAttribute('data-pane'));
+      placeStory();
+      markWatched(model);
     },
   };
 }

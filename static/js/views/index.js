@@ -20,6 +20,7 @@ import { createScrub } from './scrub.js';
 import { createStage } from './stage/stage.js';
 import { createState } from './state.js';
 import { createStatus } from './status.js';
+import { createLegendMenu, createStoryPanel } from './strip/story_panel.js';
 import { createSuggestion } from './strip/suggestion.js';
 import { createTabs } from './tabs.js';
 import { createToolbar } from './toolbar.js';
@@ -120,6 +121,8 @@ const VIEWS = Object.freeze([
   ['lesson', createLesson],
   ['desk', createCompletionSlot],
   ['tabs', createTabs],
+  ['story', createStoryPanel],
+  ['legend-button', createLegendMenu],
   ['inspect-head', inDrawer(null, async () => (await import('./inspect_head.js')).createInspectHead)],
   ['spacetime', inDrawer('spacetime', async () => (await import('./spacetime.js')).createSpacetime)],
   ['overview', inDrawer('spacetime', async () => (await import('./overview.js')).createOverview)],
@@ -156,6 +159,8 @@ const STILL_VIEWS = new Set([
   'countdown',
   'lesson',
   'tabs',
+  'story',
+  'legend-button',
   'state',
   'transport',
   'suggestion',

@@ -25,7 +25,7 @@ const SKELETON = readFileSync(new URL('../../../templates/room_skeleton.html', i
 );
 
 /** The views that are left out, because they take time and say nothing about the situation. */
-const OMITTED = '#header, #status, #lesson, #legend, #scrub, #state, #history, #inspect-head';
+const OMITTED = '#header, #status, #lesson, #story, #legend, #legend-button, #scrub, #state, #history, #inspect-head';
 
 const STAGE_SIZE = { width: 1000, height: 700, scale: 1, minFontSize: 9 };
 

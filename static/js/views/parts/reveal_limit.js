@@ -28,6 +28,21 @@ export function revealLimit(model) {
   return Math.min(limit, Math.max(allowed, model.seq));
 }
 
+/** The furthest event drawn in each branch's story, or in its guided replay. @type {WeakMap<object, number>} */
+const watched = new WeakMap();
+
+/** Records that the page has drawn the cursor's event, and returns the furthest such event. @param {Model} model */
+export function markWatched({ stops, moments, seq }) {
+  const run = stops ?? moments;
+  const limit = Math.max(watched.get(run) ?? 0, seq);
+  watched.set(run, limit);
+  return limit;
+}
+
+/** Returns the last event that the story may tell without giving away an answer or a replay. @param {Model} model */
+export const storyLimit = (model) =>
+  model.guess || model.isQuestionOpen ? model.seq : Math.min(markWatched(model), revealLimit(model));
+
 /**
  * Returns the nodes that have a line in the space-time diagram. The diagram covers a time range, so this includes nodes
  * added after the cursor.

@@ -1,78 +1,189 @@
-/** The story so far, in the Events tab: one line per moment. Unlike an event's row, a line is never cut off. */
+/** The story so far, in the story panel and the Events tab: one line per moment. A line is never cut off. */
 
 import { firstAtLeast } from '../../geometry/time_scale.js';
 import { attr, createButton, hide, html, keyed, text } from '../../lib/dom.js';
 import { milliseconds } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
-import { momentsAt, momentText } from '../../lib/moments.js';
+import { momentsAt, momentText, toldMoments } from '../../lib/moments.js';
 import { whyTopic } from '../../lib/why_topic.js';
-import { revealLimit } from './reveal_limit.js';
+import { withBoldNames } from './bold_names.js';
+import { storyLimit } from './reveal_limit.js';
 
 /** @import { Dispatch, Model, StoryMoment } from '../../types.js' */
 
-/** The maximum number of lines. A longer story shows those around the cursor. */
-export const MAX_LINES = 200;
+/** @typedef {{text: string, seq: number, moment?: StoryMoment}} Words The current line. `seq` is what Why? explains. */
 
 /**
- * Creates the list of moments. A click on a line moves the cursor there.
+ * @typedef {object} Narrator What the story panel adds to the list, because it has no strip beside it.
+ * @property {(model: Model) => Words|null} lastWords Tells the current moment, or the step that the user has taken.
+ * @property {(model: Model) => string} hintText The text of an empty list.
+ * @property {HTMLElement} footer Ends the current line.
+ */
+
+/**
+ * @typedef {object} Line
+ * @property {StoryMoment} [moment] A step between two moments has none.
+ * @property {Words|null} [words] They replace the moment's own.
+ * @property {boolean} [isAction]
+ */
+
+/** The maximum number of moments. A longer story shows those around the cursor. */
+export const MAX_LINES = 200;
+
+/** The space that scrolling leaves around the current line, px. */
+const MARGIN = 20;
+
+/**
+ * Returns whether a moment tells of the user's action: it is the first after that action, and no time has passed.
+ * @param {Model} model
+ * @param {StoryMoment} moment
+ * @param {StoryMoment|undefined} before
+ */
+function tellsAction({ actions, event }, moment, before) {
+  const action = actions.findLast((seq) => seq <= moment.seq) ?? 0;
+  return action > (before?.seq ?? 0) && event(action)?.time === moment.time;
+}
+
+/**
+ * Creates the function that keeps the current line in view, unless the reader has scrolled away from it.
+ * @param {HTMLElement} root
+ * @returns {(resumes: boolean) => void} `resumes` brings such a reader back.
+ */
+function createFollower(root) {
+  const currentLine = () => /** @type {HTMLElement|null} */ (root.querySelector('[aria-current]'));
+  let isFollowing = true;
+
+  function follow(resumes = false) {
+    isFollowing ||= resumes;
+    const line = currentLine();
+    if (!isFollowing || !line) return;
+    const lowest = line.offsetTop + line.offsetHeight + MARGIN - root.clientHeight;
+    root.scrollTop = Math.min(line.offsetTop, Math.max(lowest, Math.min(root.scrollTop, line.offsetTop - MARGIN)));
+  }
+
+  root.addEventListener('scroll', () => {
+    const line = currentLine();
+    if (!line || root.clientHeight === 0) return;
+    const top = line.offsetTop - root.scrollTop;
+    isFollowing = top + line.offsetHeight > 0 && top + MARGIN < root.clientHeight;
+  });
+  new ResizeObserver(() => follow(root.clientHeight === 0)).observe(root);
+  return follow;
+}
+
+/**
+ * Creates the list of moments. A click on a line moves the cursor there. The list is one tab stop, in which Up and Down
+ * move between the moments and Enter asks why.
  * @param {Dispatch} dispatch
+ * @param {Narrator} [narrator]
  * @returns {{root: HTMLElement, draw: (model: Model) => void}}
  */
-export function createStoryList(dispatch) {
-  const note = html('p', { class: 'empty' });
+export function createStoryList(dispatch, narrator) {
+  const note = html('p', { class: 'story-note' });
   const list = html('ol', { class: 'story-lines' });
-  const root = html('div', { class: 'event-scroller story', hidden: true }, [note, list]);
+  const why = createButton(t('tab.why'), askWhy, { class: 'story-why', tabindex: -1 });
+  const labels = { role: 'group', 'aria-label': t('story.moments'), 'aria-description': t('story.keys') };
+  const root = html('div', { class: 'story', hidden: true, tabindex: 0, onkeydown: onKey, ...labels }, [note, list]);
+  const follow = createFollower(root);
   /** @type {Model} */
   let shown;
-  /** @type {StoryMoment|undefined} */
-  let current;
+  /** @type {Line[]} */
+  let lines = [];
+  /** The index of the current line; -1 before the first. */
+  let current = -1;
   /** The values on which the lines depend. @type {unknown[]} */
   let lastInputs = [];
+  /** What each element shows, so that a new moment redraws only its neighbors. @type {WeakMap<Element, unknown>} */
+  const contents = new WeakMap();
 
-  const drawLines = keyed(
-    list,
-    (/** @type {StoryMoment} */ { seq }) => seq,
-    ({ seq }) =>
-      html('li', { class: 'why-link' }, [
-        createButton(
-          [html('span', { class: 'event-time' }), html('span', { class: 'why-text' })],
-          () => dispatch({ type: 'seekSeq', seq }),
-          { class: 'event-button multiline' },
-        ),
-      ]),
-    (line, moment) => {
-      const [time, words] = line.children[0].children;
-      text(time, milliseconds(moment.time));
-      text(words, momentText(shown, moment.say));
-      attr(line, 'data-ask', whyTopic('event', moment.about));
-      attr(line, 'aria-current', moment === current && 'true');
-    },
-  );
+  function askWhy() {
+    if (root.dataset.ask) dispatch({ type: 'ask', about: root.dataset.ask });
+  }
+
+  /** Moves the cursor to a moment, unless it is from a recap, which has no events. @param {StoryMoment} [moment] */
+  function goTo(moment) {
+    if (moment && moment.seq >= shown.first) dispatch({ type: 'seekSeq', seq: moment.seq });
+  }
+
+  /** @param {KeyboardEvent} event */
+  function onKey(event) {
+    const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+    if (step) goTo(lines[current + step]?.moment);
+    else if (event.key === 'Enter') askWhy();
+    else return;
+    event.preventDefault();
+  }
+
+  /** @param {Line} line */
+  function createLine({ moment }) {
+    const element = html('li', {}, [html('span', { class: 'story-text', role: moment && 'button' }), ' ']);
+    element.addEventListener('click', ({ target }) => {
+      if (!(/** @type {Element} */ (target).closest('button'))) goTo(moment);
+    });
+    return element;
+  }
+
+  /** @param {HTMLElement} element @param {Line} line @param {number} index */
+  function drawLine(element, { moment, words, isAction }, index) {
+    if (contents.get(element) !== (words ?? moment)) {
+      contents.set(element, words ?? moment);
+      const sentence = words?.text ?? (moment ? momentText(shown, moment.say) : '');
+      element.children[0].replaceChildren(...withBoldNames(sentence, shown.nodes));
+      element.children[0].normalize();
+      attr(element, 'data-ask', whyTopic('event', words?.seq ?? moment?.about ?? 0));
+      attr(element, 'data-time', moment && milliseconds(moment.time));
+      attr(element, 'data-action', isAction);
+      attr(element, 'data-loss', Boolean(moment?.loss));
+    }
+    attr(element, 'aria-current', index === current && 'true');
+    attr(element, 'data-later', index > current);
+  }
+
+  const drawLines = keyed(list, (/** @type {Line} */ { moment }) => moment?.seq ?? 'step', createLine, drawLine);
+
+  /** Moves "Why?" and the footer to the current line. */
+  function drawControls() {
+    const element = list.children[current];
+    const controls = narrator ? [why, narrator.footer] : [why];
+    attr(root, 'data-ask', element?.getAttribute('data-ask'));
+    if (element === why.parentElement) return;
+    if (document.activeElement === why) root.focus({ preventScroll: true });
+    if (element) element.append(...controls);
+    else for (const each of controls) each.remove();
+  }
+
+  /** Returns the moments to list, including those after the cursor that the reader has seen. @param {Model} model */
+  function listedMoments(model) {
+    const moments = (narrator ? toldMoments : momentsAt)({ ...model, seq: storyLimit(model) });
+    return moments.filter(({ nodes }) => !model.observer || nodes.includes(model.observer));
+  }
 
   return {
     root,
     draw(model) {
-      const { observer } = model;
-      // The lines after the cursor stay, so that a click on an earlier one does not remove them.
-      const story = momentsAt({ ...model, seq: revealLimit(model) }).filter(
-        ({ seq, nodes }) => seq >= model.first && (!observer || nodes.includes(observer)),
-      );
+      const story = listedMoments(model);
       const passed = firstAtLeast(story, model.seq + 1, ({ seq }) => seq);
-      const previous = current;
-      current = story[passed - 1];
-      const inputs = [current, story.length, story.at(-1), observer];
+      const words = narrator?.lastWords(model);
+      const hint = narrator?.hintText(model) ?? t('events.story.none');
+      const inputs = [story[passed - 1], story.length, story.at(-1), model.observer, words?.text, words?.seq, hint];
+      shown = model;
       if (inputs.every((each, i) => each === lastInputs[i])) return;
       lastInputs = inputs;
-      shown = model;
+
       const start = Math.max(0, Math.min(passed - MAX_LINES / 2, story.length - MAX_LINES));
+      lines = story
+        .slice(start, start + MAX_LINES)
+        .map((moment, i) => ({ moment, isAction: tellsAction(model, moment, story[start + i - 1]) }));
+      current = passed - 1 - start;
+      if (words?.text && !words.moment) lines.splice((current += 1), 0, { words });
+      else if (words?.moment && words.moment === lines[current]?.moment) lines[current].words = words;
+
       const isPartial = start > 0 || model.first > 1;
-      text(note, t(isPartial ? 'events.story.earlier' : 'events.story.none'));
-      hide(note, !isPartial && story.length > 0);
-      drawLines(story.slice(start, start + MAX_LINES));
-      const line = list.children[passed - 1 - start];
-      if (!(line instanceof HTMLElement) || current === previous) return;
-      const lowest = line.offsetTop + line.offsetHeight - root.clientHeight;
-      root.scrollTop = Math.min(line.offsetTop, Math.max(root.scrollTop, lowest));
+      text(note, isPartial ? t('events.story.earlier') : hint);
+      hide(note, !isPartial && (narrator ? current >= 0 : lines.length > 0));
+      drawLines(lines);
+      drawControls();
+      follow(!model.playing || Boolean(lines[current]?.isAction));
     },
   };
 }

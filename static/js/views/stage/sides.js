@@ -220,7 +220,8 @@ export function createSides({ walls, names, wallLabels }) {
       ...wallAreas,
     ]);
     const captions = wall ? wallNames(wall, sides, hasVerdicts && isTight, hasClients, enough) : [];
-    const { labelBox, button } = drawWall(wall, captions, layout, [...taken, ...labels], canHeal);
+    const prefersEnd = layout.arrangement === 'ring' && model.session?.kind === 'sandbox';
+    const { labelBox, button } = drawWall(wall, captions, layout, [...taken, ...labels], canHeal, prefersEnd);
     partition = { wall, button, boxes: labelBox ? [...labels, labelBox] : labels, wallAreas };
     return partition;
   };

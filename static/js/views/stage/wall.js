@@ -23,6 +23,18 @@ const ARROW_SPACE = 64;
 /** The side of the square in which a blocked message ends, px. */
 const STOP_SIZE = 24;
 
+/** How far from an end of the wall its label still leaves the middle of a ring to the messages, px. */
+const END_LENGTH = 90;
+
+/** Reduces an arm of the wall to the points near its ends. @param {Arm} arm @param {number} scale @returns {Arm} */
+function endsOf(arm, scale) {
+  const ends = [arm.points[0], arm.points[arm.points.length - 1]];
+  const points = arm.points.filter(({ x, y }) =>
+    ends.some((end) => Math.hypot(x - end.x, y - end.y) < END_LENGTH * scale),
+  );
+  return { ...arm, points };
+}
+
 /** Returns the areas in which blocked messages end. @param {Wall} wall @param {Layout} layout @returns {Box[]} */
 function stopAreas(wall, layout) {
   const size = STOP_SIZE * layout.scale;
@@ -77,9 +89,10 @@ function placeWallLabel(arms, width, layout, taken, stops) {
  * @param {SVGGElement} layer The layer for the wall.
  * @param {SVGGElement} labelLayer The layer for the wall's label.
  * @returns {(
- *   wall: Wall|null, names: string[], layout: Layout, taken: Box[], canHeal: boolean
+ *   wall: Wall|null, names: string[], layout: Layout, taken: Box[], canHeal: boolean, prefersEnd?: boolean
  * ) => {labelBox: Box|null, button: Box|null}} A function that draws the wall, or clears it if null, and returns the
  *   boxes of the label and the Heal button. The label is the first of `names` that fits without covering `taken`.
+ *   With `prefersEnd`, a short name at an end of the wall beats a long one in its middle.
  */
 export function createWall(layer, labelLayer) {
   const plate = svg('rect', { class: 'wall-sign' });
@@ -87,7 +100,7 @@ export function createWall(layer, labelLayer) {
   const label = svg('g', { class: 'wall-label' }, [plate, name]);
   labelLayer.append(label);
 
-  return (wall, names, layout, taken, canHeal) => {
+  return (wall, names, layout, taken, canHeal, prefersEnd = false) => {
     const { scale } = layout;
     const arms = wall?.arms ?? [];
     layer.replaceChildren();
@@ -97,11 +110,17 @@ export function createWall(layer, labelLayer) {
       caption ? (textWidth(caption, LABEL.fontSize) + 2 * LABEL.padding) * scale : 0;
     const buttonWidth = canHeal ? measure(t('wall.mend')) : 0;
     const stops = stopAreas(wall, layout);
-    // If no name fits, show only the button. Its accessible name mentions the partition.
-    const options = [...names, ...(canHeal ? [''] : [])].map((caption) => ({
-      caption,
-      ...placeWallLabel(arms, measure(caption) + buttonWidth, layout, taken, stops),
-    }));
+    /** @param {string[]} captions @param {Arm[]} along @param {Box[]} avoided */
+    const place = (captions, along, avoided) =>
+      captions.map((caption) => ({
+        caption,
+        ...placeWallLabel(along, measure(caption) + buttonWidth, layout, avoided, stops),
+      }));
+    const options = [
+      ...(prefersEnd && arms.length === 1 ? place(names, [endsOf(arms[0], scale)], [...taken, ...stops]) : []),
+      // If no name fits, show only the button. Its accessible name mentions the partition.
+      ...place([...names, ...(canHeal ? [''] : [])], arms, taken),
+    ];
     const maxWidth = layout.width - (arms[0].open ? ARROW_SPACE * scale : 2 * EDGE);
     const { caption, box } =
       options.find((each) => each.covered === 0 && each.box.width < maxWidth) ?? options[options.length - 1];

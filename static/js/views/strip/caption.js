@@ -7,6 +7,7 @@ import { attr, hide, html, text } from '../../lib/dom.js';
 import { isRefused } from '../../lib/protocol.js';
 import { t } from '../../lib/i18n.js';
 import { whyTopic } from '../../lib/why_topic.js';
+import { withBoldNames } from '../parts/bold_names.js';
 import { attachDropdown, dropdownItem } from '../parts/dropdown.js';
 import { icon } from '../parts/icons.js';
 import { currentConfiguration } from '../parts/roles.js';
@@ -46,7 +47,7 @@ const INPUTS = /** @type {const} */ ([
  * @param {Model} model
  * @returns {import('../../lib/i18n.js').TranslationKey} The hint to show until there is an event to narrate.
  */
-function openingHint({ role, session, protocol, screen }) {
+export function openingHint({ role, session, protocol, screen }) {
   if ('recorded' in document.body.dataset || (session.program && session.program.source !== 'live'))
     return 'caption.recorded';
   if (role === 'viewer') return 'caption.watch';
@@ -54,14 +55,6 @@ function openingHint({ role, session, protocol, screen }) {
   if (screen.responds) return 'caption.free';
   return session.timers === 'manual' && !isRefused(protocol, 'timeout') ? 'caption.manual' : 'caption.free';
 }
-
-/**
- * @param {string} sentence
- * @param {string[]} nodes
- * @returns {Array<Element|string>} The parts of the sentence, with node names in bold.
- */
-const withBoldNames = (sentence, nodes) =>
-  sentence.split(/([\w-]+)/).map((word) => (nodes.includes(word) ? html('b', { text: word }) : word));
 
 /**
  * Returns the phrase for "Now". The projector has no suggestion to point out an old leader, so it names one itself.

@@ -20,7 +20,7 @@ export const NO_SUGGESTIONS_KEY = 'raftviz:no-suggestions';
 export const ENDING_GUARD_TIME = 1000;
 
 /** The fields of a model on which the suggestion depends. */
-const INPUTS = /** @type {const} */ (['view', 'playing', 'live', 'situation', 'hold', 'steppedFrom']);
+const INPUTS = /** @type {const} */ (['view', 'playing', 'live', 'situation', 'hold', 'steppedFrom', 'inspect']);
 
 /** Returns whether the user is running a single sandbox with the whole cluster in view. @param {Model} model */
 const isExploring = ({ session, role, nodes, compare, guess, observer }) =>
@@ -66,12 +66,13 @@ export function createSuggestion(root, dispatch) {
   const chosenValue = createChosenValue();
 
   const [question, pointer] = [html('span'), html('b')];
+  const conclusion = html('div', { class: 'story-ending' });
   const words = html('p', {}, [question, ' ', pointer]);
   const button = createButton('', firstClickOnly(makeMove));
   attr(root, 'role', 'group');
   attr(root, 'aria-label', t('suggest.title'));
   attr(root, 'tabindex', -1);
-  root.append(words, button);
+  root.append(conclusion, html('div', { class: 'story-label', text: t('story.next') }), words, button);
 
   function makeMove() {
     if (!move || isSent) return;
@@ -119,9 +120,14 @@ export function createSuggestion(root, dispatch) {
   function draw(model) {
     const { oneDecision, owned } = model.protocol;
     shown = model;
-    move = nextMove(model, oneDecision ? chosenValue(model) : null, dismissedEnding);
+    const chosen = oneDecision ? chosenValue(model) : null;
+    move = nextMove(model, chosen, dismissedEnding);
+    // The story panel has room for both an ending and the next move, so it needs no Continue.
+    const ending = move?.request && root.closest('#story') ? move : null;
+    if (ending) move = nextMove(model, chosen, ending.request);
     timeReading(model);
     const texts = move && rests(move, model) ? moveTexts(move, model) : null;
+    text(conclusion, ending && rests(ending, model) ? moveTexts(ending, model).question : '');
     const key = [model.branch, move?.name, move?.node, requestCount(model)].join();
     if (key !== moveKey) {
       moveKey = key;
@@ -132,10 +138,10 @@ export function createSuggestion(root, dispatch) {
     if (!texts?.label && document.activeElement === button) root.focus({ preventScroll: true });
     // An empty suggestion keeps its space, so that the stage does not resize.
     attr(root, 'data-empty', !texts);
-    attr(root, 'data-move', move?.name);
+    attr(root, 'data-move', (ending ?? move)?.name);
     text(question, texts?.question ?? '');
     text(pointer, texts?.pointer ?? '');
-    const whole = words.textContent.trim();
+    const whole = `${conclusion.textContent} ${words.textContent}`.trim();
     attr(root, 'data-announce', whole || null);
     attr(words, 'title', oneDecision && owned ? `${whole}\n${t('suggest.ballots')}` : whole);
     text(button, texts?.label ?? '');
