@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 
 import { t } from '../../../static/js/lib/i18n.js';
 import { createEvents } from '../../../static/js/views/events.js';
-import { MAX_LINES } from '../../../static/js/views/parts/story_list.js';
+import { createStoryList, MAX_LINES } from '../../../static/js/views/parts/story_list.js';
 import { all, button, openRoom, texts } from '../room_page.js';
 import { test } from '../suite.js';
 
@@ -29,7 +29,7 @@ async function openStory(count) {
   };
   function show(fields) {
     view.update({ ...model, ...fields });
-    return texts('.story .why-text', root).map(Number);
+    return texts('.story .story-text', root).map(Number);
   }
   show();
   (await button(t('events.story'), root)).click();
@@ -38,10 +38,10 @@ async function openStory(count) {
 
 test('a click on a line goes there, and the later lines stay', async () => {
   const { root, actions, show } = await openStory(3);
-  all('.story button', root)[0].click();
+  all('.story li', root)[0].click();
   assert.deepEqual(actions, [{ type: 'seekSeq', seq: 1 }]);
   assert.deepEqual(show({ seq: 1 }), [1, 2, 3]);
-  assert.deepEqual(texts('[aria-current] .why-text', root), ['1']);
+  assert.deepEqual(texts('[aria-current] .story-text', root), ['1']);
 });
 
 test('the story leaves out what is not revealed yet, and verdicts that wait', async () => {
@@ -65,4 +65,50 @@ test('another filter brings the events back', async () => {
   (await button(t('events.all'), root)).click();
   assert.deepEqual(show(), []);
   assert.equal(all('.event-sheet', root).length, 1);
+});
+
+/** Opens the panel's list after an election and a write. Returns a function that draws it and counts its lines. */
+async function openList(lastWords = () => null) {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  await room.run({ advance: 1000 }, { write: { key: 'x', value: 1 } }, { advance: 200 });
+  const actions = [];
+  const narrator = { lastWords, hintText: () => '', footer: document.createElement('div') };
+  const { root, draw } = createStoryList((action) => actions.push(action), narrator);
+  root.hidden = false;
+  function count(fields) {
+    draw({ ...room.model(), ...fields });
+    return all('li', root).length;
+  }
+  return { root, actions, count, moments: room.model().moments };
+}
+
+test('later moments give away no prediction, poll or unwatched replay', async () => {
+  const { count, moments } = await openList();
+  const { seq } = moments[0];
+  assert.equal(count({ seq }), 1);
+  count();
+  for (const fields of [{ guess: {} }, { isQuestionOpen: true }, { stops: { events: [] } }]) {
+    assert.equal(count({ seq }), moments.length);
+    assert.equal(count({ seq, ...fields }), 1);
+  }
+});
+
+test('the list is one tab stop, whose keys move between moments and ask why', async () => {
+  const { root, actions, count, moments } = await openList();
+  count();
+  count({ seq: moments[1].seq });
+  for (const key of ['ArrowUp', 'ArrowDown', 'Enter']) root.dispatchEvent(new window.KeyboardEvent('keydown', { key }));
+  assert.deepEqual(actions, [
+    { type: 'seekSeq', seq: moments[0].seq },
+    { type: 'seekSeq', seq: moments[2].seq },
+    { type: 'ask', about: JSON.stringify(['event', moments[1].about]) },
+  ]);
+  assert.equal(all('button:not([tabindex="-1"]), [tabindex="0"]', root).length, 0);
+});
+
+test('a step between two moments is the current line', async () => {
+  const { root, count, moments } = await openList(({ seq }) => ({ text: 'step', seq }));
+  count();
+  assert.equal(count({ seq: moments[0].seq + 1 }), moments.length + 1);
+  assert.deepEqual(texts('li:nth-child(2)[aria-current] .story-text', root), ['step']);
 });
