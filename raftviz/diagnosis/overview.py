@@ -114,6 +114,7 @@ class Overview(Electorate):
         Stopped nodes are always named if they are the reason why there is no quorum, and so are
         removed nodes that will depose the next leader.
         """
+        said = tuple(map(self._with_rivals, said))
         faults = _unmentioned(said, self._describe_faults(leader, side))
         said = (*said, *faults)[:2]
         if self._stops_cost_quorum():
@@ -122,6 +123,13 @@ class Overview(Electorate):
             said += tuple(each for each in faults if each.cause == "removed" and each not in said)
         stale = tuple(filter(self._links.can_act, self._stranded))
         return Summary(said, outlook, leader, tuple(side), stale)
+
+    def _with_rivals(self, said: WaitPhrase) -> WaitPhrase:
+        """Name every acting leader instead of one, if a bug or a changed rule may let each commit."""
+        if self._obeys_quorums or said.key != "waits.cluster.leads":
+            return said
+        acting = [node for node in self._working if node in self._leaders]
+        return phrase("waits.cluster.leads.several", nodes=acting) if len(acting) > 1 else said
 
     def _has_disruptor(self) -> bool:
         """Return whether a removed node's elections reach a node that could become the leader."""

@@ -35,6 +35,7 @@ def test_exported_lesson_plays_without_a_network(
     room.press("Show everything")
     room.press("Inspect")
     page.get_by_role("tab", name="Events").click()
+    page.get_by_role("button", name="List", exact=True).click()
     expect(page.get_by_role("tabpanel")).to_contain_text("node1 becomes a candidate for term 1.")
     page.get_by_role("tab", name="Why?").click()
     page.get_by_role("button", name="Why is nothing happening?").click()

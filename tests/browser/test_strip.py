@@ -11,8 +11,13 @@ from tests.browser.projector import dispatch
 from tests.browser.room import Room, elected, leader_of
 from tests.server.process import Server
 
-MAX_HEIGHTS = {(1366, 650): 70, (1024, 700): 120, (390, 664): 126, (844, 390): 62}
+MAX_HEIGHTS = {(1180, 650): 82, (1024, 700): 128, (390, 664): 138, (844, 390): 62}
 """The height that the strip may take, px, by the size of the window."""
+
+NARROW = {"width": 1180, "height": 650}
+"""A window that has no room for the story panel."""
+
+PHONE = {"width": 390, "height": 664}
 
 MAX_PROJECTED_HEIGHTS = {(1280, 720): 118, (1920, 1080): 177}
 
@@ -70,7 +75,7 @@ def play_split_brain_and_crash(room: Room) -> None:
 def test_strip_keeps_its_height_at_every_moment(
     context: Callable[..., BrowserContext], server: Server, nodes: int, language: str
 ) -> None:
-    room = Room(context().new_page())
+    room = Room(context(viewport=NARROW).new_page())
     room.page.goto(f"{server.url}/sandbox?nodes={nodes}&seed=7&play=no&lang={language}")
     room.wait_for("model.connection === 'open' && model.situation")
     room.wait_until_loaded()
@@ -89,27 +94,23 @@ def test_strip_keeps_its_height_at_every_moment(
             assert found["hasLoss"], size
 
 
-def test_moment_that_does_not_fit_starts_with_its_most_important_sentence(
+def test_moment_that_is_long_fits_a_phone_in_its_own_order(
     open_room: Callable[..., Room],
 ) -> None:
-    room = open_room("/sandbox?nodes=3&seed=2", viewport={"width": 1920, "height": 700})
+    room = open_room("/sandbox?nodes=3&seed=2", viewport=PHONE)
     room.do("advance: 1000")
     leader = leader_of(room)
-    writes = (f"write: {{key: '{c * 14}', value: 1, client: '{c}', to: '{leader}'}}" for c in "xy")
+    writes = (f"write: {{key: '{c}', value: 1, client: '{c}', to: '{leader}'}}" for c in "xy")
     room.do(f"isolate: '{leader}'", *writes, "advance: 800")
     room.do("write: {key: 'z', value: 1}", "advance: 100", "heal: true", "advance: 300")
     room.wait_until_idle()
     moment = room.model("moments.find(({ loss }) => loss)")
-    natural, ranked = (
-        room.evaluate("(say) => raftviz.model().explain({ say }).text", moment[field])
-        for field in ("say", "ranked")
-    )
+    words = room.evaluate("(say) => raftviz.model().explain({ say }).text", moment["say"])
+    assert len(words.split()) >= 40
     room.evaluate("(seq) => raftviz.seekSeq(seq)", moment["seq"])
-    expect(room.page.locator(".caption-last")).to_contain_text(natural)
-    room.resize(390, 664)
-    expect(room.page.locator(".caption-last")).to_contain_text(ranked)
-    room.page.locator("#caption-more").click()
-    expect(room.page.locator("#caption-more-menu [data-line=last]")).to_contain_text(natural)
+    line = room.page.locator(".caption-last button > span")
+    expect(line).to_contain_text(words)
+    assert line.evaluate("(line) => line.scrollHeight - line.clientHeight") <= 2, words
 
 
 def test_phone_has_the_legend_in_the_strips_menu(open_room: Callable[..., Room]) -> None:
@@ -123,7 +124,7 @@ def test_phone_has_the_legend_in_the_strips_menu(open_room: Callable[..., Room])
 def test_phone_shows_the_strip_on_a_lessons_branch_and_beside_inspect(
     open_room: Callable[..., Room],
 ) -> None:
-    room = open_room("/lesson/partition?step=5")
+    room = open_room("/lesson/partition?step=5", viewport=NARROW)
     room.do("crash: 'node1'")
     expect(room.page.locator(".caption-last")).to_contain_text("node1")
     for panel in ("#lesson", "#tabs"):
@@ -153,14 +154,18 @@ def test_strip_leaves_a_phones_table_of_logs_room_for_an_entry(
         expect(room.page.locator(f"#panel-logs {part}").first).to_be_in_viewport(ratio=0.9)
 
 
-def test_phone_makes_room_for_the_story(open_room: Callable[..., Room]) -> None:
-    room = open_room("/sandbox")
-    room.resize(390, 664)
-    room.do("timeout: 'node1'", "advance: 100")
-    room.page.keyboard.press("i")
-    room.page.get_by_role("tab", name="Events").click()
-    room.page.get_by_role("radio", name="Story").click()
-    expect(room.page.locator("#panel-events li").last).to_be_in_viewport(ratio=0.9)
+def test_phones_inspect_opens_on_the_story_and_has_room_for_each_view(
+    open_room: Callable[..., Room],
+) -> None:
+    room = elected(open_room, viewport=PHONE, has_touch=True)
+    expect(room.inspect().locator("li").last).to_be_in_viewport(ratio=0.9)
+    rows = room.inspect("Events").locator(".event-row")
+    expect(rows.nth(-2)).to_be_in_viewport(ratio=0.9)
+    assert edges(room, ".event-filter")["top"] < edges(room, ".tab-views")["bottom"]
+    room.page.get_by_label("Filter events").select_option("clients")
+    expect(rows).to_have_count(0)
+    room.inspect("Space-time")
+    assert edges(room, "#spacetime")["height"] >= 120
 
 
 RING = """(selector) => {
@@ -177,20 +182,20 @@ def edges(room: Room, selector: str) -> dict[str, float]:
     return dict(room.evaluate(f"document.querySelector('{selector}').getBoundingClientRect()"))
 
 
-def test_focus_rings_stay_in_the_strip_and_off_its_link(open_room: Callable[..., Room]) -> None:
-    room = elected(open_room, viewport={"width": 1366, "height": 650})
+def test_focus_rings_stay_in_the_strip(open_room: Callable[..., Room]) -> None:
+    room = elected(open_room, viewport=NARROW)
     room.page.keyboard.press("Tab")  # Only the keyboard shows rings.
     assert room.evaluate(RING, ".caption-now button") <= edges(room, ".stage-foot")["bottom"]
-    assert room.evaluate(RING, "#caption-more") <= edges(room, ".caption-why")["top"]
+    assert room.evaluate(RING, "#caption-more") <= edges(room, ".stage-foot")["bottom"]
 
 
 def test_strip_without_a_suggestion_keeps_its_text_off_the_edge(
     open_room: Callable[..., Room],
 ) -> None:
-    room = elected(open_room)
+    room = elected(open_room, viewport=NARROW)
     room.page.locator("#caption-more").click()
     room.press("Hide suggestions")
-    for size in ((1366, 650), (390, 664)):
+    for size in ((1180, 650), (390, 664)):
         room.resize(*size)
         assert edges(room, ".stage-foot")["bottom"] - edges(room, ".caption-now")["bottom"] >= 4
 
@@ -198,7 +203,7 @@ def test_strip_without_a_suggestion_keeps_its_text_off_the_edge(
 def test_phones_question_about_an_old_entry_does_not_run_into_now(
     open_room: Callable[..., Room],
 ) -> None:
-    room = elected(open_room, "/sandbox?nodes=5&seed=7", viewport={"width": 390, "height": 664})
+    room = elected(open_room, "/sandbox?nodes=5&seed=7", viewport=PHONE)
     write = f"write: {{key: 'y', value: 2, to: '{leader_of(room)}'}}"
     room.do("split: [2, 3]", write, "advance: 600", "heal: true", "advance: 200")
     expect(room.page.locator("#suggestion")).to_have_attribute("data-move", "resolve")
@@ -212,22 +217,39 @@ CONTROLS = """() => [...document.querySelectorAll('a[href], button, input, selec
 """Script that names the controls, without the cluster, timeline marks and site navigation."""
 
 
-def test_new_sandbox_has_22_controls_on_a_laptop(open_room: Callable[..., Room]) -> None:
-    room = open_room("/sandbox?seed=1", viewport={"width": 1366, "height": 650})
+def test_new_sandbox_has_22_controls_with_the_strip(open_room: Callable[..., Room]) -> None:
+    room = open_room("/sandbox?seed=1", viewport=NARROW)
     room.do("advance: 1000")
     expect(room.page.locator("#suggestion")).to_contain_text("Press Write")
     controls = room.evaluate(CONTROLS)
     assert len(controls) == 22, controls
 
 
-def test_arrow_lies_between_the_two_whys(open_room: Callable[..., Room]) -> None:
-    room = elected(open_room)
-    for size in ((1366, 650), (390, 664), (844, 390)):
+def test_arrow_lies_below_why(open_room: Callable[..., Room]) -> None:
+    room = elected(open_room, viewport=NARROW)
+    for size in ((1180, 650), (390, 664), (844, 390)):
         room.resize(*size)
-        last, arrow, now = (
-            edges(room, each) for each in (".why-last", "#caption-more", ".caption-why")
-        )
-        assert last["bottom"] <= arrow["top"] <= arrow["bottom"] <= now["top"], size
+        why, arrow = (edges(room, each) for each in ("#caption .caption-why", "#caption-more"))
+        assert why["bottom"] <= arrow["top"], size
         assert arrow["height"] >= 24, size
-    room.page.locator(".why-last").click()
+    room.page.locator("#caption .caption-why").click()
     assert room.model("question.kind") == "event"
+
+
+IS_UNCOVERED = """(text) => {
+  const { left, right, top, bottom } = text.getBoundingClientRect();
+  const corners = [left + 2, right - 2].flatMap((x) => [[x, top + 2], [x, bottom - 2]]);
+  return corners.every((corner) => document.elementFromPoint(...corner)?.closest('.caption'));
+}"""
+
+
+@pytest.mark.parametrize("nodes", [5, 9])
+def test_sentences_stay_in_view_beside_a_form(open_room: Callable[..., Room], nodes: int) -> None:
+    room = elected(open_room, f"/sandbox?nodes={nodes}&seed=7", viewport=NARROW)
+    for size in ((1180, 650), (390, 664), (844, 390), (844, 340), (683, 325)):
+        room.resize(*size)
+        for tool in ("choose-write", "sides"):
+            room.page.locator(f"[data-tool={tool}]").click()
+            expect(room.page.locator(".bottom-form:visible")).to_be_in_viewport(ratio=0.99)
+            assert room.page.locator(".caption-text").evaluate(IS_UNCOVERED), (size, tool)
+            room.page.keyboard.press("Escape")

@@ -329,6 +329,7 @@ _OWN: dict[str, Claim] = {
     "commits": all_of(_leads, _can_commit),
     "writing": all_of(_leads, _holds_write),
     "leads": _leads,
+    "leads.several": lambda s: all(s.facts.nodes[node]["state"] == "leader" for node in s["nodes"]),
     "leads.cut": all_of(_leads, lambda s: cuts(s.facts) or is_lossy(s.facts), _can_be_deposed),
     "leads.removed": all_of(_leads, _can_be_deposed),
     "removed": each_peer(_campaigns_from_outside),

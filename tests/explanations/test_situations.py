@@ -181,7 +181,12 @@ def summaries(sim, *commands):
 
 
 def test_every_sentence_about_the_cluster_is_used():
-    used = ["leads.rejected", "leads.clock", "clock"]  # The tests below have these.
+    used = [
+        "leads.rejected",
+        "leads.several",
+        "leads.clock",
+        "clock",
+    ]  # The tests below have these.
     # So does test_deciding_facts.py.
     used += ["commits.pre_vote", "commits.stickiness", "commits.following"]
     used += ["leads.removed", "removed.one", "removed.many"]
@@ -483,3 +488,10 @@ def test_minority_is_not_said_to_lack_a_quorum_under_a_changed_rule():
     assert sim.summary().said[0].key == "waits.cluster.leads"
     sim.do(WRITE)
     assert any(event.kind == "applied" for event in sim.do(SETTLE))
+
+
+def test_summary_names_both_leaders_of_one_term():
+    cut = {"cut": ["node2", "node3"]}
+    timeouts = ({"timeout": node} for node in ("node2", "node3"))
+    sim = led("raft", cut, *timeouts, SETTLE, options={"bugs": ["vote-twice"]})
+    assert list(sim.summary().said[0].params["nodes"]) == ["node2", "node3"]

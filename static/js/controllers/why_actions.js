@@ -6,6 +6,7 @@
 import { topicOfSelection } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
 import { hasLog, protocolNamed } from '../lib/protocol.js';
+import { consequenceQuestion } from '../store/consequence.js';
 import { questionOf } from '../store/question.js';
 import { questionSeq, waitsFor } from '../store/waits.js';
 
@@ -30,9 +31,17 @@ export function createWhyActions({ store, player, lessonPlayer, uiState, room, c
   const cache = new Map();
   let isApplyingHint = false;
 
+  /** Returns the question whose diagnoses answer this one. @param {Question} question @returns {Question} */
+  function toDiagnose(question) {
+    if (question.kind !== 'event') return question;
+    const { event, story } = player.journal();
+    return consequenceQuestion(event, story.moments, question.seq) ?? question;
+  }
+
   /** @param {Question} question The question. Its answer is discarded if another question is asked in the meantime. */
   function fetchDiagnosis(question) {
-    const seq = questionSeq(question);
+    const diagnosed = toDiagnose(question);
+    const seq = questionSeq(diagnosed);
     if (seq === null) return;
     const branch = store.active();
     const empty = { branch, at: seq, found: [], problem: null };
@@ -51,15 +60,15 @@ export function createWhyActions({ store, player, lessonPlayer, uiState, room, c
     if (cache.size > CACHE_SIZE) cache.delete([...cache.keys()][0]);
     response
       .then((waits) => {
-        if (uiState.question !== question || questionSeq(question) !== seq) return;
+        if (uiState.question !== question || questionSeq(diagnosed) !== seq) return;
         const protocol = protocolNamed(store.session()?.cluster?.protocol);
-        const found = waitsFor(question, waits, player.journal().viewAt(seq), hasLog(protocol));
+        const found = waitsFor(diagnosed, waits, player.journal().viewAt(seq), hasLog(protocol));
         uiState.waits = { ...empty, found };
         changed();
       })
       .catch((error) => {
         cache.delete(key);
-        if (uiState.question !== question || questionSeq(question) !== seq) return;
+        if (uiState.question !== question || questionSeq(diagnosed) !== seq) return;
         uiState.waits = { ...empty, problem: error.message, offline: uiState.connection === 'reconnecting' };
         changed();
       });
@@ -87,7 +96,7 @@ export function createWhyActions({ store, player, lessonPlayer, uiState, room, c
     },
     askAgain({ at }) {
       const { question } = uiState;
-      if (!question || question.kind === 'event') return;
+      if (!question) return;
       // Mutate the question, because a new object would bring its panel to the front.
       if (question.kind === 'all') question.at = at ?? player.seq();
       if (uiState.waits?.offline || uiState.waits?.branch !== store.active()) uiState.waits = null;

@@ -5,7 +5,7 @@
 
 import { ALL_JUMP_KINDS } from '../lib/jump_kinds.js';
 import { upcomingMove } from '../lib/next_button.js';
-import { isRefused, protocolNamed, protocolOf } from '../lib/protocol.js';
+import { canNarrate, isRefused, protocolNamed, protocolOf } from '../lib/protocol.js';
 import { readStored } from '../lib/storage.js';
 import { positionAt } from './bisect.js';
 import { branchOrigin } from './branch_origin.js';
@@ -46,8 +46,8 @@ export const SHOW_EVERYTHING_KEY = 'raftviz:everything';
 /** The storage key for whether a sandbox opens with the Inspect drawer. */
 export const INSPECT_KEY = 'raftviz:inspect';
 
-/** The ids of the drawer's views. It opens on the first one that the lesson does not hide. */
-const TABS = [PANELS.why, PANELS.events, ...Object.values(PANELS), 'branches', 'panel-compare'];
+/** The ids of the drawer's views. If a lesson hides the events, it opens on the first one that remains. */
+const TABS = [PANELS.why, PANELS.events, ...Object.values(PANELS), 'branches', 'panel-compare', 'story'];
 
 /** The features that would look empty in a trace that does not report logs. */
 const LOG_FEATURES = ['logs', 'key-value', 'commitIndex'];
@@ -169,6 +169,18 @@ function cachedShownRound(round, view, protocol) {
 }
 
 /**
+ * Returns the view on which Inspect opens: the story, or the list of events if the run has no story or the step asks.
+ * @param {Model['session']|null} session
+ * @param {Model['screen']} screen
+ * @param {number} step
+ */
+function defaultTab(session, { absent }, step) {
+  if (absent.includes('panel-events')) return TABS.find((id) => !absent.includes(id)) ?? null;
+  const { panel, focus } = session?.lesson?.steps[step] ?? {};
+  return (session && !canNarrate(session)) || [panel, focus].includes('events') ? 'panel-events' : 'story';
+}
+
+/**
  * Combines the layout that the lesson step requests with the user's choices.
  * @param {Store} store
  * @param {Player} player
@@ -191,7 +203,7 @@ export function layoutAt(store, player, lessonPlayer, uiState) {
   const { isQuestionOpen, withholds } = questionState(store.lesson(), lessonPlayer, uiState, player.seq());
   const screen = screenOf(lesson, step, uiState, { violated, branched, lacks, withholds });
   const { override, tab } = uiState;
-  const chosen = tab !== null && TABS.includes(tab) ? tab : (TABS.find((id) => !screen.absent.includes(id)) ?? null);
+  const chosen = tab !== null && TABS.includes(tab) ? tab : defaultTab(store.session(), screen, step);
   return {
     screen,
     isQuestionOpen,

@@ -1,6 +1,6 @@
 /**
  * The event list: one line of narration per event, with its source. The list is virtualized, so even 100,000 events
- * scroll smoothly. The first filter shows the story instead.
+ * scroll smoothly. It shares its panel with the story.
  */
 
 import { firstAtLeast } from '../geometry/time_scale.js';
@@ -11,7 +11,6 @@ import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
 import { protocolText } from '../lib/protocol.js';
 import { revealLimit } from './parts/reveal_limit.js';
-import { raiseSheet } from './parts/bottom_sheet.js';
 import { createStoryList } from './parts/story_list.js';
 import { fontScale, whenVisible } from './parts/when_visible.js';
 
@@ -23,11 +22,10 @@ const ROW_HEIGHT = 38;
 /**
  * The kinds of events that each filter shows.
  * @type {ReadonlyArray<
- *   [id: 'story'|'all'|'roles'|'messages'|'log'|'members'|'clients'|'faults', kinds: string[]|null]
+ *   [id: 'all'|'roles'|'messages'|'log'|'members'|'clients'|'faults', kinds: string[]|null]
  * >}
  */
 const FILTERS = [
-  ['story', []],
   ['all', null],
   [
     'roles',
@@ -102,16 +100,11 @@ const FILTERS = [
  * @returns {import('../types.js').ViewPart}
  */
 export function createEvents(root, dispatch) {
-  let filter = 'all';
-  const chips = FILTERS.map(([id]) =>
-    createButton(t(`events.${id}`), () => setFilter(id), {
-      class: 'chip',
-      role: 'radio',
-      'aria-checked': id === filter ? 'true' : 'false',
-      tabindex: id === filter ? 0 : -1,
-    }),
-  );
-  const bar = html('div', { class: 'chips', role: 'radiogroup', 'aria-label': t('events.which') }, chips);
+  const select = html('select', {
+    class: 'event-filter',
+    'aria-label': t('events.which'),
+    onchange: () => lastModel && draw(lastModel, true),
+  });
   const list = html('div', { class: 'event-rows', role: 'list' });
   const sheet = html('div', { class: 'event-sheet' }, [list]);
   const scroller = html('div', { class: 'event-scroller', tabindex: 0, role: 'group', 'aria-label': t('tab.events') }, [
@@ -119,7 +112,8 @@ export function createEvents(root, dispatch) {
   ]);
   const empty = html('p', { class: 'empty', text: t('events.none') });
   const story = createStoryList(dispatch);
-  root.append(bar, story.root, scroller, empty);
+  root.parentElement?.insertBefore(select, root); // It shares the row of the tab's views.
+  root.append(story.root, scroller, empty);
 
   /** @type {Model|null} */
   let lastModel = null;
@@ -131,33 +125,18 @@ export function createEvents(root, dispatch) {
   let rowHeight = ROW_HEIGHT;
   let current = -1;
 
-  bar.addEventListener('keydown', (event) => {
-    const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-    if (!step) return;
-    event.preventDefault();
-    let next = FILTERS.findIndex(([id]) => id === filter);
-    do next = (next + step + FILTERS.length) % FILTERS.length;
-    while (chips[next].hidden);
-    chips[next].focus();
-    setFilter(FILTERS[next][0]);
-  });
-
-  /** @param {string} id */
-  function setFilter(id) {
-    filter = id;
-    hide(story.root, id !== 'story');
-    hide(scroller, id === 'story');
-    FILTERS.forEach(([each], i) => {
-      attr(chips[i], 'aria-checked', each === id ? 'true' : 'false');
-      attr(chips[i], 'tabindex', each === id ? 0 : -1);
-    });
-    // On a phone, the controls alone can fill a half-open sheet.
-    if (root.clientHeight > 0 && root.clientHeight < bar.clientHeight + 2 * rowHeight) raiseSheet(root);
-    if (lastModel) draw(lastModel, true);
+  /** Offers the filters that apply to the protocol, in its words. @param {Model} model */
+  function drawFilters({ protocol }) {
+    // Membership says who counts toward a quorum.
+    const offered = FILTERS.filter(([id]) => id !== 'members' || protocol.hasQuorums);
+    select.replaceChildren(
+      ...offered.map(([id]) => html('option', { value: id, text: protocolText(protocol, `events.${id}`) })),
+    );
   }
 
   /** @param {Model} model */
   function scan(model) {
+    const filter = select.value;
     const now = `${displayedRunKey(model)} ${filter} ${model.observer}`;
     if (now !== key || scanned > model.last) {
       key = now;
@@ -242,15 +221,12 @@ export function createEvents(root, dispatch) {
 
   /** @param {Model} model @param {boolean} follow Whether to scroll to the current event. */
   function draw(model, follow) {
-    if (lastModel?.protocol !== model.protocol) {
-      FILTERS.forEach(([id], i) => {
-        text(chips[i], protocolText(model.protocol, `events.${id}`));
-        // Membership says who counts toward a quorum.
-        chips[i].hidden = id === 'members' && !model.protocol.hasQuorums;
-      });
-    }
+    if (lastModel?.protocol !== model.protocol) drawFilters(model);
     lastModel = model;
-    if (filter === 'story') {
+    const isStory = model.tab === 'story';
+    hide(story.root, !isStory);
+    hide(scroller, isStory);
+    if (isStory) {
       empty.hidden = true;
       story.draw(model);
       return;
@@ -277,6 +253,7 @@ export function createEvents(root, dispatch) {
     if (
       lastModel &&
       lastModel.seq === model.seq &&
+      lastModel.tab === model.tab &&
       lastModel.last === model.last &&
       lastModel.reveal === model.reveal &&
       lastModel.branch === model.branch &&

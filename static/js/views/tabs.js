@@ -16,11 +16,14 @@ import { SHOWN_EVENT } from './parts/when_visible.js';
  */
 const TABS = [
   ['tab.why', { 'panel-why': 'tab.why' }],
-  ['tab.events', { 'panel-events': 'tab.list', spacetime: 'tab.diagram' }],
+  ['tab.events', { story: 'events.story', 'panel-events': 'tab.list', spacetime: 'tab.diagram' }],
   ['tab.nodes', { 'panel-logs': 'tab.logs', 'panel-keyvalue': 'tab.keyvalue', state: 'tab.state' }],
   ['tab.safety', { 'panel-safety': 'tab.safety' }],
   ['tree.title', { branches: 'tab.tree', 'panel-compare': 'transport.compare' }],
 ];
+
+/** The panel of each view that is only a part of one. @type {Record<string, string>} */
+const PANEL_IDS = { story: 'panel-events', spacetime: 'timeline' };
 
 /** The largest cluster whose raw state fits under the stage on a phone. */
 const MAX_PINNED_ON_PHONE = 3;
@@ -39,7 +42,7 @@ export function createTabs(root, dispatch) {
   const tabs = TABS.map(([label, labels]) => {
     const views = Object.entries(labels).map(([id, name]) => ({
       id,
-      panel: /** @type {HTMLElement} */ (document.getElementById(id === 'spacetime' ? 'timeline' : id)),
+      panel: /** @type {HTMLElement} */ (document.getElementById(PANEL_IDS[id] ?? id)),
       button: createButton(t(name), () => dispatch({ type: 'tab', id })),
     }));
     const badge = html('span', { class: 'tab-badge' });
@@ -83,6 +86,7 @@ export function createTabs(root, dispatch) {
 
   /** Returns whether a view has nothing to offer yet. @param {string} id @param {Model} model */
   function isAbsent(id, { screen, branches, session: { program } }) {
+    if (id === 'story') return screen.absent.includes('panel-events');
     if (id === 'panel-compare' && program) return branches.length < 2;
     if (id === 'branches' && program?.source === 'trace') return true;
     if (id !== 'branches' && id !== 'panel-compare') return screen.absent.includes(id);
@@ -107,7 +111,7 @@ export function createTabs(root, dispatch) {
       attr(view.button, 'aria-pressed', String(view === selected));
       attr(panel, 'role', isInDrawer && 'tabpanel');
       attr(panel, 'aria-labelledby', isInDrawer && button.id);
-      const shown = !isInDrawer || (model.inspect && view === selected);
+      const shown = !isInDrawer || (model.inspect && panel === selected?.panel);
       if (panel.hidden === !shown) continue;
       panel.hidden = !shown;
       if (shown) panel.dispatchEvent(new CustomEvent(SHOWN_EVENT));

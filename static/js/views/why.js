@@ -2,6 +2,7 @@
 
 import { attr, createButton, html, text } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
+import { momentsAt, momentText } from '../lib/moments.js';
 import { diagnosisAt } from '../lib/program.js';
 import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
@@ -33,6 +34,14 @@ const isFromOutside = ({ kind }, steps) => steps.length === 1 && ['command', 'cl
 function diagnosisFor(model, { seq, kind }) {
   const diagnosis = diagnosisAt(model, seq);
   return seq === diagnosis?.event || kind === 'invariant_violated' ? diagnosis : null;
+}
+
+/** Says what a command or a request did: its moment, or else its last effect. @param {Model} model @param {WireEvent} event */
+function describeEffect(model, event) {
+  const limit = revealLimit(model);
+  const moment = momentsAt({ ...model, seq: limit }).findLast(({ about }) => about === event.seq);
+  if (moment) return momentText(model, moment.say);
+  return model.explain(effectsOf(model, event, limit).at(-1) ?? event)?.text ?? '';
 }
 
 /**
@@ -114,34 +123,35 @@ export function createWhy(root, dispatch) {
   function draw(model, question) {
     const origin = sourceEvent(model, question);
     const { found, problem } = waits ?? { found: [], problem: null };
+    const isAboutEvent = question.kind === 'event';
     const isAboutCluster = question.kind === 'all';
-    const at = question.kind === 'event' ? question.seq : (waits?.at ?? question.at);
+    const at = waits?.at ?? (isAboutEvent ? question.seq : question.at);
     // A question about a request or the whole cluster is about the present, and any other is about the past.
     // So is one about a role that has never changed, if the node has no log to ask about instead.
     const hasNoPast = question.kind === 'field' && !hasLog(model.protocol) && origin?.seq === 1;
-    const wait = question.kind === 'all' || question.kind === 'client' || hasNoPast ? found[0] : undefined;
+    // An event has diagnoses only if it is the user's action, and they give its consequence.
+    const wait = isAboutCluster || isAboutEvent || question.kind === 'client' || hasNoPast ? found[0] : undefined;
     const waitSummary = wait && summarizeWait(model, wait, at);
     const answer = origin && answerFor(model, origin);
+    const isAction = isAboutEvent && origin && answer && isFromOutside(origin, answer.steps);
     let sentence = '';
     const diagnosis = origin && diagnosisFor(model, origin);
     if (diagnosis) sentence = diagnosis.text;
     else if (isAboutCluster && model.situation) sentence = sayText(model, model.situation.headline);
     else if (wait) sentence = waitSummary ? t(...waitSummary) : sayText(model, reasonsOf(wait.say)[0]);
     else if (answer?.summary) sentence = t(...answer.summary);
-    else if (question.kind === 'event' && origin && answer && isFromOutside(origin, answer.steps))
-      sentence = t('why.outside');
+    else if (isAction) sentence = describeEffect(model, origin);
     else if (answer?.steps.length) sentence = model.explain(answer.steps[answer.steps.length - 1])?.text ?? '';
     else if (question.kind !== 'all') sentence = t(origin ? 'why.start' : 'why.before');
     const faults = wait && waitSummary ? faultsAround(model, String(wait.about[1]), at) : [];
     const distinct = found.length > 1 ? withoutRepeats(found, model.viewAt(at).clients) : found;
-    const applies = isAboutCluster || at === seq;
-    const moment =
-      model.event(at) && (isElsewhere || question.kind === 'event') ? [momentNote(model, question, at)] : [];
+    const applies = isAboutCluster || (at === seq && !isAboutEvent);
+    const moment = model.event(at) && (isElsewhere || isAboutEvent) ? [momentNote(model, question, at)] : [];
     const waiting = [
       ...distinct.map((each) =>
         waitingSection(model, each, at, dispatch, each === wait && !waitSummary ? 1 : 0, applies),
       ),
-      ...(problem ? [html('p', { class: 'empty', text: problem })] : []),
+      ...(problem && !isAboutEvent ? [html('p', { class: 'empty', text: problem })] : []),
     ];
     const limit = commitLimitText(model, question, found[0]?.verdict);
     const isWaitFirst = wait || limit || question.kind === 'entry';
@@ -152,12 +162,13 @@ export function createWhy(root, dispatch) {
       intro.heading = t('why.how.limit', { node: question.node });
       if (answer?.summary) intro.summary = sentence;
     }
+    let heading = questionText(model, question);
+    if (wait && hasNoPast) heading = t('why.node.waiting', { node: question.node });
+    else if (isAction || (isAboutEvent && wait)) heading = t('why.action');
     const { scrollTop } = body;
     links = new Map();
     setContent(
-      html('h3', {
-        text: wait && hasNoPast ? t('why.node.waiting', { node: question.node }) : questionText(model, question),
-      }),
+      html('h3', { text: heading }),
       html('p', { class: 'why-answer', id: 'why-answer', text: limit || sentence }),
       ...(diagnosis?.consequence ? [html('p', { text: diagnosis.consequence })] : []),
       ...(isAboutCluster ? [] : moment),

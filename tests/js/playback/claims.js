@@ -66,6 +66,7 @@ const CLAIMS = {
   'waits.cluster.no_quorum': cannotElect,
   'waits.cluster.writing': leads,
   'waits.cluster.leads': leads,
+  'waits.cluster.leads.several': ({ leads }, { nodes }) => nodes.every(leads),
   'waits.cluster.leads.cut': leadsQuorum,
   'waits.cluster.commits.following': (facts, params) => leadsQuorum(facts, params) && facts.isQuorum(params.nodes),
   'waits.cluster.leads.rejected': leadsQuorum,

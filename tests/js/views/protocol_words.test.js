@@ -39,12 +39,7 @@ for (const protocol of ['raft', 'primary-backup', '2pc']) {
     for (const part of ['button', '.lamp-name']) assert.equal(/lineariz/i.test(texts(part, safety).join()), hasReads);
 
     const events = panel(room, createEvents);
-    const filters = texts('.chip', events);
+    const filters = texts('option', events.previousElementSibling);
     assert.equal(filters.includes(t('events.members')), isRaft);
-    const visited = filters.map(() => {
-      events.querySelector('.chips').dispatchEvent(new window.KeyboardEvent('keydown', { key: 'ArrowRight' }));
-      return texts('[aria-checked=true]', events)[0];
-    });
-    assert.deepEqual(visited.sort(), filters.sort());
   });
 }

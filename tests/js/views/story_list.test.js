@@ -22,6 +22,7 @@ async function openStory(count) {
   }));
   const model = {
     ...room.model(),
+    tab: 'story',
     moments,
     seq: count,
     reveal: count,
@@ -32,7 +33,6 @@ async function openStory(count) {
     return texts('.story .story-text', root).map(Number);
   }
   show();
-  (await button(t('events.story'), root)).click();
   return { root, actions, show };
 }
 
@@ -112,3 +112,10 @@ test('a step between two moments is the current line', async () => {
   assert.equal(count({ seq: moments[0].seq + 1 }), moments.length + 1);
   assert.deepEqual(texts('li:nth-child(2)[aria-current] .story-text', root), ['step']);
 });
+
+for (const [protocol, tab] of Object.entries({ raft: 'story', '2pc': 'panel-events' })) {
+  test.slow(`Inspect opens on ${tab} for ${protocol}`, async () => {
+    const room = await openRoom({ sandbox: { nodes: 3, seed: 1, protocol } });
+    assert.equal(room.model().tab, tab);
+  });
+}

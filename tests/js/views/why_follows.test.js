@@ -145,3 +145,19 @@ test.slow('an answer about an event stays, and gives its time', async (context) 
   assert.equal(root.textContent, answer);
   assert.match(texts('.why-moment', root)[0], /1,000/);
 });
+
+for (const [name, subject, ...commands] of [
+  ['a partition', 'cluster', { isolate: 'leader' }],
+  ['a read', 'client', { isolate: 'leader' }, { read: { key: 'x' } }],
+  ['a write', 'client', { isolate: 'leader' }, { write: { key: 'x', value: 1 } }],
+  ['an election', undefined],
+]) {
+  test.slow(`Why? about the moment of ${name} diagnoses ${subject ? `the ${subject}` : 'nothing'}`, async (context) => {
+    const { root, draw, stay, last, handlers } = await openWhy(context, { advance: 1000 }, ...commands);
+    handlers.why({ question: { kind: 'event', seq: draw(last).moments.at(-1).about } });
+    const { waits } = await stay(last);
+    assert.equal(waits?.found[0].about[0], subject);
+    assert.equal(all('.why-not', root).length > 0, Boolean(subject));
+    assert.equal(all('.why-help', root).length, 0, 'a fix for that moment may be harmful later');
+  });
+}

@@ -14,9 +14,6 @@ const DRAG_THRESHOLD = 8;
 
 /** @typedef {typeof HEIGHTS[number]} Height */
 
-/** Asks the sheet that contains an element to rise to its full height. @param {Element} element */
-export const raiseSheet = (element) => element.dispatchEvent(new CustomEvent('raisesheet', { bubbles: true }));
-
 /**
  * Creates the handle with which phone users resize the sheet.
  * @param {HTMLElement} desk Contains the lesson and the drawer.
@@ -81,7 +78,6 @@ export function createBottomSheet(desk) {
     event.preventDefault();
     step(delta);
   });
-  desk.addEventListener('raisesheet', () => setHeight('high'));
 
   setHeight('half');
   return handle;

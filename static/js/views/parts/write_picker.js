@@ -1,4 +1,4 @@
-/** The form behind the arrow of Write. It covers neither the nodes nor the tools (see bottom_form.css). */
+/** The form behind the arrow of Write. It covers neither the nodes nor the story (see bottom_form.css). */
 
 import { html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';

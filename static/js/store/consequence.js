@@ -1,0 +1,26 @@
+/** Finds what the cluster waits for after a user's action, which answers "why?" about that action's moment. */
+
+/** @import { StoryMoment, WireEvent } from '../types.js' */
+
+/** The kinds of event with which the cluster acts by itself. */
+const SPONTANEOUS = ['message_delivered', 'message_dropped', 'timer_fired', 'client_timed_out'];
+
+/**
+ * Returns the question that asks for an action's consequence, at the end of its step.
+ * @param {(seq: number) => WireEvent|null|undefined} eventAt
+ * @param {StoryMoment[]} moments
+ * @param {number} seq The event that was asked about.
+ * @returns {{kind: 'all', at: number}|{kind: 'client', id: string, at: number}|null} Null unless the event is the
+ *   subject of a moment that tells of a command or a request.
+ */
+export function consequenceQuestion(eventAt, moments, seq) {
+  const moment = moments.findLast(({ about }) => about === seq);
+  if (!moment || moment.kind === 'violation') return null;
+  let event = eventAt(seq);
+  while (event && event.time === moment.time && !SPONTANEOUS.includes(event.kind)) {
+    if (event.kind === 'client_request') return { kind: 'client', id: event.data.client, at: moment.seq };
+    if (event.kind === 'command') return { kind: 'all', at: moment.seq };
+    event = event.cause ? eventAt(event.cause) : null;
+  }
+  return null;
+}
