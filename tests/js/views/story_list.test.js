@@ -60,9 +60,9 @@ test('a long story shows only the lines around the cursor', async () => {
   }
 });
 
-test('another filter brings the events back', async () => {
+test('the list brings the events back', async () => {
   const { root, show } = await openStory(3);
-  (await button(t('events.all'), root)).click();
+  show({ tab: 'panel-events' });
   assert.deepEqual(show(), []);
   assert.equal(all('.event-sheet', root).length, 1);
 });
