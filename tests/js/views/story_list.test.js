@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
 
-import { t } from '../../../static/js/lib/i18n.js';
 import { createEvents } from '../../../static/js/views/events.js';
 import { createStoryList, MAX_LINES } from '../../../static/js/views/parts/story_list.js';
-import { all, button, openRoom, texts } from '../room_page.js';
+import { all, openRoom, texts } from '../room_page.js';
 import { test } from '../suite.js';
 
 /** Opens the story of `count` moments, one per event, whose texts are their numbers. The second is a verdict. */
@@ -62,8 +61,7 @@ test('a long story shows only the lines around the cursor', async () => {
 
 test('the list brings the events back', async () => {
   const { root, show } = await openStory(3);
-  show({ tab: 'panel-events' });
-  assert.deepEqual(show(), []);
+  assert.deepEqual(show({ tab: 'panel-events' }), []);
   assert.equal(all('.event-sheet', root).length, 1);
 });
 
