@@ -54,8 +54,9 @@ def test_lost_write_is_told_whole_without_resizing_anything(open_room: Open) -> 
     expect(room.page.locator("#suggestion")).to_contain_text("y=2")
     expect(room.button("Continue")).to_be_hidden()
 
-    room.page.locator("#story li").nth(1).click()
-    room.wait_for("model.seq === model.moments[1].seq && model.trail?.exchanges.length")
+    index = room.model("moments.findIndex(({ kind }) => kind === 'elected')")
+    room.page.locator("#story li").nth(index).click()
+    room.wait_for(f"model.seq === model.moments[{index}].seq && model.trail?.exchanges.length")
     expect(room.page.locator("#story [data-loss][data-later]")).to_have_count(1)
 
 
@@ -72,3 +73,9 @@ def test_list_follows_the_run_until_the_reader_scrolls_away(open_room: Open) -> 
     assert story.evaluate("list => list.scrollTop") == 0
     room.press("Crash leader")
     expect(room.current_moment()).to_be_in_viewport(ratio=1)
+
+
+def test_nine_cards_keep_their_fields_beside_the_panel(open_room: Open) -> None:
+    room = elected(open_room, "/sandbox?nodes=9&seed=7", viewport={"width": 1280, "height": 600})
+    for field in ("votedFor", "commitIndex"):
+        expect(room.page.locator(f"#stage .node:has([data-field={field}])")).to_have_count(9)

@@ -21,6 +21,16 @@ const SHAPES = /** @type {const} */ ([
   { shape: 'mini', height: 56, minWidth: 130, maxWidth: 228, gapX: 40, gapY: 32 },
 ]);
 
+/** A mini card with a line for votedFor and commitIndex. It leaves less room between neighbors. */
+const TALL_MINI = /** @type {const} */ ({
+  shape: 'mini',
+  height: 72,
+  minWidth: 200,
+  maxWidth: 228,
+  gapX: 40,
+  gapY: 20,
+});
+
 /**
  * Card positions by node count, in ring order, as x, y pairs: 0 is the left or top edge and 1 the right or bottom edge.
  * The first nodes are on the left, so that the most common partitions have a vertical wall.
@@ -142,13 +152,15 @@ function place(units, stage, card, hasChosen, inCorners) {
  * @param {number} count
  * @param {{width: number, height: number}} stage
  * @param {boolean} hasChosen Whether to reserve space for the chosen value.
+ * @param {boolean} [keepsFields] Whether to try a tall mini card before the smallest one.
  * @returns {Placement|null} Null if no ring fits.
  */
-export function placeRing(count, stage, hasChosen) {
+export function placeRing(count, stage, hasChosen, keepsFields = false) {
+  const shapes = keepsFields ? [...SHAPES.slice(0, -1), TALL_MINI, ...SHAPES.slice(-1)] : SHAPES;
   const units = unitRing(count);
   const hasCorners = count >= 3 && count % 2 === 1;
   const roomyGap = count < 5 ? ROOMY_GAP.small : ROOMY_GAP.large;
-  for (const { shape, height, minWidth, maxWidth, gapX, gapY } of SHAPES) {
+  for (const { shape, height, minWidth, maxWidth, gapX, gapY } of shapes) {
     for (const inCorners of hasCorners ? [true, false] : [false]) {
       /** @type {Placement|null} */
       let found = null;

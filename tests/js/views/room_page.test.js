@@ -100,9 +100,15 @@ test('a side with a crashed voter has no quorum', async () => {
   assert.deepEqual(texts('.side-name'), whole);
 });
 
-test('the wall says that clients can cross it', async () => {
+test("a sandbox shortens the wall's label to keep it out of the middle of the ring", async () => {
   const room = await elected({ nodes: 5 });
-  await room.run({ split: [2, 3] });
+  await room.run({ split: [2, 3] }, { write: { key: 'x', value: 1 } });
+  assert.deepEqual(texts('.wall-label.on'), ['Partition']);
+});
+
+test('the wall says that clients can cross it', async () => {
+  const room = await elected({ nodes: 3 });
+  await room.run({ isolate: 'node3' });
   assert.deepEqual(texts('.wall-label.on'), ['Partition']);
   await room.run({ write: { key: 'x', value: 1 } });
   assert.deepEqual(texts('.wall-label.on'), ['Partition · clients can cross']);

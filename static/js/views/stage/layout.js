@@ -63,6 +63,7 @@ const LARGE_TRIANGLE = Object.freeze({ width: 800, height: 490 });
  * @param {boolean} [options.hasChosen] Whether to reserve space for the chosen value.
  * @param {boolean} [options.hasVacancy] Whether to leave a place for a node that is about to join.
  * @param {boolean} [options.isPoll]
+ * @param {boolean} [options.isSandbox] A sandbox has no text that selects fields, so its cards keep all that fit.
  * @returns {Layout}
  */
 export function computeLayout(ids, size, options = {}) {
@@ -84,7 +85,8 @@ export function computeLayout(ids, size, options = {}) {
   const walls = Math.min(groups.length - 1, isWide && arrangement === 'ring' ? 1 : Infinity);
   const minHeight = minRowsHeight(ids.length + vacancies, walls, width / baseScale, hasChosen);
   const wantsRing = isWide && (arrangement === 'ring' || fit < 0.8);
-  const placed = wantsRing ? placeRing(ids.length + vacancies, stage(), hasChosen) : null;
+  const keepsFields = options.isSandbox && !hasChosen && ids.length > SMALL_CLUSTER;
+  const placed = wantsRing ? placeRing(ids.length + vacancies, stage(), hasChosen, keepsFields) : null;
   // The smallest cards omit fields. An audience cannot click one to enlarge it, and a few rows have room for all.
   const prefersRows = size.isProjected || ids.length <= SMALL_CLUSTER;
   const ring = prefersRows && placed?.card.shape === 'mini' && fit === 1 ? null : placed;
@@ -172,7 +174,14 @@ export function createLayoutCache() {
     const arrangement = keepsRows ? 'rows' : model.screen.arrangement;
     const hasChosen = Boolean(model.protocol.oneDecision);
     const isPoll = Boolean(size.isProjected) && (model.classroom?.question?.id ?? 0) > model.classroom?.dismissed;
-    const options = { arrangement, groups, hasChosen, hasVacancy, isPoll };
+    const options = {
+      arrangement,
+      groups,
+      hasChosen,
+      hasVacancy,
+      isPoll,
+      isSandbox: model.session?.kind === 'sandbox',
+    };
     const key = JSON.stringify([ids, size, options]);
     if (!cached || key !== lastKey) cached = computeLayout(ids, size, options);
     lastKey = key;

@@ -72,7 +72,7 @@ export function createSuggestion(root, dispatch) {
   attr(root, 'role', 'group');
   attr(root, 'aria-label', t('suggest.title'));
   attr(root, 'tabindex', -1);
-  root.append(conclusion, html('div', { class: 'story-label', text: t('story.next') }), words, button);
+  root.append(conclusion, html('div', { class: 'story-label', 'data-label': t('story.next') }), words, button);
 
   function makeMove() {
     if (!move || isSent) return;

@@ -52,6 +52,9 @@ const TWO_LINE_ROW = 36;
 /** A row of at least this height has room for three lines in its header, and for a line under cells of full height. */
 const THREE_LINE_ROW = 54;
 
+/** A mini card of at least this height has a line under its log. */
+const TWO_LINE_MINI = 72;
+
 /** The width that a field takes from a log on the same line, and the largest share that all of them take. */
 const BESIDE_LOG = Object.freeze({ width: 88, share: 0.72 });
 
@@ -162,6 +165,7 @@ function cardParts({ shape, width, height }, { cited }) {
     chip: box(pad, (head - chip) / 2 + 0.5, width - 2 * pad + 3, chip),
     timer: box(1, head, width - 2, 3),
   };
+  if (shape === 'mini' && height >= TWO_LINE_MINI) return { ...header, log: log(31, 17), foot: line(height - 8) };
   if (shape === 'mini') return { ...header, ...shareLine(log(31, height - 39), cited.length) };
   if (shape === 'compact') {
     // The lines share the height that the card has beyond its minimum.
