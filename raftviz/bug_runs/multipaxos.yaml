@@ -134,7 +134,7 @@ accept-without-promise:
     - deliver: {from: node2}
     - deliver: {to: node2, type: Prepare}
     - write: {key: x, value: 2, to: node2}
-  matters: {kind: persisted, node: node5}
+  matters: {kind: accepted, node: node5}
   then:
     - deliver: {from: node2, to: [node3, node5]}
     - deliver: {from: node1, to: node5}
@@ -237,7 +237,7 @@ leave-gap:
     - settle: true
     - isolate: node1
     - timeout: node2
-  matters: {kind: message_delivered, node: node2, type: Prepare}
+  matters: {kind: accepted, node: node2}
   then:
     - settle: true
     - heal: true

@@ -90,7 +90,7 @@ use-closed-ballot:
 
 majority-minus-one:
   cluster: {nodes: 3}
-  matters: {kind: role_changed, node: node1}
+  matters: {kind: chosen, node: node1}
   then:
     - write: {key: x, value: 1, to: node1}
     - write: {key: x, value: 2, to: node2}
@@ -106,7 +106,7 @@ accept-without-promise:
     - drop: {from: node2, to: [node1, node5]}
     - deliver: {from: node2}
     - deliver: {to: node2, type: Prepare}
-  matters: {kind: persisted, node: node5}
+  matters: {kind: accepted, node: node5}
   then:
     - deliver: {from: node2, to: [node3, node5]}
     - deliver: {from: node1, to: node5}

@@ -37,7 +37,7 @@ commit-old-terms:
     - deliver: {type: AppendEntries, to: S3}
     - deliver: {type: AppendEntries, reply: true, from: S3}
     - deliver: {type: AppendEntries, to: S3}
-  matters: {kind: index_changed, node: S1}
+  matters: {kind: index_changed, node: S1, what: commitIndex}
   then:
     - deliver: {type: AppendEntries, reply: true, to: S1}
     - drop: all
@@ -135,7 +135,7 @@ accept-stale-term:
     - write: {key: x, value: new, to: node2, client: c2}
     - deliver: {type: AppendEntries, from: node2, to: node3}
     - deliver: {type: AppendEntries, reply: true, from: node3, to: node2}
-  matters: {kind: log_truncated, node: node2}
+  matters: {kind: message_delivered, node: node2}
   then:
     - deliver: {type: AppendEntries, from: node1, to: node2}
 
@@ -177,23 +177,23 @@ skip-prev-log-check:
     - deliver: {type: AppendEntries, to: node1}
 
 leader-commit-without-min:
-  cluster: {nodes: 3, timing: {latency: [10, 10]}}
+  cluster: {nodes: 3, timing: {latency: [10, 10]}, options: {empty_heartbeats: true}}
   setup:
     - timeout: node3
     - settle: true
     - write: {key: x, value: 1, to: node3}
     - settle: true
     - isolate: node3
-    - write: {key: y, value: old, to: node3, client: alone}
+    - write: {key: y, value: old, to: node3, client: ann}
     - settle: true
     - timeout: node1
     - settle: true
     - write: {key: y, value: new, to: node1}
     - settle: true
     - heal: node3
-  matters: {kind: timer_fired, node: node1}
-  then:
     - heartbeat: node1
+  matters: {kind: index_changed, node: node3, what: commitIndex}
+  then:
     - deliver: {type: AppendEntries, to: node3}
 
 apply-before-commit:
@@ -382,7 +382,7 @@ resend-on-every-answer:
     - write: {key: x, value: 3, to: node1}
     - advance: 5
     - write: {key: x, value: 4, to: node1}
-  matters: {kind: message_delivered, node: node1, type: AppendEntries}
+  matters: {kind: message_sent, node: node1}
   then:
     - advance: 5
     - write: {key: x, value: 5, to: node1}

@@ -64,7 +64,7 @@ class BugRun:
         )
         harm = next(violations, events[-1])
         stops = _end_of_step(simulation, cause), _end_of_step(simulation, harm)
-        return PlayedRun(simulation, stops)
+        return PlayedRun(simulation, stops, cause.seq)
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,6 +74,8 @@ class PlayedRun:
     simulation: Simulation
     stops: tuple[int, int]
     """The last events of the steps in which the bug first matters, and in which it does harm."""
+    mistake: int
+    """The event that the first stop tells."""
 
 
 @functools.cache

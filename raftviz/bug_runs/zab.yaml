@@ -27,7 +27,7 @@ share-epoch:
     - heal: true
     - isolate: node1
     - timeout: node3
-  matters: {kind: message_delivered, node: node3, type: LeaderInfo}
+  matters: {kind: message_sent, node: node3, type: LeaderInfo}
   then:
     - settle: true
     - heal: true
@@ -137,7 +137,7 @@ majority-minus-one:
   cluster: {nodes: 3}
   setup:
     - isolate: node2
-  matters: {kind: timer_fired, node: node2}
+  matters: {kind: role_changed, node: node2, to: leader}
   then:
     - timeout: node2
     - settle: true

@@ -31,7 +31,17 @@ If it returns None, a notable event can still be told with its own narration.
 
 
 def _violation(scene: Scene, event: Event, _: ev.Verdict) -> Beat:
-    return narrate(event, scene.lookup, "violation")
+    """Tell a violation. If the step breaks an injected bug's own property, tell only that, once."""
+    violations = [each for each in scene.step if each.kind == ev.INVARIANT_VIOLATED]
+    properties = scene.bug_properties if len(violations) > 1 else set()
+    own = next((each for each in violations if each.data["property"] in properties), None)
+    checks = (each for each in scene.step if each.kind == ev.CHECKED)
+    repeats = {each.seq for each in checks if each.data["property"] == event.data["property"]}
+    if own:
+        repeats.update(each.seq for each in violations)
+    scene.covered |= repeats
+    scene.told |= repeats
+    return narrate(own or event, scene.lookup, "violation")
 
 
 def _departure(scene: Scene, event: Event, data: ev.RuleUsed) -> Beat | None:

@@ -37,6 +37,8 @@ def appended(scene: Scene, event: Event, data: ev.LogAppended | ev.Accepted) -> 
         beat.said = (scene.say(claim, node=node, entry=entry, peers=peers),)
     elif overlaps:
         beat.topic = topic._replace(overlaps=overlaps)
+        if overlaps > 1 and "retry" in scene.step[0].data.get("command", ()):
+            return beat  # The command's narration names the retry, which a burst would hide.
         if previous_overlaps(scene, node) >= overlaps:
             # The overlap has been told. Cover the write command, or `headline` would narrate it.
             scene.covered.add(scene.step[0].seq)

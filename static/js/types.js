@@ -124,6 +124,13 @@
 /** @typedef {MessageFields & Record<string, any>} Message */
 
 /**
+ * The bug that *Show me* replays.
+ * @typedef {object} ReplayedBug
+ * @property {string} property The name of the property that it breaks.
+ * @property {number} mistake The event that the first stop tells, or 0 to tell its whole step.
+ */
+
+/**
  * One direction of a link with non-default settings. Its key is "from>to".
  * @typedef {object} LinkView
  * @property {boolean} cut
@@ -510,7 +517,7 @@
  *   unchanged.
  * @property {LessonInfo|null} lesson Null in a sandbox, and on a branch forked from a lesson.
  * @property {import('./store/lesson_screen.js').Screen} screen The layout requested by the lesson and the user.
- * @property {{branch: string, events: number[]}|null} stops The events of a branch at which Play pauses, in order.
+ * @property {{branch: string, events: number[], bug?: ReplayedBug}|null} stops The events of a branch at which Play pauses, in order.
  * @property {boolean} isQuestionOpen Whether a question, a poll or a prediction awaits its answer.
  * @property {import('./trail/trail.js').Trail|null} [trail] What a still picture adds to the state, to show its text.
  * @property {WireEvent|null} violation The latest safety violation at or before the cursor.
@@ -522,6 +529,7 @@
  * @property {TimeWindow} scrub The time range of the scrubber.
  * @property {number} step The 0-based step at the cursor; -1 if there is none.
  * @property {import('./lib/step_move.js').Move|null} move The next step's move, if the Next button may name it.
+ * @property {number} [stopEvent] The event to tell, while a bug's run rests at a stop. That counts as a step.
  * @property {number|null} steppedFrom The event at which the user last pressed a step button; null after any other move.
  * @property {boolean} marksMove Whether the Next button is pointed at or focused, so that the stage marks `move`.
  * @property {boolean} ended Whether the lesson summary is shown.
@@ -649,7 +657,7 @@
  *   | {type: 'share'}
  *   | {type: 'openExport'}
  *   | {type: 'earlier'}
- *   | {type: 'compare', target?: string}
+ *   | {type: 'compare', target?: string, seeksDifference?: boolean}
  *   | {type: 'leaveCompare'}
  *   | {type: 'otherSide'}
  *   | {type: 'swapSides'}

@@ -25,10 +25,14 @@ def test_run_stops_twice_compares_and_returns(open_room):
     room.wait_for(f"model.seq === {stop_of(room, 0)} && !model.playing && !model.violation")
     guide.get_by_role("button", name="Continue").click()
     room.wait_for(f"model.seq === {stop_of(room, 1)} && !model.playing && model.violation")
+    expect(page.locator("#violation")).to_be_hidden()
 
     page.reload()
     guide.get_by_role("button", name="Compare").click()
     room.wait_for("model.parallelRun && !model.parallelRun.at(model).violation")
+    expect(page.locator(".node[data-differs]").first).to_be_visible()
+    assert room.model("seq") < stop_of(room, 1)
+    assert page.locator(".compare-runs").bounding_box()["height"] >= LAPTOP["height"] / 2
     guide.get_by_role("button", name="Previous run").click()
     room.wait_for("model.session.seed === 5 && !model.view.options.bugs?.length")
     expect(guide).to_have_count(0)
@@ -43,4 +47,9 @@ def test_notice_of_a_bug_takes_a_class_on_a_detour(context, server):
     expect(teacher.page.locator(".bug-guide [role=status]")).to_contain_text("vote-twice")
     teacher.wait_for("model.classroom.detour && model.stops?.events[0] === model.seq")
     student.wait_for(f"model.nodes.length === 3 && model.seq === {teacher.model('seq')}")
-    expect(student.page.get_by_role("note")).to_contain_text("vote-twice")
+    expect(student.page.locator(".bug-guide")).to_contain_text("vote-twice")
+    remote = teacher.page.context.new_page()
+    remote.goto(f"{server.url}/room/{teacher.model('room')}?screen=remote")
+    expect(remote.locator(".remote h1")).to_contain_text("vote-twice")
+    for page in (student.page, remote):
+        expect(page.get_by_text("already voted for").locator("visible=true").first).to_be_visible()

@@ -23,6 +23,9 @@ each_run = pytest.mark.parametrize(
 REJECTED_WITHOUT_BUG = {"overlapping-configurations": [{"remove_node": "S1"}]}
 """The commands whose acceptance is the bug itself."""
 
+CHANGES_A_TIMER_FIRST = {("zab", "majority-minus-one")}
+"""The runs that stop later, because their first change has no narration."""
+
 
 @cache
 def play(protocol: str, bug: str) -> tuple[PlayedRun, Variant]:
@@ -106,7 +109,8 @@ def test_first_stop_is_the_first_step_that_the_bug_changes(protocol: str, bug: s
     # The first step lists the options.
     pairs = zip(steps_of(played.simulation)[1:], steps_of(correct.simulation)[1:], strict=False)
     first = next(step for step, other in pairs if visible(step) != visible(other))
-    assert first[-1].seq == played.stops[0] <= played.stops[1]
+    assert first[-1].seq <= played.stops[0] <= played.stops[1]
+    assert (first[-1].seq < played.stops[0]) == ((protocol, bug) in CHANGES_A_TIMER_FIRST)
 
 
 @pytest.mark.parametrize(
@@ -116,3 +120,20 @@ def test_summary_promises_no_commit_while_writes_stall(protocol: str, bug: str) 
     played, correct = play(protocol, bug)
     assert played.simulation.summary().outlook == "unsure"
     assert correct.simulation.summary().outlook == "commits"
+
+
+@each_run
+def test_story_tells_one_verdict_at_the_harm(protocol: str, bug: str) -> None:
+    played, _ = play(protocol, bug)
+    sim, broken = played.simulation, load_runs(protocol)[bug].broken_property
+    for moment in sim.story():
+        if moment.seq == played.stops[1] and sim.violations:
+            assert sim.events[moment.about - 1].data["property"] == broken
+            names = {event.data["property"] for event in sim.violations}
+            assert sum(moment.text.count(name) for name in names) <= 1
+
+
+def test_story_tells_a_retry_among_other_writes() -> None:
+    sim = play("raft", "deduplicate-on-arrival")[0].simulation
+    *_, retry = (event for event in sim.events if "retry" in (event.data.get("command") or ()))
+    assert retry.seq in [moment.about for moment in sim.story()]

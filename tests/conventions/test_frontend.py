@@ -39,7 +39,7 @@ MAY_IMPORT: dict[str, list[str]] = {
     "bugs": ["compare", "export", "lib", "rules", "views"],
     "catalog": ["lib", "npm", "ui"],
     "challenge": ["export", "geometry", "lib", "store", "ui", "views"],
-    "classroom": ["export", "lib", "practice", "ui", "views"],
+    "classroom": ["bugs", "export", "lib", "practice", "ui", "views"],
     "compare": ["geometry", "lib", "store", "export", "ui", "views"],
     "demo": ["export", "lib", "net", "store", "ui", "views"],
     "editor": ["lib", "npm"],

@@ -8,10 +8,14 @@ import sys
 from msgspec.structs import replace
 
 from raftviz import lessons
+from raftviz.bug_runs.runs import BugRun, load_runs
 from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.auth import ClientRole
+from raftviz.server.core.limits import Limits
+from raftviz.server.room.branches import Branch
 from raftviz.server.room.diagnosis import DiagnosisCache
+from raftviz.server.room.start import describe_session
 from raftviz.server.wire.messages import parse
 from raftviz.server.wire.requests import (
     ControlRequest,
@@ -25,7 +29,7 @@ from raftviz.server.wire.requests import (
 from raftviz.server.wire.serialize import Json
 from tests.js.playback.server import Server
 from tests.js.story_runs import record_stories
-from tests.server.room_helpers import RoomHarness, lesson, sandbox
+from tests.server.room_helpers import RoomHarness, lesson, make_harness, sandbox
 
 
 def respond(harness: RoomHarness, request: ControlRequest) -> dict[str, object]:
@@ -58,6 +62,15 @@ def respond_to_page(harness: RoomHarness, name: str, body: object, page: str) ->
     return {"result": response["result"], "error": response["error"], "pushes": pushes}
 
 
+def describe_bug_run(run: BugRun) -> dict[str, object]:
+    """Return a bug's stops, with the welcome of a room that holds its run."""
+    played = run.play()
+    session = describe_session("sandbox", run.bug, played.simulation)
+    harness = make_harness(Branch("main", "Main", played.simulation), session, Limits())
+    welcome = harness.room.welcome(ClientRole.PRESENTER, None)
+    return {"name": run.bug, "stops": played.stops, "mistake": played.mistake, "welcome": welcome}
+
+
 def main() -> None:
     """Open a room or run a command in the latest one, until the input ends."""
     response: object
@@ -68,6 +81,8 @@ def main() -> None:
                 response = [each.id for each in lessons.library()]
             case "stories":
                 response = record_stories()
+            case {"bugs": protocol}:
+                response = [describe_bug_run(run) for run in load_runs(protocol).values()]
             case "server":
                 server, response = Server(library), None
             case {"now": now, "messages": messages}:

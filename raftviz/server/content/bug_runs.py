@@ -13,4 +13,5 @@ def record_bug_runs(protocol: str) -> dict[str, object]:
 
 def _record(run: BugRun) -> dict[str, object]:
     played = run.play()
-    return {"session": save(Session.of(played.simulation)), "stops": list(played.stops)}
+    session = save(Session.of(played.simulation))
+    return {"session": session, "stops": list(played.stops), "mistake": played.mistake}

@@ -473,7 +473,7 @@ class Classroom:
         if revision := self.lecture.revision:
             state["revision"] = revision
         if self.detour:
-            state["detour"] = self.detour if can_control else {**self.detour, "query": ""}
+            state["detour"] = self.detour if can_control else _detour_for_students(self.detour)
         if can_control and self.detours:
             state["detours"] = self.detours
         if can_control:
@@ -622,3 +622,10 @@ def _apply_assignment_request(
             assignment.replay(request.solution)
         return {"ok": True}
     raise TypeError(request)
+
+
+def _detour_for_students(detour: ClassDetour) -> ClassDetour:
+    """Remove a detour's query, except for the parameters that caption a bug's run."""
+    parameters = detour["query"].partition("#")[0].removeprefix("?").split("&")
+    kept = "&".join(each for each in parameters if each.startswith(("bug=", "stops=", "mistake=")))
+    return {**detour, "query": f"?{kept}" if kept else ""}

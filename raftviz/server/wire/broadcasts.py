@@ -174,7 +174,7 @@ class ClassDetour(TypedDict):
 
     number: int
     query: str
-    """Empty for students."""
+    """Students get only the parameters that caption a bug's run."""
     lesson: bool
     """Whether a lesson waits, and not the sandbox, challenge or file in which the class began."""
 

@@ -3,13 +3,13 @@
 import { NO_BUGS } from '../compare/targets.js';
 import { FAILURE_BRANCH } from '../export/links.js';
 import { linkedBug } from '../lib/bug_runs.js';
-import { createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
+import { attr, createButton, firstClickOnly, hide, html, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
-import { propertyName, propertyText } from '../lib/property_names.js';
 import { isTeaching } from '../lib/teaching.js';
 import { createReplay } from '../rules/finding_replay.js';
 import { createPreviousRunButton } from '../rules/previous_run.js';
-import { bugDescription, propertyViolatedBy } from '../views/parts/options.js';
+import { propertyViolatedBy } from '../views/parts/options.js';
+import { bugCaption } from './caption.js';
 
 /** @import { Model } from '../types.js' */
 
@@ -26,6 +26,8 @@ export function createBugGuide(notes, context) {
   let shown = null;
   /** @type {string|null} */
   let room = null;
+  /** The violation that the caption tells, or 0. */
+  let violation = 0;
 
   const [title, detail] = [html('strong'), html('span')];
   const caption = html('p', { role: 'status' }, [title, ' ', detail]);
@@ -39,8 +41,13 @@ export function createBugGuide(notes, context) {
       }),
     );
   const [again, compare] = [replayButton(t('bug.run.again'), 'watch'), replayButton(t('bug.run.compare'), 'compare')];
+  const why = createButton(
+    t('tab.why'),
+    () => context.dispatch({ type: 'why', question: { kind: 'event', seq: violation } }),
+    { class: 'bug-why' },
+  );
   const back = createPreviousRunButton();
-  const buttons = html('div', { class: 'bug-guide-buttons' }, [again, compare, back]);
+  const buttons = html('div', { class: 'bug-guide-buttons' }, [why, again, compare, back]);
   const root = html('div', { class: 'bug-guide', hidden: true }, [caption, buttons]);
   notes.prepend(root);
 
@@ -48,24 +55,14 @@ export function createBugGuide(notes, context) {
   function enterRoom(model) {
     shown?.replay.root.remove();
     const linked = linkedBug(model);
-    const replay = linked && createReplay(context, { stops: linked.stops, target: NO_BUGS }, () => compare.focus());
-    shown = linked && replay && { ...linked, replay };
-    if (!replay) return;
+    shown = null;
+    if (!linked) return;
+    const bug = { property: propertyViolatedBy(model.protocol, linked.name), mistake: linked.mistake };
+    const replay = createReplay(context, { stops: linked.stops, target: NO_BUGS, bug }, () => compare.focus());
+    shown = { ...linked, replay };
+    context.changed(); // The model depends on the stops.
     replay.root.removeAttribute('class'); // It would be styled as the footer of a pane.
     buttons.prepend(replay.root);
-  }
-
-  /** @param {Model} model @param {NonNullable<typeof shown>} run @returns {[title: string, detail: string]} */
-  function captionOf({ seq, protocol, violation }, { name, stops: [cause, harm] }) {
-    const what = bugDescription(name, protocol);
-    if (seq < cause) return [t('bug.run.start', { name }), t('bug.run.start.detail')];
-    if (seq < harm) return [t('bug.run.cause', { name }), what];
-    const broken = propertyViolatedBy(protocol, name);
-    const property = propertyName(broken);
-    // A violation explains itself, but no check reports a stall or a flood.
-    const statement = violation ? '' : propertyText({ name: broken, text: '' });
-    // The two stops may be one event, so the description stays.
-    return [t('bug.run.harm', { name, property }), statement ? t('bug.run.harm.detail', { what, statement }) : what];
   }
 
   return {
@@ -75,11 +72,14 @@ export function createBugGuide(notes, context) {
       hide(root, !shown);
       if (!shown) return;
       notes.hidden = false;
-      const [heading, sentence] = captionOf(model, shown);
-      // On the user's own branch, the stops no longer apply.
-      hide(caption, model.branch !== FAILURE_BRANCH);
-      text(title, heading);
-      text(detail, sentence);
+      const words = bugCaption(model, shown);
+      hide(caption, !words);
+      text(title, words?.title ?? '');
+      text(detail, words?.detail ?? '');
+      violation = words && model.seq >= shown.stops[1] ? (model.violation?.seq ?? 0) : 0;
+      attr(root, 'data-violated', violation > 0);
+      hide(why, !violation);
+      hide(buttons, model.role !== 'presenter');
       hide(back, !context.runHistory.hasPrevious() || isTeaching(model));
       hide(compare, Boolean(model.compare));
       if (model.connection === 'open') shown.replay.update(model);

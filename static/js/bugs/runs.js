@@ -11,6 +11,7 @@ import { urlOf } from '../lib/urls.js';
  * @typedef {object} BugRun
  * @property {Record<string, any>} session
  * @property {number[]} stops The event at which the bug first matters, and that of the harm.
+ * @property {number} mistake The event that the first stop tells.
  */
 
 /** The runs that have arrived, by protocol and bug. @type {Map<string, Record<string, BugRun>>} */
@@ -40,7 +41,8 @@ async function fetchBugRun(protocol, name) {
  * @param {string} name
  */
 export async function openBugRun({ room, runHistory }, model, name) {
-  const { session, stops } = await fetchBugRun(model.protocol.name, name);
-  const url = urlOf(`/run?${new URLSearchParams({ bug: name, stops: stops.join('-') })}#s=${await pack(session)}`);
+  const { session, stops, mistake } = await fetchBugRun(model.protocol.name, name);
+  const query = new URLSearchParams({ bug: name, stops: stops.join('-'), mistake: String(mistake) });
+  const url = urlOf(`/run?${query}#s=${await pack(session)}`);
   await (isTeaching(model) ? startDetour(room.ask, model.classroom, url, session) : runHistory.open(session, url));
 }

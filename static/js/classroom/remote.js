@@ -3,6 +3,8 @@
  * counts, and has one large button for the next thing to do.
  */
 
+import { bugCaption } from '../bugs/caption.js';
+import { linkedBug } from '../lib/bug_runs.js';
 import { attr, createButton, hide, html, keyed, text } from '../lib/dom.js';
 import { language, t } from '../lib/i18n.js';
 import { forwardLabel } from '../lib/next_button.js';
@@ -28,7 +30,7 @@ const GUARD_TIME = 400;
  * Returns the remote's heading, and the count and remark below it.
  * @param {Model} model
  * @param {RemoteMode} mode
- * @returns {{title: string, count?: string, remark?: string}}
+ * @returns {{title: string, detail?: string, count?: string, remark?: string}}
  */
 function headings(model, mode) {
   const { classroom, lesson, step, session } = model;
@@ -55,6 +57,9 @@ function headings(model, mode) {
   if (mode === 'joining') return { title: session.lesson?.title ?? session.title };
   if (mode === 'step') return { title: lesson?.steps[Math.max(0, step)]?.title ?? '' };
   if (mode === 'summary') return { title: t('lesson.finish') };
+  const bug = linkedBug(model);
+  const caption = bug && bugCaption(model, bug);
+  if (caption) return caption;
   const from = model.origin.step;
   return {
     title: from ? t('class.branched', { step: from.index + 1 }) : (session.lesson?.title ?? session.title),
@@ -109,6 +114,7 @@ export function createRemote(source) {
     'aria-haspopup': 'dialog',
   });
   const title = html('h1');
+  const subtitle = html('p');
   const count = html('strong', { role: 'status' });
   const remark = html('span', { class: 'hint' });
   const counts = html('p', { class: 'remote-counts wrap-row' }, [count, remark]);
@@ -132,6 +138,7 @@ export function createRemote(source) {
   const tools = html('div', { class: 'remote-tools' }, [adopt('stage-tools')]);
   const body = html('div', { class: 'remote-body', tabindex: 0 }, [
     title,
+    subtitle,
     strip,
     counts,
     bars.root,
@@ -246,6 +253,8 @@ export function createRemote(source) {
     const question = mode === 'question' ? classroom.question : null;
     const lines = headings(model, mode);
     text(title, lines.title);
+    text(subtitle, lines.detail ?? '');
+    hide(subtitle, !lines.detail);
     text(count, lines.count ?? '');
     text(remark, lines.remark ?? '');
     hide(counts, !lines.remark);

@@ -45,7 +45,8 @@ import { createTwoStages } from './two_stages.js';
 /**
  * @typedef {object} Compare
  * @property {(near: Element|null) => void} choose Toggles the popover that selects the run to compare with.
- * @property {(what: string) => Promise<void>} open
+ * @property {(what: string, seeksDifference?: boolean) => Promise<void>} open With `seeksDifference`, it goes to the
+ *   first difference, if there is one.
  * @property {() => void} leave
  * @property {() => void} close Like `leave`, but does not move the focus. Used when the page closes the comparison
  *   automatically.
@@ -122,7 +123,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
   }
 
   /** @type {Compare['open']} */
-  async function open(what) {
+  async function open(what, seeksDifference = false) {
     const now = model();
     const reason = validateTarget(what, now);
     if (reason !== null) {
@@ -154,6 +155,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
       }
       previousBranch = other.of;
       updateUi({ compare: what, selection: null }); // An open menu would not fit on the smaller stage.
+      if (seeksDifference && findTurns().length > 0) jump(-1);
     } catch (error) {
       failed = stateOf(now);
       updateUi({ error: messageOf(error) });
@@ -246,9 +248,9 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
     chooser.toggle(model(), other?.what ?? null, near);
   }
 
-  /** Seeks to the first difference after a presentation time. @param {number} p */
-  function jump(p) {
-    if (!other) return;
+  /** Returns the points at which the differences change. */
+  function findTurns() {
+    if (!other) return [];
     const now = model();
     const alignment = aligner(journal(), other, now);
     if (turns?.of !== alignment)
@@ -256,9 +258,15 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
         of: alignment,
         turns: turningPoints(journal(), other.journal, alignment, isCrossProtocol(), haveLogs(now)),
       };
-    const next = turns.turns.find((turn) => turn.p > p + TIME_EPSILON);
+    return turns.turns;
+  }
+
+  /** Seeks to the first difference after a presentation time. @param {number} p */
+  function jump(p) {
+    const points = findTurns();
+    const next = points.find((turn) => turn.p > p + TIME_EPSILON);
     if (next) dispatch({ type: 'seek', p: next.p + 0.02 });
-    else updateUi({ notice: t(turns.turns.length ? 'compare.none.more' : 'compare.none') });
+    else updateUi({ notice: t(points.length ? 'compare.none.more' : 'compare.none') });
   }
 
   /**

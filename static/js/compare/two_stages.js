@@ -5,6 +5,7 @@ import { milliseconds } from '../lib/format.js';
 import { describeError as refused } from '../lib/error_text.js';
 import { t } from '../lib/i18n.js';
 import { createStaticStage } from '../export/offscreen_stage.js';
+import { violationAt } from '../store/violations.js';
 import { iconButton } from '../views/parts/icons.js';
 import { stageSize } from '../views/parts/when_visible.js';
 import { createSummary } from '../views/stage/summary.js';
@@ -46,12 +47,19 @@ import { differenceTexts, nodeMappingText, skippedText } from './texts.js';
  * @property {boolean} branch Whether the right side is a branch, so that the sides can be swapped.
  */
 
+/** Returns whether a run has a violation so far, even one that its banner leaves out. @param {Model} model */
+const hasViolation = (model) => violationAt(model, model.seq) !== null;
+
 /** @param {Shown} shown @returns {string} A short summary of how the two runs compare. */
-function summaryText({ here, there, found, lagging: left, over, crossProtocol: across }) {
+export function summaryText({ here, there, nameHere, nameThere, found, lagging: left, over, crossProtocol: across }) {
   if (over) return t('compare.ended', { time: milliseconds(there.time) });
   if (left) return t(here.aside ? 'compare.aside' : 'compare.behind');
   if (found.length) return t('compare.verdict', { count: found.length });
-  return t(across ? 'compare.same.held' : 'compare.same');
+  const isOneSided = hasViolation(here) !== hasViolation(there);
+  if (isOneSided && !here.screen.hidden.includes('verdicts'))
+    return t('compare.violated', { name: hasViolation(here) ? nameHere : nameThere });
+  // In a failure's replay, the runs may differ only on disk or in their messages.
+  return t(across || isOneSided || here.stops ? 'compare.same.held' : 'compare.same');
 }
 
 /**
@@ -229,6 +237,7 @@ export function createTwoStages(stage, actions) {
       attr(nameThere, 'data-told', shown.right);
       swap.hidden = !shown.branch;
       attr(there, 'aria-busy', shown.stale || shown.lagging ? 'true' : null);
+      attr(frame, 'data-replay', here.stops?.branch === here.branch);
       attr(frame, 'data-left', shown.lagging);
       text(parts, nodeMappingText(shown.nodeMapping));
       parts.hidden = parts.textContent === '';

@@ -112,7 +112,8 @@ export function createDialogs(source, dispatch, store) {
   }
 
   /** Opens a comparison with a target given in URL form. @param {string} target */
-  const compareWith = (target) => withComparison(({ open }) => void open(target));
+  const compareWith = (target, seeksDifference = false) =>
+    withComparison(({ open }) => void open(target, seeksDifference));
   const lessonComparison = createLessonComparison(uiState, compareWith, () => withComparison(({ close }) => close()));
 
   return {
@@ -129,9 +130,12 @@ export function createDialogs(source, dispatch, store) {
       print,
       tour,
       help: () => helpDialog.use((dialog) => dialog.show(source.model().protocol)),
-      /** Opens a comparison with `target`, or lets the user choose one. @param {{target?: string}} action */
-      compare({ target }) {
-        if (target) compareWith(target);
+      /**
+       * Opens a comparison with `target`, or lets the user choose one.
+       * @param {{target?: string, seeksDifference?: boolean}} action
+       */
+      compare({ target, seeksDifference }) {
+        if (target) compareWith(target, seeksDifference);
         else withComparison(({ choose }) => choose(document.getElementById('compare-button')));
       },
       leaveCompare: () => comparison.get()?.leave(),

@@ -24,12 +24,13 @@ export function stopsOf({ failure: { difference, event, story } }, eventAt) {
 /**
  * Creates the guide for the failure that this page has opened.
  * @param {Pick<import('./finding.js').FindingContext, 'uiState'|'dispatch'>} context
- * @param {{stops: number[], target: string}} failure The last stop is the harm. The comparison `target` avoids it.
+ * @param {{stops: number[], target: string, bug?: import('../types.js').ReplayedBug}} failure The last stop is the
+ *   harm. The comparison `target` avoids it.
  * @param {() => void} focusStory Takes the focus when the guide's button disappears.
  */
-export function createReplay({ uiState, dispatch }, { stops, target: harmless }, focusStory) {
+export function createReplay({ uiState, dispatch }, { stops, target: harmless, bug }, focusStory) {
   const event = stops[stops.length - 1];
-  uiState.stops = { branch: BRANCH, events: stops };
+  uiState.stops = { branch: BRANCH, events: stops, ...(bug && { bug }) };
   // One button both skips and continues, so that it keeps the focus at a stop.
   const proceed = createButton('', firstClickOnly(advance));
   const root = html('div', { class: 'finding-replay' }, [proceed]);
@@ -52,10 +53,11 @@ export function createReplay({ uiState, dispatch }, { stops, target: harmless },
     };
   }
 
-  function compare(target = harmless, seq = event) {
+  /** Opens the comparison at an event, or else at the first difference. */
+  function compare(target = harmless, seq = 0) {
     pending = () => {
-      dispatch({ type: 'seekSeq', seq });
-      dispatch({ type: 'compare', target });
+      dispatch({ type: 'seekSeq', seq: seq || stops[0] });
+      dispatch({ type: 'compare', target, seeksDifference: !seq });
     };
   }
 
@@ -70,7 +72,7 @@ export function createReplay({ uiState, dispatch }, { stops, target: harmless },
     history.replaceState({ ...history.state, replayed: true }, '');
     const query = new URLSearchParams(clusterAddress({ detour }).search);
     const [target, at] = [query.get('compare'), Number.parseInt(query.get('at') ?? '')];
-    if (target) compare(target, at > 0 ? at : event);
+    if (target) compare(target, at > 0 ? at : 0);
     else if (at > 0) seek(at);
     else watch();
   }

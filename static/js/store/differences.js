@@ -191,7 +191,7 @@ export function turningPoints(a, b, alignment, crossProtocol = false, hasLogs = 
     p = moment;
     const seq = a.seqAt(p + 0.01);
     if (seq < alignment.same && seq <= b.last()) continue;
-    const other = alignment.toB({ p, seq }).seq;
+    const other = alignment.toB({ p: p + 0.01, seq }).seq; // A converted time can fall just short of its moment.
     if (seq === lastA && other === lastB) continue;
     lastA = seq;
     lastB = other;

@@ -181,6 +181,30 @@ function defaultTab(session, { absent }, step) {
 }
 
 /**
+ * Returns the bug whose run is being replayed; undefined after its harm, and on the user's own branch.
+ * @param {Store} store
+ * @param {Player} player
+ * @param {UiState} uiState
+ */
+const replayedBug = (store, player, { stops }) =>
+  stops?.branch === store.active() && player.seq() <= stops.events[1] ? stops.bug : undefined;
+
+/**
+ * Returns the fields that make a stop of a bug's run read like a step. A stall or a flood keeps its story's ending.
+ * @param {Store} store
+ * @param {Player} player
+ * @param {UiState} uiState
+ * @param {Model['violation']} violation
+ * @returns {Pick<Model, 'stopEvent'|'steppedFrom'>|null}
+ */
+function stopFields(store, player, uiState, violation) {
+  const [bug, seq] = [replayedBug(store, player, uiState), player.seq()];
+  if (!bug || !uiState.stops?.events.includes(seq)) return null;
+  const stopEvent = seq === uiState.stops.events[0] ? bug.mistake : violation?.cause;
+  return typeof stopEvent === 'number' ? { stopEvent, steppedFrom: seq - 1 } : null;
+}
+
+/**
  * Combines the layout that the lesson step requests with the user's choices.
  * @param {Store} store
  * @param {Player} player
@@ -193,7 +217,9 @@ export function layoutAt(store, player, lessonPlayer, uiState) {
   const step = lessonPlayer.lastStep();
   const branched = lesson !== null && !store.lesson();
   const current = branched ? (branchOrigin(store.branches(), store.active(), lesson, step).step?.index ?? -1) : step;
-  const found = violationAt(player.journal(), player.seq(), lesson?.steps.slice(0, current + 1), store.session());
+  const steps = lesson?.steps.slice(0, current + 1);
+  const property = replayedBug(store, player, uiState)?.property;
+  const found = violationAt(player.journal(), player.seq(), steps, store.session(), property);
   // A violation in a challenge's setup is not the student's doing.
   const violation = found && found.seq > (store.session()?.challenge?.start ?? 0) ? found : null;
   const lacksLogs = store.session()?.program?.source === 'trace' && !store.branches()[0].coverage?.logs;
@@ -331,6 +357,7 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     answers: shownAnswers(uiState),
     classroom: uiState.classroom,
   };
+  const layout = layoutAt(store, player, lessonPlayer, uiState);
   return {
     ...chosen,
     ...progress,
@@ -353,7 +380,8 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     actions: journal.story.actions,
     session,
     nodes: nodesAt(view, session),
-    ...layoutAt(store, player, lessonPlayer, uiState),
+    ...layout,
+    ...(!playing && stopFields(store, player, uiState, layout.violation)),
     ended: lessonPlayer.ended(),
     aside: lessonPlayer.aside(),
     origin: session.challenge

@@ -160,6 +160,17 @@ function trailOfPress(model) {
   return assemble(model, selectExchanges(model, exchangesSince(model, from)), [], deletedIn(model, from, model.seq));
 }
 
+/**
+ * Returns the trail of a stop in a bug's run. The messages that earlier steps left in flight recede.
+ * @param {Model} model
+ * @returns {Trail}
+ */
+function trailOfStop(model) {
+  const from = findStep(model, model.seq, -1)?.start ?? model.seq;
+  const older = Object.values(model.view.messages).filter(({ id }) => (model.arrow(id)?.sentSeq ?? 0) < from);
+  return assemble(model, selectExchanges(model, exchangesSince(model, from)), older, deletedIn(model, from, model.seq));
+}
+
 /** Returns whether the picture is at rest, and may show more than the state. @param {Model} model */
 const mayShowTrail = ({ playing, hold, waiting, isQuestionOpen, ended, observer, compare, screen }) =>
   (!playing || Boolean(hold ?? waiting)) && !(isQuestionOpen || ended || observer || compare || screen.beside);
@@ -177,6 +188,7 @@ export function trailOf(model) {
   // By default, a first step only sets the scene.
   if (step && !partway && seq >= step.end)
     return (step.trail ?? step.index > 0) ? trailOfText(model, step.start, step.html) : null;
+  if (model.stopEvent) return trailOfStop(model);
   // A challenge shows the outcome of each move, and its setup is not the student's doing.
   if (steppedFrom !== null && !model.live && !session.challenge) return trailOfPress(model);
   const moment = model.lesson ? null : (hold ?? toldMoments(model).at(-1));

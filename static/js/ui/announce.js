@@ -88,6 +88,7 @@ function restingText(model, previous, stepText) {
 function runLines(model, previous, stepText) {
   if (model.seq === previous.seq && model.playing === previous.playing) return [];
   const rest = restingText(model, previous, stepText);
+  if (rest && model.stopEvent) return [{ text: rest.text, priority: 1 }];
   const from = rest?.seq ?? model.seq;
   const after = model.seq < previous.seq ? from - 1 : previous.seq;
   const latest = latestMoment(model)?.seq ?? 0;

@@ -23,6 +23,8 @@ const sandbox = {
   room: 'first',
   branch: 'main',
   seq: 1,
+  screen: { hidden: [] },
+  explain: () => ({ placeholders: { message: 'node1 lags' } }),
 };
 
 function openGuide({ hasPrevious = true } = {}) {
@@ -53,7 +55,9 @@ test('the caption adds the bug at the first stop, and the property at the second
   assert.deepEqual(said({ seq: CAUSE - 1 }), []);
   assert.deepEqual(said({ seq: CAUSE }), parts.slice(0, 1));
   assert.deepEqual(said({ seq: HARM }), parts);
-  assert.deepEqual(said({ seq: HARM, violation: {} }), parts.slice(0, 2));
+  assert.deepEqual(said({ seq: HARM, violation: { data: { property: name } } }), [propertyName(name)]);
+  assert.match(texts('[role=status]').join(), /node1 lags/);
+  assert.deepEqual(said({ seq: HARM, screen: { hidden: ['verdicts'] } }), parts.slice(0, 1));
   assert.deepEqual(said({ seq: HARM, branch: 'other' }), []);
 });
 
@@ -65,6 +69,9 @@ test('each button is offered only where it applies', () => {
     ['bug.run.again', { branch: 'other' }, true],
     ['bug.run.compare', {}, true],
     ['bug.run.compare', { compare: 'bugs' }, false],
+    ['bug.run.compare', { role: 'viewer' }, false],
+    ['tab.why', { seq: HARM }, false],
+    ['tab.why', { seq: HARM, violation: { seq: HARM, data: {} } }, true],
     ['rulebook.back', {}, true],
     ['rulebook.back', { classroom: { taught: true } }, false],
   ]) {

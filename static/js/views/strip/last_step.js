@@ -5,11 +5,11 @@ import { t } from '../../lib/i18n.js';
 import { isHeartbeat } from '../../lib/messages.js';
 import { isLeading } from '../../lib/protocol.js';
 import { isRoutine } from '../../lib/routine.js';
-import { eventsOfPress, findStep, findStop, idleLeader, isRejection, isStop } from '../../lib/steps.js';
+import { eventsOfPress, findStep, findStop, idleLeader, inputOf, isRejection, isStop } from '../../lib/steps.js';
 
 /** @import { Message, Model, StoryMoment, WireEvent } from '../../types.js' */
 /** @import { Run, Step } from '../../lib/steps.js' */
-/** @typedef {Run & Pick<Model, 'explain'>} Source */
+/** @typedef {Run & Pick<Model, 'explain'|'stopEvent'>} Source */
 /**
  * @typedef {object} StepText
  * @property {string} text
@@ -19,8 +19,14 @@ import { eventsOfPress, findStep, findStop, idleLeader, isRejection, isStop } fr
 /** The width up to which a step's decisions get their input as context: about two lines on a phone, in Latin letters. */
 const MAX_WIDTH = 110;
 
+/** The width up to which a stop of a bug's run tells the node's other decisions too: about 40 words. */
+const MAX_STOP_WIDTH = 220;
+
 /** The kinds of event that only accompany another one, or that a command repeats for every link. */
 const DETAILS = ['persisted', 'applied', 'link_changed'];
+
+/** The kinds of event in which a check judges the run. */
+const VERDICTS = ['invariant_violated', 'checked'];
 
 /** The kinds of event that only lead up to a decision. They are told in a step that has none. */
 const PROGRESS = [
@@ -166,7 +172,7 @@ function describeRound(events, leader) {
 /**
  * @param {Source} run
  * @param {Step} step
- * @param {WireEvent} [held] An event that must be told, because a rule holds a node back.
+ * @param {WireEvent} [held] An event that must be told, such as one in which a rule holds a node back.
  * @returns {StepText}
  */
 function describeStep(run, { events }, held) {
@@ -183,6 +189,25 @@ function describeStep(run, { events }, held) {
 }
 
 /**
+ * Describes a stop of a bug's run by what one node did. It leaves the verdict to the banner.
+ * @param {Source} run
+ * @param {Step} step
+ * @returns {StepText}
+ */
+function describeStop(run, step) {
+  const facts = step.events.filter(({ kind }) => !VERDICTS.includes(kind));
+  const focus = facts.find(({ seq }) => seq === run.stopEvent);
+  // One command can deliver several messages.
+  const input = focus && inputOf(run, focus.seq);
+  const own = facts.filter((each) => each.node && (!focus || inputOf(run, each.seq) === input));
+  const events = [own, facts].find((each) => each.length > 0) ?? step.events;
+  const { text, seq } = describeStep(run, { ...step, events }, focus);
+  if (focus?.kind === 'message_delivered')
+    return { text: events.length > 1 ? text : joined([text, t('step.ignores', { node: String(focus.node) })]), seq };
+  return { text: focus && widthOf(text) > MAX_STOP_WIDTH ? sentences(run, [focus]) : text, seq };
+}
+
+/**
  * Adds to a moment's words the decisions of its step that they leave out.
  * @param {Source} run
  * @param {Step} step
@@ -191,6 +216,7 @@ function describeStep(run, { events }, held) {
  * @returns {string}
  */
 export function withDecisions(run, step, { about, covers = [], loss }, text) {
+  if (run.stopEvent) return describeStop(run, step).text;
   const decisions = decisionsOf(run, step.events);
   // A moment that only quotes a decision takes its place among the others.
   if (decisions.some((each) => run.explain(each)?.text === text)) return sentences(run, decisions);
@@ -221,6 +247,7 @@ function describePress(run, step) {
 export function stepText(model) {
   const step = findStep(model, model.seq, -1);
   if (!step || step.start === 1) return null;
+  if (model.stopEvent) return describeStop(model, step);
   const shown = step.events.filter(({ seq }) => seq <= model.seq);
   if (shown.length < step.events.length) {
     // The step's moment will tell an unknown outcome, and whether the entry is lost after all.

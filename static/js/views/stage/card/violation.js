@@ -85,14 +85,15 @@ export function explainViolation({ event: eventAt, viewAt, protocol }, event) {
   const [old, current] = [entryOf(before[witness]), entryOf(after[culprit])];
   const hasOld = (/** @type {NodeView|undefined} */ node) => isSameEntry(entryOf(node), old, protocol);
   const survives = Object.keys(before).every((id) => !hasOld(before[id]) || hasOld(after[id]));
-  const isWrongValue = WRONG_VALUES.includes(kind) && current !== null && survives;
+  const latestTerm = Math.max(...Object.values(after).map(({ term }) => term));
+  const leader = Object.values(after).find(({ state, term }) => state === 'leader' && term === latestTerm);
+  const isStale = kind === 'broken.applied' && hasOld(leader) && Number(current?.term) < Number(old?.term);
+  const isWrongValue = (WRONG_VALUES.includes(kind) || isStale) && current !== null && survives;
   const replaced =
     !isWrongValue && CONTRADICTIONS.includes(kind) && old !== null && !isSameEntry(old, current, protocol);
   const entry = replaced ? old : current;
   // Two entries with the same index and term never overwrite each other, so applying one does not lose the other.
   // Nor is an entry lost while the latest term's leader has it.
-  const latestTerm = Math.max(...Object.values(after).map(({ term }) => term));
-  const leader = Object.values(after).find(({ state, term }) => state === 'leader' && term === latestTerm);
   const coexist = kind === 'broken.applied' && survives && (old?.term === current?.term || hasOld(leader));
   const lost = replaced
     ? LOSSES.includes(kind) || (before[witness].commitIndex >= params.index && !coexist)
