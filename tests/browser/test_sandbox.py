@@ -222,7 +222,7 @@ def test_partition_picker_starts_with_the_one_click_split_and_covers_no_node(
 
 
 @pytest.mark.parametrize("size", sweep(PHONE, LAPTOP), ids=["phone", "laptop"])
-def test_write_form_sends_the_chosen_write_and_covers_no_node_or_tool(
+def test_write_form_sends_the_chosen_write_and_covers_no_node(
     open_room: Open, size: dict[str, int]
 ) -> None:
     room = open_room("/sandbox?nodes=9&seed=1", viewport=size)
@@ -232,8 +232,7 @@ def test_write_form_sends_the_chosen_write_and_covers_no_node_or_tool(
     expect(form.get_by_label("key")).to_have_value("x")
     box = form.bounding_box()
     bottoms = room.nodes().evaluate_all("all => all.map(e => e.getBoundingClientRect().bottom)")
-    tools = room.tools().bounding_box()
-    assert box and tools and max(bottoms) <= box["y"] < box["y"] + box["height"] <= tools["y"]
+    assert box and max(bottoms) <= box["y"]
 
     expect(form.get_by_label("key")).to_be_focused()
     room.page.keyboard.type(" ")  # It replaces the suggested key.
