@@ -80,6 +80,8 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
   let stages = null;
   /** The comparison target being fetched. @type {string|null} */
   let pendingTarget = null;
+  /** Whether it opens on the first difference. A URL and a replay can both ask for the same target. */
+  let opensOnDifference = false;
   /** The run state for which the last request failed. The request is not retried until the state changes. */
   let failed = '';
   /** The previously displayed branch. */
@@ -130,6 +132,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
       updateUi({ error: reason });
       return;
     }
+    opensOnDifference = seeksDifference || (pendingTarget === what && opensOnDifference);
     if (pendingTarget === what) return;
     pendingTarget = what;
     try {
@@ -155,7 +158,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
       }
       previousBranch = other.of;
       updateUi({ compare: what, selection: null }); // An open menu would not fit on the smaller stage.
-      if (seeksDifference && findTurns().length > 0) jump(-1);
+      if (opensOnDifference && findTurns().length > 0) jump(-1);
     } catch (error) {
       failed = stateOf(now);
       updateUi({ error: messageOf(error) });
