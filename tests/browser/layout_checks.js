@@ -14,7 +14,8 @@ window.layoutChecks = (() => {
 
   /** The objects on a stage. Each may cover its own text, but no other. */
   const OBJECTS = '.card-alarm, .card-badge, .node, .message, .client, .wall-label, .chosen, .trail-label';
-  const SHAPES = '.card-frame, .alarm-box, .badge-box, .message-frame, .client-box, .wall-sign, .chosen-frame, .trail-plate';
+  const SHAPES =
+    '.card-frame, .alarm-box, .badge-box, .message-frame, .client-box, .wall-sign, .chosen-frame, .trail-plate';
 
   const CONTROLS = 'button, a[href], input, select, textarea, summary, [role=button], [role=slider]';
 
@@ -22,6 +23,7 @@ window.layoutChecks = (() => {
   const NOT_CONTROLS = [
     ':is(.stage-picture, .stage-air, .trail-labels, .state-line, .choices, .lesson-text, .lesson-body p) *',
     '.scrub-dot',
+    '.story-text', // The list of moments counts once, by its Why?.
     '.site-nav *, .header[data-section] .brand',
     '.skip',
   ].join();

@@ -2,7 +2,7 @@
 
 /** @import { Box } from './labels.js' */
 /** @import { Point } from './message_path.js' */
-/** @typedef {{shape: 'full'|'compact'|'mini'|'row', width: number, height: number}} Card */
+/** @typedef {{shape: 'full'|'compact'|'mini'|'row', width: number, height: number, isSandbox?: boolean}} Card */
 
 /**
  * @typedef {object} Placement The areas of a stage, before scaling.

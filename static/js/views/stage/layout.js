@@ -127,7 +127,7 @@ export function computeLayout(ids, size, options = {}) {
     order,
     arrangement: ring ? 'ring' : 'rows',
     boxes,
-    card,
+    card: options.isSandbox && !size.isProjected ? { ...card, isSandbox: true } : card,
     route: router(LANE * scale),
     link: router(0),
     clientArea: scaled(clientArea),

@@ -6,7 +6,7 @@
 import { MIN_FONT_SIZE, round } from './marks.js';
 
 /** @import { Box } from '../../../geometry/labels.js' */
-/** @typedef {{shape: 'full'|'compact'|'mini'|'row', width: number, height: number}} CardSize */
+/** @typedef {{shape: 'full'|'compact'|'mini'|'row', width: number, height: number, isSandbox?: boolean}} CardSize */
 /** @typedef {{x: number, y: number, width: number}} Line The space for a line of text; `y` is its baseline. */
 
 /**
@@ -42,6 +42,12 @@ const WIDE_ROW = 520;
 
 /** A row of at least this width has room in its header for the term, votedFor and the votes side by side. */
 const WIDEST_ROW = 760;
+
+/** The same in a sandbox, where no text depends on how many entries fit. Rows beside the story panel reach it. */
+const WIDEST_SANDBOX_ROW = 650;
+
+/** @param {CardSize} size */
+const isWidest = ({ width, isSandbox }) => width >= (isSandbox ? WIDEST_SANDBOX_ROW : WIDEST_ROW);
 
 /** The smallest font size on a card that has room for all its fields, px. */
 const ROOMY_FONT_SIZE = 12;
@@ -107,7 +113,7 @@ function rowParts(size, needs) {
   const wide = width >= WIDE_ROW;
   const roomy = wide && height >= 58;
   const thin = height < TWO_LINE_ROW;
-  const roomyHead = width >= WIDEST_ROW ? 264 : 212;
+  const roomyHead = isWidest(size) ? 264 : 212;
   const head = thin ? (width < 400 ? 164 : 244) : roomy ? roomyHead : wide ? 156 : needs.hasLongRoles ? 132 : 108;
   const body = { band: box(0, 0, head, height), ...rowBody(size, head, needs) };
   if (thin) {
@@ -186,6 +192,6 @@ export function regionsOf(size, needs = NO_NEEDS) {
   const parts = size.shape === 'row' ? rowParts(size, needs) : cardParts(size, needs);
   const isTight = parts.foot && size.height < THREE_LINE_ROW;
   const rail = round(parts.log.y + parts.log.height + (isTight ? 2 : 3.5));
-  const isRoomy = parts.facts && (size.shape !== 'row' || size.width >= WIDEST_ROW);
+  const isRoomy = parts.facts && (size.shape !== 'row' || isWidest(size));
   return { ...size, ...parts, rail, fontSize: isRoomy ? ROOMY_FONT_SIZE : MIN_FONT_SIZE };
 }
