@@ -279,6 +279,15 @@ class SimulationQueries:
         """All commands and time advances so far. With the configuration and seed, they determine the run."""
         return self.log_after(0)
 
+    def before_last_action(self) -> int:
+        """Return the event before the latest command that did more than advance time, or 0."""
+        entries = self._journal.entries
+        for position in range(len(entries) - 1, 0, -1):
+            command = entries[position].command
+            if command and command.name not in TIME_COMMANDS:
+                return entries[position - 1].end_seq
+        return 0
+
     def log_after(self, count: int, most: int | None = None) -> list[CommandLogItem]:
         """Return up to `most` command log entries, skipping the first `count`."""
         end = None if most is None else count + most

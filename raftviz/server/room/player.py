@@ -6,7 +6,6 @@ import logging
 import math
 from collections.abc import Callable, Collection
 
-from raftviz.engine.core.commands import TIME_COMMANDS
 from raftviz.errors import Error, Part
 from raftviz.server.core.errors import internal_error
 from raftviz.server.core.logs import room_extra
@@ -134,7 +133,7 @@ class RoomPlayer:
         violations = simulation.violations
         new = {event.data["property"] for event in violations[known:]}
         if new and self._request and self._request.stops_once:
-            since = _before_last_action(simulation)
+            since = simulation.before_last_action()
             new -= {event.data["property"] for event in violations[:known] if event.seq > since}
         return bool(new)
 
@@ -246,13 +245,3 @@ class RoomPlayer:
         if self._unwatched_since is None:
             self._unwatched_since = now
         return now - self._unwatched_since > SECONDS_UNWATCHED
-
-
-def _before_last_action(simulation: Simulation) -> int:
-    """Return the event before the latest command that did more than advance time, or 0."""
-    entries = simulation.event_log.journal.entries
-    for position in range(len(entries) - 1, 0, -1):
-        command = entries[position].command
-        if command and command.name not in TIME_COMMANDS:
-            return entries[position - 1].end_seq
-    return 0

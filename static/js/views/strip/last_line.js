@@ -42,7 +42,8 @@ function describeStep(model, moment) {
   const step = findStep(model, model.seq, -1);
   if (moment && moment.seq >= (step?.start ?? 0)) {
     const last = describeMoment(model, moment);
-    return step ? { ...last, text: withDecisions(model, step, moment, last.text) } : last;
+    if (!step) return last;
+    return { ...last, seq: model.stopEvent || last.seq, text: withDecisions(model, step, moment, last.text) };
   }
   const words = stepText(model);
   return words && addOutput(model, words);
