@@ -101,7 +101,7 @@ def test_write_is_committed_and_shown_with_markup_escaped(open_room: Open) -> No
     room.inspect("Key-value")
     expect(shown.get_by_role("rowheader").filter(has_text="script")).to_have_text(key)
     room.inspect("Events")
-    shown.get_by_role("radio", name="Clients").click()
+    room.page.locator("#tabs").get_by_role("combobox").select_option(label="Clients")
     expect(shown.get_by_text("onerror").first).to_be_attached()
     assert "raftviz" in room.page.title()
     assert room.page.locator("main script, main img").count() == 0
