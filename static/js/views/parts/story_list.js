@@ -41,7 +41,7 @@ const MARGIN = 20;
  */
 function tellsAction({ actions, event }, moment, before) {
   const action = actions.findLast((seq) => seq <= moment.seq) ?? 0;
-  return action > (before?.seq ?? 0) && event(action)?.time === moment.time;
+  return !moment.direction && action > (before?.seq ?? 0) && event(action)?.time === moment.time;
 }
 
 /**
@@ -155,7 +155,11 @@ export function createStoryList(dispatch, narrator) {
   /** Returns the moments to list, including those after the cursor that the reader has seen. @param {Model} model */
   function listedMoments(model) {
     const moments = (narrator ? toldMoments : momentsAt)({ ...model, seq: storyLimit(model) });
-    return moments.filter(({ nodes }) => !model.observer || nodes.includes(model.observer));
+    // A scripted run has many stage directions, which would push its elections and crashes out of view.
+    const latest = moments.findLast(({ seq }) => seq <= model.seq);
+    return moments
+      .filter((moment) => !moment.direction || moment === latest)
+      .filter(({ nodes }) => !model.observer || nodes.includes(model.observer));
   }
 
   return {
