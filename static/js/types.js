@@ -459,8 +459,6 @@
  * )} Question
  */
 
-/** @typedef {'select'|'cut'|'isolate'|'crash'} Tool */
-
 /** @typedef {'connecting'|'open'|'reconnecting'|'busy'|'stopped'|'gone'|'error'} Connection */
 
 /**
@@ -548,7 +546,6 @@
  *   The diagnoses at event `at` that answer the question, or the reason that they are unavailable (`offline`: until the page
  *   reconnects). Null until the response arrives.
  * @property {NodeId|null} observer The node whose view of the cluster is shown; null to show the whole cluster.
- * @property {Tool} tool
  * @property {boolean} playing
  * @property {boolean} [isVideoFrame] Whether the model is a frame of an exported video, in which messages move.
  * @property {'reading'|'question'|null} waiting What autoplay is waiting for between lesson steps: reading time or an
@@ -649,7 +646,6 @@
  *   | {type: 'applyHint', commands: Array<Record<string, any>>}
  *   | {type: 'observe', id: NodeId|null}
  *   | {type: 'undo'}
- *   | {type: 'tool', tool: Tool}
  *   | {type: 'copyState'}
  *   | {type: 'branch', id: string}
  *   | {type: 'theme'}

@@ -60,9 +60,7 @@ def test_disk_stalls_and_compacted_log_shows_one_snapshot_cell(open_room: Open) 
     room.do_to_node(name, "Compact log")
     expect(room.log_entries(name).filter(has_text="snapshot")).to_be_visible()
     expect(room.page.locator(f'[data-node-line="{name}"]')).to_contain_text("(snapshot 1–1)")
-    form = room.act("Compact a log")
-    form.get_by_role("combobox", name="Node").select_option(leader_of(room))
-    form.get_by_role("button", name="Compact log").click()
+    room.do_to_node(leader_of(room), "Compact log")
     expect(room.page.get_by_role("gridcell").filter(has_text="snapshot")).to_have_count(2)
 
 

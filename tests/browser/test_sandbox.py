@@ -47,29 +47,24 @@ def test_cluster_is_controlled_by_forms_menus_and_tools(open_room: Open) -> None
         "Object.entries(model.view.links).filter(([, link]) => link.cut).map(([way]) => way).sort().join()"
         " === 'node1>node2,node2>node1,node2>node3,node3>node2'"
     )
-    room.act("Heal everything").get_by_role("button").last.click()
+    room.tools().get_by_role("button", name="Heal", exact=True).click()
     room.wait_for("Object.values(model.view.links).every(link => !link.cut)")
 
-    form = room.act("Crash a node")
-    form.get_by_role("combobox").last.select_option("node2")
-    form.get_by_role("button").last.click()
+    room.do_to_node("node2", "Crash")
     expect(room.node("node2", "crashed")).to_be_visible()
-    form = room.act("Restart a node")
-    form.get_by_role("combobox").last.select_option("node2")
-    form.get_by_role("button").last.click()
+    room.do_to_node("node2", "Restart")
     expect(room.node("node2", "follower")).to_be_visible()
 
     name = follower_of(room)
     room.do_to_node(name, "Time out")
     expect(room.node(name, "candidate")).to_be_visible()
 
-    room.tool("Isolate")
-    room.node("node3").click()
+    room.do_to_node("node3", "Isolate")
     room.wait_for("Object.values(model.view.links).filter(link => link.cut).length === 4")
-    room.node("node3").click()
+    room.do_to_node("node3", "Reconnect")
     room.wait_for("Object.values(model.view.links).every(link => !link.cut)")
-    form = room.act("Cut a link")
-    form.get_by_role("button").last.click()
+    room.do_to_node("node3", "↔ node1")
+    room.choose("Cut both directions")
     room.wait_for("Object.values(model.view.links).some(link => link.cut)")
 
 
@@ -424,7 +419,7 @@ def test_idle_page_draws_nothing(open_room: Open) -> None:
     assert room.page.evaluate(COUNT_FRAME_REQUESTS, 30) == 0
 
 
-def test_leadership_transfer_from_the_menu_and_the_form(open_room: Open) -> None:
+def test_leadership_transfer_from_the_menu_of_either_node(open_room: Open) -> None:
     room = elected(open_room)
     first = leader_of(room)
     heir = follower_of(room)
@@ -437,9 +432,7 @@ def test_leadership_transfer_from_the_menu_and_the_form(open_room: Open) -> None
     expect(room.node(heir, "leader")).to_be_visible()
     room.press("Pause")
     room.wait_until_idle()
-    form = room.act("Transfer leadership")
-    form.get_by_role("combobox").last.select_option(first)
-    form.get_by_role("button", name="Transfer", exact=True).click()
+    room.do_to_node(first, "Transfer leadership to this node")
     expect(room.node(heir, f"leader → {first}")).to_be_visible()
 
 

@@ -532,7 +532,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     }
     const own = store.branches().find((branch) => branch.lesson);
     if (!own) return;
-    if (isPresenting(uiState)) Object.assign(uiState, { selection: null, tool: 'select' });
+    if (isPresenting(uiState)) uiState.selection = null;
     toBranch(own.id, afterSwitch ? move : undefined);
   }
 
@@ -634,7 +634,6 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
       gestures += 1;
       undoHistory.clear();
     },
-    tool: ({ tool }) => void (uiState.tool = tool),
     copyState() {
       copyState().then((done) => (done ? showNotice(t('note.copied')) : showError(t('note.copy.failed'))));
     },
@@ -650,7 +649,6 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
       else if (uiState.notice) uiState.notice = null;
       else if (uiState.selection) uiState.selection = null;
       else if (uiState.observer) uiState.observer = null;
-      else uiState.tool = 'select';
     },
     answer({ step, choice }) {
       const answers = { ...shownAnswers(uiState), [step]: choice };

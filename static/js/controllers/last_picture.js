@@ -37,7 +37,6 @@ const IMMEDIATE_ACTIONS = [
   'tab',
   'theme',
   'timeWindow',
-  'tool',
   'zoom',
 ];
 

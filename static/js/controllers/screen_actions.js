@@ -56,7 +56,6 @@ export function createScreenActions({ store, player, lessonPlayer, uiState }, ha
       tab: ({ id }) => openTab(id),
       tryIt() {
         uiState.trying = !uiState.trying;
-        if (!uiState.trying) uiState.tool = 'select';
       },
       everything() {
         uiState.everything = !uiState.everything;

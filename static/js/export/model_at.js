@@ -53,7 +53,6 @@ export function modelAt(model, journal, p, seq = journal.seqAt(p)) {
     situation: model.situation && (situationIn(journal, seq, { p, rate: model.rate }) ?? null),
     selection: null,
     question: null,
-    tool: 'select',
     hold: null,
     trail: null,
     isFastForward: false,

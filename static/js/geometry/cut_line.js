@@ -1,4 +1,4 @@
-/** Geometry of the cut tool: finds the links that a drawn line crosses and plans the commands to cut or heal them. */
+/** Geometry of the cut gesture: finds the links that a drawn line crosses and plans the commands to cut or heal them. */
 
 import { centerOf } from './labels.js';
 import { firstCrossing } from './message_path.js';

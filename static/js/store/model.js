@@ -30,7 +30,7 @@ import { createTimeWindows } from './time_window.js';
  * @typedef {Pick<
  *   Model,
  *   (
- *     | 'selection' | 'question' | 'waits' | 'observer' | 'tool' | 'connection' | 'reason' | 'savedRunKind' | 'room'
+ *     | 'selection' | 'question' | 'waits' | 'observer' | 'connection' | 'reason' | 'savedRunKind' | 'room'
  *     | 'error' | 'notice' | 'warning' | 'compare' | 'toOtherModel' | 'answers' | 'theme' | 'pointed' | 'jumpKinds'
  *     | 'classroom' | 'tab' | 'parallelRun' | 'inspect' | 'trying' | 'editing' | 'marksMove' | 'steppedFrom' | 'stops'
  *   )
@@ -64,7 +64,7 @@ const NO_SESSION = {
 };
 
 /**
- * Returns the page's initial UI state, such as the selection, tool, theme and connection status.
+ * Returns the page's initial UI state, such as the selection, theme and connection status.
  * @returns {UiState}
  */
 export function createUiState() {
@@ -73,7 +73,6 @@ export function createUiState() {
     question: null,
     waits: null,
     observer: null,
-    tool: 'select',
     connection: 'connecting',
     reason: null,
     savedRunKind: null,

@@ -89,7 +89,7 @@ export function createTrailLayer(arrows, air, isInteractive) {
     labels.replaceChildren(
       ...sketches.flatMap(({ exchange, label }) => (label ? drawPart(exchange, model, [drawLabel(label, scale)]) : [])),
     );
-    if (isInteractive && model.tool === 'select') {
+    if (isInteractive) {
       for (const each of [...arrows.children, ...labels.children]) each.classList.add('ask');
       for (const each of labels.children) {
         attr(each, 'role', 'button');
@@ -103,7 +103,7 @@ export function createTrailLayer(arrows, air, isInteractive) {
 
   return (model, space) => {
     const { layout, wall } = space;
-    const inputs = model.trail ? [model.trail, model.tool, layout, wall] : [null];
+    const inputs = model.trail ? [model.trail, layout, wall] : [null];
     if (inputs.some((each, i) => each !== drawn.inputs[i])) {
       const scale = Math.max(layout.scale, layout.minFontSize / 11);
       drawn = { inputs, boxes: draw(model, { ...space, scale }) };

@@ -35,9 +35,6 @@ import {
  * @property {Command[]} commands Empty if the button is disabled.
  */
 
-/** The commands for which the More menu has an item that a student can use. */
-const CLASS_COMMANDS = ['cut', 'isolate', 'crash'];
-
 /** How long the reason for a disabled button stays visible, ms. */
 const REASON_DURATION = 4000;
 
@@ -276,12 +273,11 @@ export function createToolbar(root, dispatch) {
     const { challenge } = model.session;
     hide(sides, Boolean(partition.hidden) || !model.may('partition') || model.nodes.length < 2);
     const { projecting } = model.classroom;
-    const hasMore = canInjectBugs(model) || (!challenge && CLASS_COMMANDS.some(model.may));
+    const hasMore = canInjectBugs(model) || (!challenge && model.role === 'presenter' && model.may('cut'));
     const hasUndo =
       model.role === 'presenter' && challenge?.kind !== 'node' && model.session.program?.source !== 'trace';
     hide(more, projecting || !hasMore);
     hide(undo, projecting || !hasUndo);
-    attr(more, 'data-active', model.tool !== 'select');
     hide(scope, !model.compare);
     text(scope, t(model.parallelRun ? 'trouble.both' : 'trouble.left'));
   }
@@ -310,16 +306,7 @@ export function createToolbar(root, dispatch) {
  */
 function hasChanged(model, previous) {
   const parts = /** @type {const} */ (['nodes', 'links', 'clients']);
-  const fields = /** @type {const} */ ([
-    'protocol',
-    'role',
-    'classroom',
-    'tool',
-    'compare',
-    'parallelRun',
-    'error',
-    'past',
-  ]);
+  const fields = /** @type {const} */ (['protocol', 'role', 'classroom', 'compare', 'parallelRun', 'error', 'past']);
   return (
     !previous ||
     parts.some((name) => model.view[name] !== previous.view[name]) ||

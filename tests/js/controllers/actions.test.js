@@ -386,20 +386,25 @@ test('a viewer can visit another branch without switching the room', async () =>
   assert.deepEqual(watching.asked, [['visit', 'b1']]);
 });
 
-test('Escape clears the error, notice, selection and tool one at a time', () => {
+test('Escape clears the error, notice, selection and observer one at a time', () => {
   const uiState = page('sandbox');
-  Object.assign(uiState.uiState, { error: 'e', notice: 'n', selection: { kind: 'node', id: 'node1' }, tool: 'cut' });
+  Object.assign(uiState.uiState, {
+    error: 'e',
+    notice: 'n',
+    selection: { kind: 'node', id: 'node1' },
+    observer: 'node2',
+  });
   const left = [];
   for (let i = 0; i < 4; i += 1) {
     uiState.dispatch({ type: 'escape' });
-    const { error, notice, selection, tool } = uiState.uiState;
-    left.push([error, notice, selection && selection.id, tool]);
+    const { error, notice, selection, observer } = uiState.uiState;
+    left.push([error, notice, selection && selection.id, observer]);
   }
   assert.deepEqual(left, [
-    [null, 'n', 'node1', 'cut'],
-    [null, null, 'node1', 'cut'],
-    [null, null, null, 'cut'],
-    [null, null, null, 'select'],
+    [null, 'n', 'node1', 'node2'],
+    [null, null, 'node1', 'node2'],
+    [null, null, null, 'node2'],
+    [null, null, null, null],
   ]);
 });
 

@@ -34,6 +34,7 @@ function model(nodes) {
     protocol: PROTOCOLS.raft,
     screen: { hidden: [] },
     session: {},
+    may: () => true,
   });
 }
 

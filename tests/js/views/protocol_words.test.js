@@ -26,11 +26,12 @@ for (const protocol of ['raft', 'primary-backup', '2pc']) {
     const actions = texts('option', control('Action')).join();
     createHelp(() => {}).show(room.model().protocol);
     const hints = all('.arrange').map((each) => each.title);
-    for (const shown of [actions, texts('.help td').join(), hints.join()]) {
+    for (const shown of [texts('.help td').join(), hints.join()]) {
       assert.ok(shown);
       assert.equal(/\b(election|logs?)\b/.test(shown), isRaft, shown);
     }
 
+    assert.doesNotMatch(actions, /\b(election|logs?)\b/);
     assert.doesNotMatch(panel(room, createWhy).textContent, /\b(election|logs?)\b/);
 
     const more = moreGroups(room.model()).flatMap(({ items }) => items.map(({ label }) => label));

@@ -129,7 +129,8 @@ test.slow('faults are injected and healed from the toolbar', async () => {
   assert.equal(links(isUsual), 20);
   await room.press('Crash leader');
   assert.equal(nodes('crashed').length, 1);
-  await room.tool('Heal and restart all');
+  await room.press('Heal');
+  await room.press('Restart');
   assert.deepEqual([links(), nodes('crashed')], [0, []]);
   assert.equal((await button('Heal')).getAttribute('aria-disabled'), 'true');
 });
@@ -268,7 +269,7 @@ test('the bug notice is shown while the bug is enabled', async () => {
 
 test.slow('an added node catches up and is absent from earlier states', async () => {
   const room = await committed();
-  await room.act('Add a node');
+  await room.tool('Add a node…');
   assert.equal(control('Node').value, 'node4');
   fill('Node', '4th');
   assert.match(await room.submit(), /Enter a name of up to 20 characters/);

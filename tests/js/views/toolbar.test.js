@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import { nextWrite, splitSizes, writeCommand, writeCommands } from '../../../static/js/views/parts/quick_commands.js';
-import { bugGroups, moreGroups } from '../../../static/js/views/parts/tool_menus.js';
+import { bugGroups } from '../../../static/js/views/parts/tool_menus.js';
 import { chosenWriteCommands } from '../../../static/js/views/parts/write_picker.js';
 import { quickItemsFor } from '../../../static/js/views/stage/menu_items.js';
 import { openRoom } from '../room_page.js';
@@ -21,7 +21,6 @@ function cluster({ protocol = 'raft', nodes = {}, links = {}, clients = {}, opti
     nodes: ['a', 'b', 'c'],
     view: { nodes: { a: follower, b: follower, c: follower, ...nodes }, links, clients, options },
     session: { nodes: ['a', 'b', 'c'], timing: { latency: [10000, 20000] } },
-    tool: 'select',
     role: allowed ? 'viewer' : 'presenter',
     may: (/** @type {string} */ command) => !allowed || allowed.includes(command),
   };
@@ -94,12 +93,6 @@ test('choosing a bug toggles it and keeps the others', () => {
   const commands = (/** @type {string} */ name) => items.find(({ label }) => label === name)?.commands;
   assert.deepEqual(commands('vote-twice'), [{ option: { bugs: [] } }]);
   assert.deepEqual(commands('forget-vote'), [{ option: { bugs: ['vote-twice', 'forget-vote'] } }]);
-});
-
-test('the More menu offers a student only the allowed tools', () => {
-  const offered = (/** @type {string[]} */ allowed) => moreGroups(cluster({ allowed })).flatMap(({ items }) => items);
-  assert.deepEqual(labels(offered(['crash'])), ['Select', 'Crash']);
-  assert.deepEqual(offered(['write']), []);
 });
 
 test("a node's four actions follow its state", () => {

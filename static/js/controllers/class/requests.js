@@ -52,7 +52,7 @@ export function createClassRequests(context, press, { onAudienceChanged, bringCl
       if (on && greet && isNewClass) press('join');
       else if (!on && joining) press('unjoin');
       isNewClass = false;
-      if (on) Object.assign(uiState, { selection: null, tool: 'select' });
+      if (on) uiState.selection = null;
     },
     setChallenge({ id }) {
       const { challenge } = classroom();

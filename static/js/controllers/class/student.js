@@ -93,7 +93,7 @@ export function createStudent(context, voteSender, follow) {
     offerTools() {
       if (mayAct === (isStudent() && classroom().acts.length > 0)) return;
       mayAct = !mayAct;
-      Object.assign(uiState, { trying: mayAct, tool: 'select' });
+      uiState.trying = mayAct;
     },
     handlers: /** @satisfies {Partial<Handlers>} */ ({
       followClass,

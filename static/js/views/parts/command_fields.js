@@ -1,35 +1,16 @@
-/** The forms of the Actions dialog, one for each cluster command. */
+/** The forms of the Actions dialog, for the commands that have no button or menu item. */
 
 import { attr, createButton, html } from '../../lib/dom.js';
-import {
-  hasOptions,
-  newRunOptions,
-  protocolNamed,
-  protocolText,
-  supportsCommand,
-  usablePart,
-} from '../../lib/protocol.js';
+import { hasOptions, newRunOptions, protocolNamed, supportsCommand } from '../../lib/protocol.js';
 import { PROTOCOLS } from '../../lib/protocols.js';
-import { canLead, votersOf } from '../../lib/quorums.js';
+import { votersOf } from '../../lib/quorums.js';
 import { urlOf } from '../../lib/urls.js';
 import { t } from '../../lib/i18n.js';
-import { forceForm } from './forced_cluster.js';
-import {
-  checkboxGroup,
-  clockForm,
-  createSelect,
-  field,
-  nodeChoiceForm,
-  numberInput,
-  readInteger,
-  textInput,
-  writeForm,
-} from './forms.js';
+import { checkboxGroup, createSelect, field, numberInput, readInteger, textInput, writeForm } from './forms.js';
 import { injectForm } from './inject_form.js';
-import { proposeForm } from './propose_form.js';
-import { configurationOf, currentConfiguration, leaderOf } from './roles.js';
+import { configurationOf, currentConfiguration } from './roles.js';
 import { offeredOptions } from './options.js';
-import { bugsForm, optionsForm } from './option_forms.js';
+import { optionsForm } from './option_forms.js';
 import { timeoutsForm } from './timeout_fields.js';
 
 /** @import { Protocol } from '../../lib/protocol.js' */
@@ -49,22 +30,6 @@ export function partitionGroups(sideOf, nodes) {
 }
 
 /**
- * @typedef {(
- *   | 'isolate' | 'crash' | 'restart' | 'pause' | 'resume' | 'stall' | 'unstall' | 'backup' | 'restore'
- *   | 'timeout' | 'heartbeat' | 'snapshot'
- * )} SingleNodeCommand Commands whose only argument is a node.
- */
-
-/**
- * @param {SingleNodeCommand} act
- * @param {(node: string) => Record<string, any>} [command] By default, the command is named after the form.
- * @returns {ActionForm}
- */
-function singleNodeForm(act, command = (node) => ({ [act]: node })) {
-  return ({ nodes }) => nodeChoiceForm(t('act.node'), createSelect(nodes), t(`act.${act}.do`), command);
-}
-
-/**
  * Adds a choice of node to a form, and rebuilds the form's fields when the choice changes.
  * @param {Model} model
  * @param {Array<string|string[]>} options
@@ -81,26 +46,6 @@ function withNodeSelect(model, options, describe) {
   });
   return { fields: [field(t('act.node'), select), container], label: form.label, read: () => form.read?.() ?? [] };
 }
-
-/** Cuts or heals the link between two nodes. @param {'cut'|'heal'} name @returns {ActionForm} */
-const linkForm =
-  (name) =>
-  ({ nodes }) => {
-    const from = createSelect(nodes);
-    const to = createSelect(nodes, nodes[1]);
-    const direction = createSelect([
-      ['both', t('act.way.both')],
-      ['one', t('act.way.one')],
-    ]);
-    return {
-      fields: [field(t('act.from'), from), field(t('act.to'), to), field(t('act.way'), direction)],
-      label: t(`act.${name}.do`),
-      read() {
-        if (from.value === to.value) return t('act.link.ends');
-        return { [name]: direction.value === 'both' ? [from.value, to.value] : { from: from.value, to: to.value } };
-      },
-    };
-  };
 
 /** Partitions the network, with a choice of side for each node. @type {ActionForm} */
 function partitionForm({ nodes }) {
@@ -137,24 +82,6 @@ function partitionForm({ nodes }) {
   };
 }
 
-/** Transfers leadership to a node. @type {ActionForm} */
-function transferForm(model) {
-  const follower = votersOf(model).find((id) => id !== leaderOf(model));
-  const select = createSelect(votersOf(model), follower);
-  return nodeChoiceForm(t('act.to'), select, t('act.transfer.do'), (to) => ({ transfer: { to } }));
-}
-
-/** Changes a node's clock rate. @type {ActionForm} */
-function clockRateForm({ nodes, view }) {
-  const node = createSelect(nodes);
-  const form = clockForm(() => node.value, 1.05);
-  node.addEventListener('change', () => {
-    const rate = view.nodes[node.value]?.clock ?? 1;
-    if (rate !== 1) form.setRate(rate);
-  });
-  return { ...form, fields: [field(t('act.node'), node), ...form.fields] };
-}
-
 /**
  * @param {string[]} nodes
  * @returns {string} An unused name, for example node4 after node3.
@@ -180,10 +107,6 @@ function addNodeForm(model) {
     },
   };
 }
-
-/** Removes a node from the cluster. @type {ActionForm} */
-const removeNodeForm = (model) =>
-  nodeChoiceForm(t('act.server'), createSelect(membersOf(model)), t('act.remove.do'), (id) => ({ remove_node: id }));
 
 /** Chooses a new set of cluster members. @type {ActionForm} */
 function reconfigureForm(model) {
@@ -221,35 +144,14 @@ function clientForm({ view }) {
   };
 }
 
-/** Heals all links. @type {ActionForm} */
-const healAllForm = () => ({ fields: [], label: t('act.healAll.do'), read: () => ({ heal: true }) });
-
 /** Sends a client's request. @type {ActionForm} */
 const requestForm = (model) => writeForm(model, { clients: Object.keys(model.view.clients) });
-
-/** Starts a ballot at a chosen proposer. @type {ActionForm} */
-function anyProposeForm(model) {
-  const proposers = model.nodes.filter((id) => canLead(model.protocol, model.view.options, id));
-  return withNodeSelect(model, proposers, proposeForm);
-}
-
-/** Forces a chosen node to form a new cluster. @type {ActionForm} */
-const anyForceForm = (model) => withNodeSelect(model, votersOf(model), forceForm);
 
 /** Changes the options of one node or of all nodes. @type {ActionForm} */
 function anyOptionsForm(model) {
   const cluster = offeredOptions(model.protocol).length > 0 ? [['', t('act.rules.all')]] : [];
   const nodes = offeredOptions(model.protocol, true).length > 0 ? model.nodes : [];
   return withNodeSelect(model, [...cluster, ...nodes], optionsForm);
-}
-
-/** Injects bugs into one node or into all nodes. @type {ActionForm} */
-function anyBugsForm(model) {
-  const form = withNodeSelect(model, [['', t('act.rules.all')], ...model.nodes], bugsForm);
-  return {
-    ...form,
-    fields: [html('p', { class: 'act-hint', text: protocolText(model.protocol, 'act.bugs.about') }), ...form.fields],
-  };
 }
 
 /** Opens a new sandbox with another protocol, the same node count and the same seed. @type {ActionForm} */
@@ -276,39 +178,15 @@ function protocolForm({ nodes, protocol, session }) {
 /** The dialog's commands: catalog name, group and form. */
 export const COMMANDS = /** @type {const} */ ([
   ['partition', 'network', partitionForm],
-  ['cut', 'network', linkForm('cut')],
-  ['heal', 'network', linkForm('heal')],
-  ['isolate', 'network', singleNodeForm('isolate')],
-  ['healAll', 'network', healAllForm],
   ['inject', 'network', injectForm],
-  ['crash', 'nodes', singleNodeForm('crash')],
-  ['restart', 'nodes', singleNodeForm('restart')],
-  ['pause', 'nodes', singleNodeForm('pause')],
-  ['resume', 'nodes', singleNodeForm('resume')],
-  ['stall', 'nodes', singleNodeForm('stall', (disk) => ({ pause: { disk } }))],
-  ['unstall', 'nodes', singleNodeForm('unstall', (disk) => ({ resume: { disk } }))],
-  ['backup', 'nodes', singleNodeForm('backup')],
-  ['restore', 'nodes', singleNodeForm('restore')],
-  ['clock', 'nodes', clockRateForm],
-  ['timeout', 'nodes', singleNodeForm('timeout')],
-  ['propose', 'nodes', anyProposeForm],
-  ['heartbeat', 'nodes', singleNodeForm('heartbeat')],
-  ['snapshot', 'nodes', singleNodeForm('snapshot')],
-  ['transfer', 'cluster', transferForm],
   ['add', 'cluster', addNodeForm],
-  ['remove', 'cluster', removeNodeForm],
   ['reconfigure', 'cluster', reconfigureForm],
-  ['force', 'cluster', anyForceForm],
   ['write', 'clients', requestForm],
   ['client', 'clients', clientForm],
   ['rules', 'rules', anyOptionsForm],
   ['timeouts', 'rules', timeoutsForm],
-  ['bugs', 'rules', anyBugsForm],
   ['protocol', 'rules', protocolForm],
 ]);
-
-/** Cluster command names, for the form entries whose names differ. @type {Record<string, string>} */
-const COMMAND_NAMES = { add: 'add_node', remove: 'remove_node', force: 'force_new_cluster' };
 
 /**
  * Returns whether the command form offers an action for this protocol.
@@ -320,10 +198,9 @@ const COMMAND_NAMES = { add: 'add_node', remove: 'remove_node', force: 'force_ne
 export function isSupported(protocol, act, options) {
   if (act === 'timeouts') return protocol.options.includes('election_timeouts');
   if (act === 'inject') return !protocol.program && Object.keys(protocol.injectable).length > 0;
-  if (act === 'bugs') return Object.keys(usablePart(protocol, options).mistakes).length > 0;
   if (act === 'rules') return hasOptions(protocol);
   if (act === 'protocol') return !protocol.program && !('recorded' in document.body.dataset);
-  return supportsCommand(protocol, COMMAND_NAMES[act] ?? act, options);
+  return supportsCommand(protocol, act === 'add' ? 'add_node' : act, options);
 }
 
 /**

@@ -1,4 +1,4 @@
-/** A form for sending any command to the cluster. It shows validation errors and server rejections inline. */
+/** The Actions form. It shows validation errors and server rejections inline. */
 
 import { html, text } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
@@ -22,15 +22,7 @@ function commandOptions({ protocol, view }) {
       { label: t(`act.group.${name}`) },
       known
         .filter(([, group]) => group === name)
-        .map(([value]) =>
-          html('option', {
-            value,
-            text: protocolText(
-              protocol,
-              value === 'timeout' && protocol.oneDecision ? 'act.timeout.ballot' : `act.${value}`,
-            ),
-          }),
-        ),
+        .map(([value]) => html('option', { value, text: protocolText(protocol, `act.${value}`) })),
     ),
   );
 }
@@ -38,7 +30,7 @@ function commandOptions({ protocol, view }) {
 /** @typedef {{root: HTMLElement, update: (model: Model) => void, choose: (act: string) => void}} CommandForm */
 
 /**
- * Creates the form for sending any command to the cluster.
+ * Creates the Actions form.
  * @param {Dispatch} dispatch
  * @returns {CommandForm}
  */
@@ -68,8 +60,6 @@ export function createCommandForm(dispatch) {
       membersOf(model),
       model.view.options,
       model.nodes.map((id) => model.view.nodes[id].options),
-      // The consequences of forcing a new cluster depend on which nodes are running.
-      commandSelect.value === 'force' && model.nodes.map((id) => model.view.nodes[id].crashed),
     ]);
 
   /** @param {boolean} force */

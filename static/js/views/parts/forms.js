@@ -209,9 +209,9 @@ export function parseClockRate(input) {
 
 /**
  * Describes a form that changes a node's clock rate. Its slider is logarithmic, with 1 at its center.
- * @param {() => string} node Returns the node to change.
+ * @param {string} node
  * @param {number} currentRate
- * @returns {Form & {setRate: (rate: number) => void}}
+ * @returns {Form}
  */
 export function clockForm(node, currentRate) {
   const input = numberInput(currentRate, CLOCK_RATE_LIMITS.max, { min: CLOCK_RATE_LIMITS.min, step: 0.05 });
@@ -240,11 +240,7 @@ export function clockForm(node, currentRate) {
     label: t('act.clock.do'),
     read() {
       const rate = parseClockRate(input.value);
-      return typeof rate === 'string' ? rate : { clock: { node: node(), rate } };
-    },
-    setRate(rate) {
-      input.value = String(rate);
-      syncSlider();
+      return typeof rate === 'string' ? rate : { clock: { node, rate } };
     },
   };
 }

@@ -8,7 +8,7 @@ import { t } from '../../lib/i18n.js';
 import { forceForm } from './forced_cluster.js';
 import { clockForm, createSelect, field, nodeChoiceForm, numberInput, readNumber, writeForm } from './forms.js';
 import { proposeForm } from './propose_form.js';
-import { optionsForm } from './option_forms.js';
+import { bugsForm, optionsForm } from './option_forms.js';
 
 /** @import { Model } from '../../types.js' */
 /** @import { Form } from './forms.js' */
@@ -129,7 +129,7 @@ export const MENU_FORMS = {
   read: requestForm('read'),
   delete: requestForm('delete'),
   transfer: transferForm,
-  clock: ({ view }, id) => clockForm(() => id, view.nodes[id]?.clock ?? 1),
+  clock: ({ view }, id) => clockForm(id, view.nodes[id]?.clock ?? 1),
   rules: optionsForm,
   force: forceForm,
   side: sideForm,
@@ -138,4 +138,5 @@ export const MENU_FORMS = {
   retry: retryForm,
   self: autoRetryForm,
   propose: proposeForm,
+  bugs: bugsForm,
 };

@@ -56,7 +56,7 @@ export function optionsForm(model, id) {
 }
 
 /**
- * Describes the form that injects bugs into one node or the whole cluster.
+ * Describes the form that injects bugs into one node.
  * @param {Model} model
  * @param {string} id
  * @returns {Form}

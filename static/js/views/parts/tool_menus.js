@@ -6,16 +6,10 @@ import { propertyName } from '../../lib/property_names.js';
 import { t } from '../../lib/i18n.js';
 import { protocolText } from '../../lib/protocol.js';
 import { changeRuleAction } from '../../lib/rule_editing.js';
+import { isSupported } from './command_fields.js';
 import { createCommandForm } from './command_form.js';
 import { closeButton, icon } from './icons.js';
-import {
-  canInjectBugs,
-  healCommands,
-  restartCommands,
-  sendCommands,
-  splitCommand,
-  splitSizes,
-} from './quick_commands.js';
+import { canInjectBugs, sendCommands } from './quick_commands.js';
 import { activeBugs, bugDescription } from './options.js';
 
 /** @import { Model } from '../../types.js' */
@@ -24,13 +18,12 @@ import { activeBugs, bugDescription } from './options.js';
 /** @typedef {{toggle: (model: Model) => void, update: (model: Model) => void}} ToolMenus */
 
 /**
- * @typedef {object} Item A menu item. It has one of `commands`, `tool`, `menu`, `form` and `action`.
+ * @typedef {object} Item A menu item. It has one of `commands`, `menu`, `form` and `action`.
  * @property {string} label
  * @property {string} [detail] A second line.
  * @property {string} [hint]
  * @property {boolean} [checked]
- * @property {Command[]} [commands] Empty if the item is disabled.
- * @property {import('../../types.js').Tool} [tool]
+ * @property {Command[]} [commands]
  * @property {MenuName} [menu] The menu to open.
  * @property {string} [form] The command to select in the form; empty to keep the selection.
  * @property {import('../../types.js').Action} [action]
@@ -44,9 +37,6 @@ const LOSS = 0.3;
 
 /** Latency multiplier of the slow network. */
 const SLOWDOWN = 5;
-
-/** The pointer tools. All but the first are named after the command they send. */
-const POINTER_TOOLS = /** @type {const} */ (['select', 'cut', 'isolate', 'crash']);
 
 /**
  * @param {Model} model
@@ -76,14 +66,6 @@ function faultItems(model) {
       checked: slow,
       commands: [{ network: { latency } }],
     },
-    ...splitSizes(model.nodes.length)
-      .slice(1)
-      .map(([here, there]) => ({
-        label: t('trouble.split', { here, there }),
-        hint: protocolText(model.protocol, 'trouble.split.hint', { here, there }),
-        commands: [splitCommand(model, [here, there])],
-      })),
-    { label: t('trouble.heal'), commands: [...healCommands(model), ...restartCommands(model)] },
   ];
 }
 
@@ -98,16 +80,14 @@ export function moreGroups(model) {
   if (model.session.challenge) return [{ title: t('trouble.title'), items: bugs }];
   const isPresenter = model.role === 'presenter';
   const changeRule = isPresenter && changeRuleAction(model);
-  const tools = POINTER_TOOLS.filter((tool) => tool === 'select' || model.may(tool));
-  const toolItems = tools.map((tool) => ({ label: t(`tool.${tool}`), checked: tool === model.tool, tool }));
   const forms = [
     { label: protocolText(model.protocol, 'tool.request'), form: 'write' },
+    ...(isSupported(model.protocol, 'add', model.view.options) ? [{ label: t('tool.add'), form: 'add' }] : []),
     { label: t('tool.act'), form: '' },
   ];
   /** @type {Item[]} */
   const rules = changeRule ? [{ label: t('rulebook.open'), action: changeRule }] : [];
   return [
-    { title: t('tool.pointer'), items: tools.length > 1 ? toolItems : [] },
     { title: t('trouble.title'), items: [...(isPresenter ? faultItems(model) : []), ...bugs, ...rules] },
     { title: t('tool.commands'), items: isPresenter ? forms : [] },
   ].filter(({ items }) => items.length > 0);
@@ -191,20 +171,16 @@ export function createToolMenus(root, opener, dispatch) {
   }
 
   /** @param {Item} item */
-  function createItem({ label, detail, hint, checked, commands, tool, menu: next, form: command, action, bug }) {
-    const isDisabled = commands?.length === 0;
+  function createItem({ label, detail, hint, checked, commands, menu: next, form: command, action, bug }) {
     const attributes = {
       class: 'menu-verb',
       type: 'button',
-      role: tool ? 'menuitemradio' : checked === undefined ? 'menuitem' : 'menuitemcheckbox',
+      role: checked === undefined ? 'menuitem' : 'menuitemcheckbox',
       'aria-checked': checked === undefined ? null : String(checked),
-      'aria-disabled': isDisabled ? 'true' : null,
       title: hint,
       onclick() {
-        if (isDisabled) return;
         close();
-        if (tool) dispatch({ type: 'tool', tool });
-        else if (action) dispatch(action);
+        if (action) dispatch(action);
         else if (commands) sendCommands(dispatch, commands);
         else if (next && latest) openMenu(next, latest);
         else openForm(command ?? '');

@@ -243,12 +243,11 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
     const node = on.closest('[data-node]')?.getAttribute('data-node') ?? null;
     const { may, session } = now.model;
     if (!may(node ? 'partition' : 'cut') && !(session.challenge && may('partition'))) return;
-    const selects = now.model.tool === 'select';
     const wall = on.closest('.wall');
     const part = [...(wall?.parentElement?.children ?? [])].findIndex((each) => each === wall);
-    const arm = selects && now.model.may('partition') ? (now.partition.wall?.arms[part] ?? null) : null;
+    const arm = now.model.may('partition') ? (now.partition.wall?.arms[part] ?? null) : null;
     const empty = on === svgRoot || wall !== null || on.matches('.link-hit');
-    if (node ? selects && now.model.nodes.length > 1 : empty) {
+    if (node ? now.model.nodes.length > 1 : empty) {
       drag = { down: event, from: pointerPosition(event), node, arm, on: false, plan: EMPTY_PLAN };
     }
   });

@@ -169,13 +169,14 @@ export function createMenu(root, dispatch) {
   function drawAllItems(model, items) {
     const focused = verbs().findIndex((each) => each === document.activeElement);
     groups.replaceChildren(
-      ...[...new Set(items.map(({ group }) => group))].map((name) =>
-        html(
-          'div',
-          { class: 'menu-verbs', role: 'group', 'aria-label': t(`verb.group.${name}`) },
-          items.filter(({ group }) => group === name).map(createVerb),
-        ),
-      ),
+      ...[...new Set(items.map(({ group }) => group))].map((name) => {
+        const label = t(`verb.group.${name}`);
+        const heading = html('p', { class: 'eyebrow', 'aria-hidden': 'true', text: label });
+        return html('div', { class: 'menu-verbs', role: 'group', 'aria-label': label, 'data-group': name }, [
+          ...(open?.kind === 'node' ? [heading] : []),
+          ...items.filter(({ group }) => group === name).map(createVerb),
+        ]);
+      }),
     );
     causes.replaceChildren(causesSection(model, dispatch) ?? '');
     verbs()[focused]?.focus({ preventScroll: true });
@@ -289,6 +290,7 @@ export function createMenu(root, dispatch) {
       drawAllItems(model, menu.items);
     }
     hide(box, false);
+    if (isNewSelection) body.scrollTop = 0;
     if (isNewSelection || isNewContent || hasMoved) place();
     if (isNewSelection && opener !== root && root.contains(opener)) focusFirstVerb();
   }

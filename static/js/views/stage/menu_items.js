@@ -8,6 +8,7 @@ import { hasLog, isLeading, supportsCommand, termText } from '../../lib/protocol
 import { topicOfSelection } from '../../lib/why_topic.js';
 import { t } from '../../lib/i18n.js';
 import { diskState, diskText } from '../parts/disk.js';
+import { canInjectBugs } from '../parts/quick_commands.js';
 import { standingLabels } from '../parts/roles.js';
 import { describeOverrides, offeredOptions, timeoutText } from '../parts/options.js';
 import { lastMessageText } from './clients.js';
@@ -20,12 +21,12 @@ import { challengeNodeItems, nodeMenuItems, quickNodeItems } from './node_menu_i
 
 /**
  * @typedef {'write'|'read'|'delete'|'transfer'|'clock'|'force'|'rules'|'side'|'link'|'delay'|'retry'|'self'
- *   |'propose'} FormKind
+ *   |'propose'|'bugs'} FormKind
  */
 
 /**
  * @typedef {object} MenuItem
- * @property {'raft'|'client'|'network'|'machine'|'cuts'|'quality'|'flight'|'why'} group The group of the item.
+ * @property {'raft'|'client'|'network'|'links'|'machine'|'cuts'|'quality'|'flight'|'why'} group
  * @property {string} label
  * @property {string} [detail] A value shown after the label.
  * @property {Array<Record<string, any>>} [commands] The commands that are sent as one action.
@@ -174,6 +175,9 @@ const FIELDS = new Set([
 /** Log-matching fields, which are hidden whenever nextIndex is. */
 const LOG_POSITION_FIELDS = ['prevLogIndex', 'prevLogTerm', 'matchIndex', 'conflictIndex', 'conflictTerm'];
 
+/** The commands in a link's menu. */
+const LINK_COMMANDS = ['cut', 'heal', 'link'];
+
 /** The command that each form sends. @type {Record<FormKind, string>} */
 const FORM_COMMANDS = {
   write: 'write',
@@ -189,6 +193,7 @@ const FORM_COMMANDS = {
   retry: 'retry',
   self: 'client',
   propose: 'propose',
+  bugs: 'option',
 };
 
 /**
@@ -196,11 +201,17 @@ const FORM_COMMANDS = {
  * @param {MenuItem} item
  * @returns {boolean} Whether the protocol supports the menu item and the user is allowed to use it.
  */
-function isOffered(model, { action, commands = [], form }) {
+function isOffered(model, { group, action, commands = [], form }) {
+  if (group === 'links') return LINK_COMMANDS.some((name) => canSend(model, [name]));
   if (action) return true;
-  const names = form ? [FORM_COMMANDS[form]] : commands.flatMap((command) => Object.keys(command));
-  if (!names.every((name) => supportsCommand(model.protocol, name, model.view.options))) return false;
+  if (form === 'bugs') return canInjectBugs(model) && !model.session.challenge;
   if (form === 'rules' && offeredOptions(model.protocol, true).length === 0) return false;
+  return canSend(model, form ? [FORM_COMMANDS[form]] : commands.flatMap(Object.keys));
+}
+
+/** Returns whether these commands are supported and allowed. @param {Model} model @param {string[]} names */
+function canSend(model, names) {
+  if (!names.every((name) => supportsCommand(model.protocol, name, model.view.options))) return false;
   const { challenge, program } = model.session;
   const isRestricted = model.role === 'viewer' || Boolean(challenge) || program?.source === 'trace';
   return !isRestricted || (names.length > 0 && names.every(model.may));

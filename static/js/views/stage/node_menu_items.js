@@ -1,5 +1,6 @@
 /** Menu items for every command that applies to a node. Disabled items include the reason. */
 
+import { pairsOf } from '../../geometry/routes.js';
 import { snapshotIndex } from '../../lib/log.js';
 import { hasLeaders, isLeading, protocolText, usablePart } from '../../lib/protocol.js';
 import { canLead, votersOf } from '../../lib/quorums.js';
@@ -59,12 +60,13 @@ export function nodeMenuItems(model, id) {
     action: { type: 'observe', id },
   };
   return [
+    ...networkItems(model, id),
+    ...linkItems(model, id),
+    ...machineItems(model, id, down),
     ...protocolItems(model, id, down),
     ...clientItems(down),
     ...followerReadItems(model, id, down),
     syncItem(id, down),
-    ...networkItems(model, id),
-    ...machineItems(model, id, down),
     observeItem,
   ];
 }
@@ -182,6 +184,7 @@ function protocolItems(model, id, down) {
     ...ifLeads(membershipItem(model, id)),
     ...switchItems(model, id),
     { group, label: t('verb.rules'), form: 'rules' },
+    { group, label: t('tool.bugs.open'), form: 'bugs' },
     ...ifLeads(forceClusterItem(model, id, notRunning)),
   ];
 }
@@ -307,6 +310,22 @@ function networkItems(model, id) {
     { group, label: t('verb.mend'), commands: [{ heal: id }], why: single ?? fullyConnected },
     { group, label: t('verb.side'), form: 'side', why: single },
   ];
+}
+
+/**
+ * Returns an item for each of a node's links, which opens that link's menu. Links are hard to tap, especially in rows.
+ * @param {Model} model
+ * @param {string} id
+ * @returns {MenuItem[]}
+ */
+function linkItems({ nodes }, id) {
+  return pairsOf(nodes)
+    .filter((pair) => pair.includes(id))
+    .map(([a, b]) => ({
+      group: 'links',
+      label: `↔ ${a === id ? b : a}`,
+      action: { type: 'select', selection: { kind: 'link', id: `${a}>${b}` } },
+    }));
 }
 
 /**

@@ -174,7 +174,7 @@ export function createNodes(layer, dials, onSelect, nameOf = (card) => card.id) 
       const group = svg('g', { ...attributes, tabindex: -1 }, [name, body]);
       group.addEventListener('click', (event) => {
         // A click on the term, the vote or commitIndex opens a "why?" explanation instead.
-        if (/** @type {Element} */ (event.target).closest('[data-tool="select"] .ask')) return;
+        if (/** @type {Element} */ (event.target).closest('.ask')) return;
         event.preventDefault();
         onSelect(id);
       });

@@ -2,7 +2,7 @@
 
 import { centerOf } from '../../geometry/labels.js';
 import { routePoint } from '../../geometry/routes.js';
-import { attr, hide, html, style, text } from '../../lib/dom.js';
+import { attr, hide, html, style } from '../../lib/dom.js';
 import { createWhenIdle } from '../../lib/idle.js';
 import { t } from '../../lib/i18n.js';
 import { hasOnlyTimePassed } from '../parts/between_events.js';
@@ -26,7 +26,6 @@ import { createSummary } from './summary.js';
  * @returns {import('../../types.js').ViewPart}
  */
 export function createStage(root, dispatch) {
-  const hint = html('p', { class: 'stage-hint' });
   const description = html('p', { class: 'visually-hidden', id: 'stage-words' });
   const healButton = html(
     'button',
@@ -46,24 +45,6 @@ export function createStage(root, dispatch) {
   let layout = null;
   let size = { width: 0, height: 0, scale: 1, minFontSize: 0 };
 
-  const pickNode = (/** @type {string} */ id) => {
-    if (!latest) return;
-    const node = latest.view.nodes[id];
-    if (latest.tool === 'crash') {
-      dispatch({ type: 'command', command: node?.crashed ? { restart: id } : { crash: id } });
-    } else if (latest.tool === 'isolate') {
-      dispatch({ type: 'command', command: isIsolated(latest, id) ? { heal: id } : { isolate: id } });
-    } else {
-      select({ kind: 'node', id });
-    }
-  };
-  const pickLink = (/** @type {string} */ id) => {
-    if (!latest) return;
-    const [a, b] = id.split('>');
-    const cut = latest.view.links[id]?.cut || latest.view.links[`${b}>${a}`]?.cut;
-    if (latest.tool === 'cut') dispatch({ type: 'command', command: cut ? { heal: [a, b] } : { cut: [a, b] } });
-    else select({ kind: 'link', id });
-  };
   /** @param {Selection} selection */
   function select(selection) {
     const same = latest?.selection?.kind === selection.kind && latest.selection.id === selection.id;
@@ -71,8 +52,8 @@ export function createStage(root, dispatch) {
   }
 
   const stage = composeStage(root, accessibleName, {
-    onNode: pickNode,
-    onLink: pickLink,
+    onNode: (id) => select({ kind: 'node', id }),
+    onLink: (id) => select({ kind: 'link', id }),
     onClient: (id) => select({ kind: 'client', id }),
     createMessages: (air) =>
       createMessages(
@@ -86,7 +67,7 @@ export function createStage(root, dispatch) {
   attr(svgRoot, 'role', 'group');
   attr(svgRoot, 'aria-label', t('stage.name'));
   attr(svgRoot, 'aria-describedby', 'stage-words');
-  root.append(healButton, hint, description);
+  root.append(healButton, description);
   const updateSummary = createSummary(description);
 
   const keyboard = createStageKeyboard(root, svgRoot, layers.clients, messageLayer, (selection) =>
@@ -103,10 +84,7 @@ export function createStage(root, dispatch) {
   /** @type {import('./sides.js').Partition} */
   let partition = { wall: null, button: null, boxes: [], wallAreas: [] };
   createGestures(svgRoot, layers.links, root, dispatch, () => latest && layout && { model: latest, layout, partition });
-  layers.walls.addEventListener('click', () => {
-    if (latest?.tool === 'cut') healButton.click();
-    else healButton.focus();
-  });
+  layers.walls.addEventListener('click', () => healButton.focus());
   svgRoot.addEventListener('click', (event) => {
     if (event.target === svgRoot && latest?.selection) dispatch({ type: 'select', selection: null });
   });
@@ -166,9 +144,6 @@ export function createStage(root, dispatch) {
     if (hasOnlyMoved) return void (lastModel = model);
     placeHealButton(partition.button);
     answerArrows.update(model, layout);
-    const hintText = model.tool === 'select' || model.role === 'viewer' ? '' : t(`stage.hint.${model.tool}`);
-    hide(hint, !hintText);
-    text(hint, hintText);
     keyboard.update(model, layout);
     if (
       layout !== previous ||
@@ -178,7 +153,6 @@ export function createStage(root, dispatch) {
     ) {
       menu.update(model, layout, anchor(model));
     }
-    attr(svgRoot, 'data-tool', model.tool);
     updateSummary(model);
     lastModel = model;
   }
@@ -189,14 +163,4 @@ export function createStage(root, dispatch) {
       draw(model);
     },
   };
-}
-
-/**
- * @param {Model} model
- * @param {string} id
- * @returns {boolean} Whether all links of a node are cut in both directions.
- */
-function isIsolated(model, id) {
-  const others = model.nodes.filter((each) => each !== id);
-  return others.every((each) => model.view.links[`${id}>${each}`]?.cut && model.view.links[`${each}>${id}`]?.cut);
 }
