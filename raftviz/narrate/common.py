@@ -116,9 +116,12 @@ def _option_changed(event: Event, data: ev.OptionChanged, lookup: Lookup) -> Sen
 def _timeouts_changed(timeouts: object) -> Sentence:
     if not isinstance(timeouts, Mapping):
         return sentence("option_changed.timeouts.none")
+    nodes_by_span: dict[tuple[float, ...], list[str]] = {}
+    for node, span in timeouts.items():
+        nodes_by_span.setdefault(tuple(span), []).append(clip(node))
     each = [
-        sentence("setting.timeout", node=clip(node), span=latency(*span))
-        for node, span in timeouts.items()
+        sentence("setting.timeout", node=nodes if nodes[1:] else nodes[0], span=latency(*span))
+        for span, nodes in nodes_by_span.items()
     ]
     return sentence("option_changed.timeouts", timeouts=chained("setting.more", each))
 

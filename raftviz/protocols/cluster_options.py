@@ -15,6 +15,7 @@ from raftviz.errors import OptionError, format_user_value, suggestion_params
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.description import MAX_TIMING_MS, NodeTimeouts
 from raftviz.protocols.quorums import SIZE_OPTIONS, Quorums, non_voters_option
+from raftviz.utils.durations import RANGE, parse_durations
 
 NODE_LISTS = ("proposers", "acceptors", "learners", "observers")
 TIMEOUTS = "election_timeouts"
@@ -42,10 +43,7 @@ MAX_TEXT = 2_000
 """Limits on the length of a value, far above what the largest cluster needs."""
 
 _SEPARATORS = re.compile(r"[\s,;，、；]+")
-_NUMBER = r"\d{1,9}(?:\.\d{1,9})?"
-_DURATION = re.compile(rf"\s*({_NUMBER})\s*(?:ms)?\s*")
-_RANGE = re.compile(rf"({_NUMBER})\s*(?:ms)?(?:\s*(?:-|–|~|\.\.)\s*({_NUMBER})\s*(?:ms)?)?")
-_TIMEOUT = re.compile(rf"([\w-]+)\s*[:=：]\s*({_RANGE.pattern})(?:{_SEPARATORS.pattern}|$)")
+_TIMEOUT = re.compile(rf"([\w-]+)\s*[:=：]\s*({RANGE.pattern})(?:{_SEPARATORS.pattern}|$)")
 
 
 class ProtocolOptions(Protocol):
@@ -168,11 +166,15 @@ def _parse_size(name: str, value: object) -> int:
     return size
 
 
+def _to_number(value: object) -> Any:
+    """Convert text such as "1s" to milliseconds, and return other values unchanged."""
+    times = parse_durations(value) if isinstance(value, str) else []
+    return times[0] if len(times) == 1 else value
+
+
 def _parse_interval(value: object) -> float:
     """Parse the heartbeat interval in milliseconds: a number, or text such as "400 ms"."""
-    ms: Any = value
-    if isinstance(value, str) and (found := _DURATION.fullmatch(value)):
-        ms = float(found[1])
+    ms = _to_number(value)
     if type(ms) not in (int, float) or not 1 <= ms <= MAX_TIMING_MS:
         raise _invalid("option.heartbeat", HEARTBEAT_INTERVAL, value, most=MAX_TIMING_MS)
     return int(ms) if ms == int(ms) else float(ms)
@@ -201,8 +203,9 @@ def _parse_timeouts(value: object) -> NodeTimeouts:
 def _parse_range(node: NodeId, value: object) -> tuple[float, float]:
     """Parse one node's timeout in milliseconds: a number, a pair, or text such as "200-300"."""
     bounds: Sequence[Any] = value if isinstance(value, list | tuple) else (value, value)
-    if isinstance(value, str) and (found := _RANGE.fullmatch(value.strip())):
-        bounds = (float(found[1]), float(found[2] or found[1]))
+    if isinstance(value, str) and (times := parse_durations(value)):
+        bounds = (times[0], times[-1])
+    bounds = [_to_number(each) for each in bounds]
     if (
         len(bounds) != 2
         or any(type(ms) not in (int, float) for ms in bounds)

@@ -7,7 +7,6 @@ the names, keys and values that users choose themselves.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Mapping
 from typing import Any, TypeGuard
 
@@ -15,6 +14,7 @@ from raftviz.engine.core.commands import COMMANDS, MS, NODE, ROLES, SELECTOR, TR
 from raftviz.protocols import bugs, vocabulary
 from raftviz.protocols.description import Description
 from raftviz.utils.coerce import to_builtin
+from raftviz.utils.durations import parse_durations
 from raftviz.validation import Schema, match_keys, match_name, matching_alternative, predicate_for
 
 _BARE_ARGUMENT = {name: spec.example for name, spec in COMMANDS.items() if spec.bare}
@@ -24,10 +24,6 @@ _ONLY_ARGUMENT = {
 """The meaning of an empty argument. An empty `heal:` is more likely a forgotten node."""
 
 _MAX_NODES = 9
-
-_NUMBER = r"\d{1,9}(?:\.\d{1,6})?"
-_DURATION = re.compile(rf"({_NUMBER}) ?(ms|s)")
-_RANGE = re.compile(rf"({_NUMBER}) ?(ms|s)? ?(?:-|–|\.\.) ?({_NUMBER}) ?(ms|s)?")
 
 
 def normalize_name(command: Any) -> Any:
@@ -140,17 +136,13 @@ def _range(value: object) -> object:
     """Convert a range such as "150-300", or a single duration, to [minimum, maximum] in ms."""
     if isinstance(value, list):
         return [_milliseconds(each) for each in value]
-    if isinstance(value, str) and (found := _RANGE.fullmatch(value)):
-        unit = found[4] or found[2] or "ms"
-        return [_milliseconds(found[1] + (found[2] or unit)), _milliseconds(found[3] + unit)]
+    if isinstance(value, str) and len(times := parse_durations(value)) == 2:
+        return times
     time = _milliseconds(value)
     return [time, time] if type(time) in (int, float) else value
 
 
 def _milliseconds(value: object) -> object:
     """Convert a duration such as "1s" or "50ms" to milliseconds, and return other values unchanged."""
-    found = _DURATION.fullmatch(value) if isinstance(value, str) else None
-    if not found:
-        return value
-    time = round(float(found[1]) * (1000 if found[2] == "s" else 1), 6)
-    return int(time) if time.is_integer() else time
+    times = parse_durations(value) if isinstance(value, str) and value.endswith("s") else []
+    return times[0] if len(times) == 1 else value
