@@ -228,7 +228,9 @@ export function withLessonActions(
     outcome: ({ step }) => showOutcome(step),
     rejoin: lessonPlayer.rejoin,
     escape(action) {
-      if (lessonPlayer.aside() && !uiState.error && !uiState.notice && !uiState.selection) lessonPlayer.rejoin();
+      const isClear = !uiState.error && !uiState.notice && !uiState.selection;
+      if (isClear && uiState.round) uiState.round = null;
+      else if (isClear && lessonPlayer.aside()) lessonPlayer.rejoin();
       else handlers.escape(action);
     },
     tryIt(action) {

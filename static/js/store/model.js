@@ -33,6 +33,7 @@ import { createTimeWindows } from './time_window.js';
  *     | 'selection' | 'question' | 'waits' | 'observer' | 'connection' | 'reason' | 'savedRunKind' | 'room'
  *     | 'error' | 'notice' | 'warning' | 'compare' | 'toOtherModel' | 'answers' | 'theme' | 'pointed' | 'jumpKinds'
  *     | 'classroom' | 'tab' | 'parallelRun' | 'inspect' | 'trying' | 'editing' | 'marksMove' | 'steppedFrom' | 'stops'
+ *     | 'randomFaults'
  *   )
  * > & import('./lesson_screen.js').Reader & {
  *   timeWindows: import('./time_window.js').TimeWindows,
@@ -87,6 +88,7 @@ export function createUiState() {
     theme: 'light',
     pointed: null,
     marksMove: false,
+    randomFaults: false,
     steppedFrom: null,
     jumpKinds: ALL_JUMP_KINDS,
     classroom: emptyClassroom(),

@@ -233,7 +233,11 @@ export function createLesson(root, dispatch) {
     const prompt =
       from && hasTools ? (from.experiment ?? (experiments || `<p>${t('lesson.experiment.hint')}</p>`)) : '';
     const reason = isStalled ? `<p>${t('lesson.experiment.stalled')}</p>` : '';
-    const content = { title: t(from ? 'lesson.experiment' : fallback), html: reason + prompt, sources: [] };
+    const content = {
+      title: t(from ? 'lesson.experiment' : lesson ? fallback : 'guess.title'),
+      html: reason + prompt,
+      sources: [],
+    };
     if (drawText(model, key, content)) {
       progress.update(from ? t(label, { step: from.index + 1 }) : '');
     }

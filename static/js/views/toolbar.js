@@ -16,6 +16,7 @@ import {
   healCommands,
   nextWrite,
   requestCount,
+  resetLinkCommands,
   restartCommands,
   sendCommands,
   splitCommand,
@@ -87,15 +88,19 @@ function duelFault(model) {
 }
 
 /**
- * Describes the button that heals the network. When only crashed nodes are left to fix, it offers to restart them.
+ * Describes the button that heals cut links. It then offers to restart crashed nodes, and last to reset the latency and
+ * the loss, which may be the user's settings.
  * @param {Model} model
  * @returns {Fault}
  */
 export function healFault(model) {
-  const [heal, restart] = [healCommands(model), restartCommands(model)].map((commands) =>
-    commands.filter((command) => Object.keys(command).every(model.may)),
+  const [heal, restart, reset] = [healCommands(model), restartCommands(model), resetLinkCommands(model)].map(
+    (commands) => commands.filter((command) => Object.keys(command).every(model.may)),
   );
   const shown = model.may('heal') || model.may('restart');
+  if (heal.length === 0 && restart.length === 0 && reset.length > 0) {
+    return { shown, label: t('tool.reset'), hint: t('tool.reset.hint'), commands: reset };
+  }
   return heal.length === 0 && (restart.length > 0 || !model.may('heal'))
     ? { shown, label: t('verb.restart'), hint: t('tool.restart.hint'), commands: restart }
     : { shown, label: t('tool.heal'), hint: t(heal.length > 0 ? 'tool.heal.hint' : 'not.faulty'), commands: heal };
@@ -282,11 +287,26 @@ export function createToolbar(root, dispatch) {
     text(scope, t(model.parallelRun ? 'trouble.both' : 'trouble.left'));
   }
 
+  /** @type {AbortController|undefined} */
+  let randomRun;
+
+  /** @param {boolean} on */
+  function switchRandomFaults(on) {
+    randomRun?.abort();
+    if (!on) return;
+    const { signal } = (randomRun = new AbortController());
+    import('./parts/random_faults.js').then(
+      ({ runRandomFaults }) => runRandomFaults(() => /** @type {Model} */ (latest), dispatch, signal),
+      () => dispatch({ type: 'randomFaults', on: false }),
+    );
+  }
+
   const isRecorded = 'recorded' in document.body.dataset;
   return {
     update(model) {
       const previous = latest;
       latest = model;
+      if (model.randomFaults !== previous?.randomFaults) switchRandomFaults(model.randomFaults);
       if (previous && (model.seq < previous.seq || (model.error && model.error !== previous.error))) sentCount = 0;
       if (pending && (model.error || model.seq < (previous?.seq ?? 0) || pending.state !== faultState(model)))
         pending = null;

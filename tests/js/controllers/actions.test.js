@@ -804,3 +804,11 @@ test('Shift N loads earlier events to reach a moment', async () => {
   await late.settle();
   assert.equal(late.player.seq(), 2);
 });
+
+test('Escape closes Predict', () => {
+  const { dispatch, model } = page('sandbox');
+  dispatch({ type: 'predict' });
+  assert.ok(model().guess);
+  dispatch({ type: 'escape' });
+  assert.equal(model().guess, null);
+});

@@ -32,7 +32,7 @@ async function openStory(count) {
     return texts('.story .story-text', root).map(Number);
   }
   show();
-  return { root, actions, show };
+  return { root, actions, show, moments };
 }
 
 test('a click on a line goes there, and the later lines stay', async () => {
@@ -48,6 +48,13 @@ test('the story leaves out what is not revealed yet, and verdicts that wait', as
   assert.deepEqual(show({ seq: 2, reveal: 2 }), [1, 2]);
   assert.deepEqual(show(), [1, 2, 3]);
   assert.deepEqual(show({ screen: { hidden: ['verdicts'] } }), [1, 3]);
+});
+
+test('a stage direction is listed only while it is the current moment', async () => {
+  const { show, moments } = await openStory(3);
+  const scripted = moments.map((moment) => ({ ...moment, direction: moment.seq > 1 }));
+  assert.deepEqual(show({ moments: scripted, seq: 2 }), [1, 2]);
+  assert.deepEqual(show({ moments: scripted }), [1, 3]);
 });
 
 test('a long story shows only the lines around the cursor', async () => {

@@ -75,7 +75,7 @@ test('the first partition leaves the leader in a minority', () => {
   assert.deepEqual(sizes, [[], ['1|1'], ['1|2'], ['1|3', '2|2'], ['2|3', '1|4'], ['2|4', '3|3', '1|5']]);
 });
 
-test('Heal fixes only the network, and offers Restart once the network works', () => {
+test('Heal mends cuts, then offers Restart, and resets the links last', () => {
   const nodes = { b: { crashed: true } };
   const links = { 'a>b': { cut: true }, 'a>c': { loss: 0.5 } };
   const offer = (/** @type {object} */ changes) => {
@@ -83,7 +83,10 @@ test('Heal fixes only the network, and offers Restart once the network works', (
     return [label, ...commands.flatMap(Object.keys)];
   };
   assert.deepEqual(offer({}), ['Heal']);
-  assert.deepEqual(offer({ nodes, links }), ['Heal', 'heal', 'network']);
+  assert.deepEqual(offer({ nodes, links }), ['Heal', 'heal']);
+  const lossy = { 'a>c': links['a>c'] };
+  assert.deepEqual(offer({ nodes, links: lossy }), ['Restart', 'restart']);
+  assert.deepEqual(offer({ links: lossy }), ['Reset links', 'network']);
   assert.deepEqual(offer({ nodes }), ['Restart', 'restart']);
   assert.deepEqual(offer({ nodes, links, allowed: ['heal'] }), ['Heal', 'heal']);
 });

@@ -4,6 +4,7 @@ import { createMark } from '../../lib/choice_verdict.js';
 import { html, text } from '../../lib/dom.js';
 import { whyTopic } from '../../lib/why_topic.js';
 import { t } from '../../lib/i18n.js';
+import { closeButton } from './icons.js';
 
 /** @import { Model } from '../../types.js' */
 /** @import { Field, Guess } from '../../store/prediction.js' */
@@ -57,13 +58,19 @@ export function createPrediction(dispatch) {
   const verdict = html('p', { class: 'guess-verdict row', role: 'status' });
   const chips = html('ul', { class: 'guess-chips wrap-row', 'aria-label': t('guess.changed') });
   const score = html('p', { class: 'lesson-facts' });
+  const close = () => dispatch({ type: 'predict' });
   const root = html('section', { class: 'question guess', 'aria-label': t('guess.title') }, [
-    html('p', {}, [html('strong', { text: t('guess.question') })]),
+    html('p', { class: 'guess-head row' }, [html('strong', { text: t('guess.question') }), closeButton(close)]),
     form,
     verdict,
     chips,
     score,
   ]);
+  root.addEventListener('keydown', (event) => {
+    if (event.key !== 'Escape') return;
+    event.stopPropagation();
+    close();
+  });
   form.addEventListener('submit', (event) => {
     event.preventDefault();
     dispatch({ type: 'guess', guess: currentGuess() });

@@ -96,16 +96,17 @@ export function splitSizes(count) {
 
 /**
  * @param {Model} model
- * @returns {Command[]} The commands that heal cut links and end message loss, duplication and delays.
+ * @returns {Command[]} The commands that heal cut links.
  */
-export function healCommands({ view }) {
-  const links = Object.values(view.links);
-  return [
-    ...(links.some(({ cut }) => cut) ? [{ heal: true }] : []),
-    ...(links.some(({ loss, duplicate, latency }) => loss || duplicate || latency)
-      ? [{ network: { loss: 0, duplicate: 0, latency: 'usual' } }]
-      : []),
-  ];
+export const healCommands = ({ view }) => (Object.values(view.links).some(({ cut }) => cut) ? [{ heal: true }] : []);
+
+/**
+ * @param {Model} model
+ * @returns {Command[]} The commands that end message loss, duplication and delays.
+ */
+export function resetLinkCommands({ view }) {
+  const isDegraded = Object.values(view.links).some(({ loss, duplicate, latency }) => loss || duplicate || latency);
+  return isDegraded ? [{ network: { loss: 0, duplicate: 0, latency: 'usual' } }] : [];
 }
 
 /**

@@ -18,6 +18,7 @@ import {
   idleClient,
   nextWrite,
   requestCount,
+  resetLinkCommands,
   restartCommands,
   runningNodes,
   splitCommand,
@@ -37,7 +38,7 @@ import { entryInFlight, latestAction, latestMark, writeBeforeCrash } from '../pa
  * @typedef {object} Move
  * @property {(
  *   | 'duel' | 'propose' | 'write' | 'stranded' | 'quorum' | 'heal' | 'resolve' | 'restart' | 'crash' | 'partition'
- *   | 'block' | 'unblock' | 'lost' | 'drop' | 'overrule' | 'final' | 'redirect'
+ *   | 'block' | 'unblock' | 'lost' | 'drop' | 'overrule' | 'final' | 'redirect' | 'reset'
  *   | `watch.${'reply'|'election'|'cluster'|'repair'|'follow'|'commit'|'decision'|'blocked'}`
  * )} name
  * @property {Command[]} commands Empty if there is only something to watch or to read.
@@ -352,6 +353,7 @@ function candidateMoves(model) {
   const lastFault = latestMark(model, ['cut', 'crash'])?.kind;
   const [sizes] = splitSizes(nodes.length);
   const heal = healCommands(model);
+  const reset = resetLinkCommands(model);
   const writes = writeCommands(model, count);
   /** @type {Move|false} */
   const write = writes.length > 0 && { name: protocol.oneDecision ? 'propose' : 'write', commands: writes };
@@ -368,6 +370,7 @@ function candidateMoves(model) {
     ...outcomesToWatch(model),
     ...blockingMoves(model),
     crashed && { name: 'restart', node: crashed, commands: [{ restart: crashed }] },
+    reset.length > 0 && { name: 'reset', commands: reset },
     resolveOldEntry(model),
     leader && lastFault === 'cut' && { name: 'crash', node: leader, commands: [{ crash: leader }] },
     sizes && (leader || !hasLeaders(protocol)) && { name: 'partition', commands: [splitCommand(model, sizes)], pauses },
@@ -390,7 +393,7 @@ export function nextMove(model, chosen, dismissed = 0) {
 
 /**
  * Returns whether the story has more to tell before `move`: an election, a reply or a commit is on its way.
- * @param {Move} move
+ * @param {Pick<Move, 'watches'>} move
  * @param {Model} model
  */
 export function isUnfolding(move, model) {
@@ -415,6 +418,7 @@ function toolLabel({ name, node, pauses }, model) {
       return node === leaderOf(model) ? t('tool.write') : null;
     case 'propose':
     case 'heal':
+    case 'reset':
       return t(`tool.${name}`);
     case 'final':
       return t('tool.start_over');
