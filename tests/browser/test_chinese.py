@@ -86,12 +86,12 @@ def test_each_client_sees_a_shared_room_in_its_own_language(
 
 
 REJECTED = (
-    ("heartbeat", "node1 是跟随者，没有心跳定时器；当前运行的定时器：选举。"),
-    ("restart", "node1 正在运行；请先让 node1 崩溃。"),
-    ("resume", "node1 没有暂停。"),
-    ("unstall", "node1 的磁盘没有停滞。"),
-    ("snapshot", "node1 还没有应用任何条目；请先让一些条目提交。"),
-    ("transfer", "集群目前没有领导者；请先选出一个。"),
+    ({"heartbeat": "node1"}, "node1 是跟随者，没有心跳定时器；当前运行的定时器：选举。"),
+    ({"restart": "node1"}, "node1 正在运行；请先让 node1 崩溃。"),
+    ({"resume": "node1"}, "node1 没有暂停。"),
+    ({"resume": {"disk": "node1"}}, "node1 的磁盘没有停滞。"),
+    ({"snapshot": "node1"}, "node1 还没有应用任何条目；请先让一些条目提交。"),
+    ({"transfer": {"to": "node1"}}, "集群目前没有领导者；请先选出一个。"),
 )
 
 
@@ -99,11 +99,10 @@ def test_command_errors_are_shown_in_chinese(context: Contexts, server: Server) 
     page = context().new_page()
     room = chinese(page, f"{server.url}/sandbox?nodes=3&seed=1&lang=zh&play=no")
     page.locator('button[data-tool="more"]').click()
-    page.get_by_role("menuitem").last.click()
+    page.get_by_role("menuitem", name="操作…").click()
     form = page.locator(".act-form")
-    for act, expected in REJECTED:
-        form.get_by_role("combobox").first.select_option(act)
-        form.get_by_role("button").last.click()
+    for command, expected in REJECTED:
+        page.evaluate("command => raftviz.dispatch({type: 'command', command})", command)
         expect(form.get_by_role("alert")).to_have_text(expected)
         assert room.model("error") == expected
 

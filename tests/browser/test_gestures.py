@@ -334,3 +334,24 @@ def test_touch_draws_a_wall_between_rows_and_drags_a_node_across_it(open_room: O
     hint = "Moves node3 to the same partition as node1, node2."
     swipe(middle(room, "node3"), middle(room, "node1"), hint)
     room.wait_for("model.view.links['node3>node4']?.cut && !model.view.links['node3>node1']?.cut")
+
+
+def test_one_direction_is_cut_from_a_row_by_touch_and_healed_by_keyboard(open_room: Open) -> None:
+    room = open_room(
+        "/sandbox?nodes=9&seed=1", viewport={"width": 390, "height": 664}, has_touch=True
+    )
+    room.node("node2").tap()
+    for name in ("More", "↔ node9", "Cut node9 → node2"):
+        item = room.menu().get_by_role("button", name=name, exact=True)
+        expect(item).to_be_in_viewport()
+        item.tap()
+    room.wait_for(f"{CUT} === 1 && model.view.links['node9>node2'].cut")
+
+    room.node("node9").press("Enter")
+    for name in ("More", "↔ node2", "Heal node9 → node2"):
+        item = room.menu().get_by_role("button", name=name, exact=True)
+        expect(item).to_be_visible()
+        expect(room.menu().locator(":focus")).to_have_count(1)
+        item.press("Enter")
+    room.wait_for(f"{CUT} === 0")
+    expect(room.node("node9")).to_be_focused()

@@ -40,7 +40,7 @@ def test_program_shows_its_output_and_recovers_from_a_bad_edit(
     room = open_room("/?play=no", url=server.url)
     page = room.page
     room.press("More")
-    expect(room.page.get_by_role("menuitem", name="Actions…")).to_be_visible()
+    expect(room.page.get_by_role("menu")).to_be_visible()
     expect(room.page.get_by_role("menuitem", name="Inject bug")).to_be_hidden()
     room.page.keyboard.press("Escape")
     expect(room.button("Crash leader")).to_have_attribute(

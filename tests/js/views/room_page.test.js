@@ -213,7 +213,7 @@ test('the forms offer every option, and every bug with its property', async () =
     'heartbeat_interval',
   ];
   assert.deepEqual([...offered, ...elsewhere].sort(), room.model().protocol.options.toSorted());
-  fill('Action', 'Inject bugs');
+  await room.doToNode('node1', 'Inject bug…');
   const boxes = all('[aria-label="Injected bugs"] [type=checkbox]');
   const violated = boxes.map((box) => [box.value, /violates “(.*)”$/.exec(box.closest('label').textContent)?.[1]]);
   const bugs = Object.entries(room.model().protocol.mistakes);
@@ -249,21 +249,23 @@ test.slow('changed options are shown in the cluster menu', async () => {
 test('the bug notice is shown while the bug is enabled', async () => {
   const room = await sandbox();
   const notices = () => texts('.mistake-badge[role=note]:not([data-empty])');
-  async function inject(isEnabled) {
-    await room.act('Inject bugs');
-    control('commit-old-terms').checked = isEnabled;
-    await room.submit();
+  async function toggleBug() {
+    await room.tool('Inject bug…');
+    all('[role=menuitemcheckbox]')
+      .find((each) => each.textContent.startsWith('commit-old-terms'))
+      .click();
+    await room.run();
   }
   const notice =
     'Injected bug: commit-old-terms a leader commits entries from earlier terms by counting replicas Show me';
   assert.deepEqual(notices(), []);
-  await inject(true);
+  await toggleBug();
   assert.deepEqual(notices(), [notice]);
   room.seek(0);
   assert.deepEqual(notices(), []);
   await room.run();
   assert.deepEqual(notices(), [notice]);
-  await inject(false);
+  await toggleBug();
   assert.deepEqual(notices(), []);
 });
 

@@ -6,7 +6,7 @@ import { propertyName } from '../../lib/property_names.js';
 import { t } from '../../lib/i18n.js';
 import { protocolText } from '../../lib/protocol.js';
 import { changeRuleAction } from '../../lib/rule_editing.js';
-import { isSupported } from './command_fields.js';
+import { COMMANDS, isSupported } from './command_fields.js';
 import { createCommandForm } from './command_form.js';
 import { closeButton, icon } from './icons.js';
 import { canInjectBugs, sendCommands } from './quick_commands.js';
@@ -80,10 +80,11 @@ export function moreGroups(model) {
   if (model.session.challenge) return [{ title: t('trouble.title'), items: bugs }];
   const isPresenter = model.role === 'presenter';
   const changeRule = isPresenter && changeRuleAction(model);
+  const acts = COMMANDS.map(([act]) => act).filter((act) => isSupported(model.protocol, act, model.view.options));
   const forms = [
     { label: protocolText(model.protocol, 'tool.request'), form: 'write' },
-    ...(isSupported(model.protocol, 'add', model.view.options) ? [{ label: t('tool.add'), form: 'add' }] : []),
-    { label: t('tool.act'), form: '' },
+    ...(acts.includes('add') ? [{ label: t('tool.add'), form: 'add' }] : []),
+    ...(acts.length > 0 ? [{ label: t('tool.act'), form: '' }] : []),
   ];
   /** @type {Item[]} */
   const rules = changeRule ? [{ label: t('rulebook.open'), action: changeRule }] : [];
