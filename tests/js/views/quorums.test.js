@@ -4,7 +4,7 @@ import { explainNoMoment } from '../../../static/js/controllers/next_moment.js';
 import { partitionSides } from '../../../static/js/geometry/sides.js';
 import { createChosenValue } from '../../../static/js/lib/chosen_value.js';
 import { messageDetail, messageLabel } from '../../../static/js/lib/messages.js';
-import { hasOptions, termColor, usablePart } from '../../../static/js/lib/protocol.js';
+import { hasOptions, termColor, supportsCommand, usablePart } from '../../../static/js/lib/protocol.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { votersOf } from '../../../static/js/lib/quorums.js';
 import { addRoles, markOf } from '../../../static/js/store/marks.js';
@@ -140,7 +140,8 @@ test('Propose and Duel go to proposers', () => {
 
 /** @param {any} model @param {string} id @returns {string[]} The labels of the enabled items in a node's menu. */
 const offered = (model, id) =>
-  menuFor(model, { kind: 'node', id })?.items.flatMap(({ label, why }) => (why ? [] : label)) ?? [];
+  menuFor({ ...model, may: () => true }, { kind: 'node', id })?.items.flatMap(({ label, why }) => (why ? [] : label)) ??
+  [];
 
 test("a node's menu offers only what its protocol and roles allow", () => {
   const leader = { a: { state: 'leader' } };
@@ -159,10 +160,10 @@ test("a node's menu offers only what its protocol and roles allow", () => {
   ]);
 });
 
-test('the Actions form offers no membership change once a quorum size is set', () => {
-  for (const act of ['add', 'remove', 'reconfigure', 'force']) {
+test('no membership change is offered once a quorum size is set', () => {
+  for (const command of ['add_node', 'remove_node', 'reconfigure', 'force_new_cluster']) {
     assert.deepEqual(
-      [{}, { election_quorum: 3 }].map((options) => isSupported(raft, act, options)),
+      [{}, { election_quorum: 3 }].map((options) => supportsCommand(raft, command, options)),
       [true, false],
     );
   }
@@ -171,13 +172,14 @@ test('the Actions form offers no membership change once a quorum size is set', (
 
 test('a run with changed rules is offered only what Figure 2 has', () => {
   const options = { rules: { wins: 'votes >= 2' } };
-  const acts = ['add', 'snapshot', 'transfer', 'force', 'bugs', 'crash', 'inject', 'rules'];
+  const acts = ['add', 'snapshot', 'transfer', 'force_new_cluster', 'crash', 'inject', 'rules'];
   assert.deepEqual(
     acts.filter((act) => isSupported(raft, act, options)),
     ['crash', 'inject', 'rules'],
   );
   const usable = usablePart(raft, options);
   assert.deepEqual(Object.keys(usable.injectable), ['RequestVote', 'AppendEntries']);
+  assert.deepEqual(usable.mistakes, {});
   assert.deepEqual(usable.reads, ['linearizable']);
   assert.deepEqual(
     ['pre_vote', 'noop_on_election'].map((name) => usable.options.includes(name)),

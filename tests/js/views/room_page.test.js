@@ -129,8 +129,10 @@ test.slow('faults are injected and healed from the toolbar', async () => {
   assert.equal(links(isUsual), 20);
   await room.press('Crash leader');
   assert.equal(nodes('crashed').length, 1);
-  await room.press('Heal');
-  await room.press('Restart');
+  for (let i = 0; i < 3; i += 1) {
+    all('[data-tool=heal]')[0].click();
+    await room.run();
+  }
   assert.deepEqual([links(), nodes('crashed')], [0, []]);
   assert.equal((await button('Heal')).getAttribute('aria-disabled'), 'true');
 });
