@@ -330,6 +330,12 @@ class Room:
         self.node(name).click()
         self.choose(verb)
 
+    def request_form(self) -> Locator:
+        """Open the form beside Write, and return it."""
+        self.settle()
+        self.page.locator("[data-tool=choose-write]").click()
+        return self.page.locator(".write-picker")
+
     def branches(self) -> Locator:
         """Open the tree of branches and return it; each branch is a treeitem."""
         return self.inspect("Branches").get_by_role("tree", name="Branches")

@@ -222,8 +222,7 @@ def test_write_form_sends_the_chosen_write_and_covers_no_node(
 ) -> None:
     room = open_room("/sandbox?nodes=9&seed=1", viewport=size)
     room.do("run_until: {leader: true}")
-    room.press("Choose the key, value and node")
-    form = room.page.get_by_role("dialog", name="Choose the key, value and node")
+    form = room.request_form()
     expect(form.get_by_label("key")).to_have_value("x")
     box = form.bounding_box()
     bottoms = room.nodes().evaluate_all("all => all.map(e => e.getBoundingClientRect().bottom)")
@@ -235,7 +234,7 @@ def test_write_form_sends_the_chosen_write_and_covers_no_node(
     expect(form.get_by_label("key")).to_have_attribute("aria-invalid", "true")
     form.get_by_label("key").fill("size")
     form.get_by_label("value").fill("42")
-    form.get_by_role("combobox").select_option("node9")
+    form.get_by_role("combobox", name="to").select_option("node9")
     room.press("Send")
     expect(form).to_be_hidden()
     room.wait_for("model.view.clients.client?.to === 'node9'")

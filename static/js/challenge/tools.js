@@ -7,10 +7,16 @@ import { hide, html } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { attachDropdown, dropdownGroup, dropdownItem } from '../views/parts/dropdown.js';
 import { icon } from '../views/parts/icons.js';
-import { createPartitionPicker, roleText } from '../views/parts/partition_picker.js';
+import { createPartitionPicker } from '../views/parts/partition_picker.js';
 import { nodeMenuItems } from '../views/stage/node_menu_items.js';
 
 /** @import { Model } from '../types.js' */
+
+/** Returns a node's role in words. @param {Model} model @param {string} id */
+function roleText({ view }, id) {
+  const { crashed, state } = view.nodes[id];
+  return t(`role.${crashed ? 'crashed' : state}`);
+}
 
 /**
  * Adds the challenge's tools to the toolbar.
@@ -22,13 +28,15 @@ export function createChallengeTools({ allow }, dispatch) {
   /** @type {Model|null} */
   let latest = null;
 
-  /** @param {string} command @param {string} label @param {(model: Model) => Element|null} build */
+  /** @param {string} command @param {string} label @param {(model: Model, closed: AbortSignal) => Element|null} build */
   function menuTool(command, label, build) {
     const button = html('button', { id: `${command}-tool`, class: 'tool', type: 'button' }, [
       html('span', { text: label }),
       icon('expand'),
     ]);
-    attachDropdown(button, label, () => [latest && build(latest)]);
+    attachDropdown(button, label, (_, closed) => [latest && build(latest, closed)], {
+      usesCards: command === 'partition',
+    });
     return { command, button };
   }
 
@@ -47,11 +55,13 @@ export function createChallengeTools({ allow }, dispatch) {
 
   const timeout = nodeTool('timeout', t('verb.timeout'));
   const network = allow.includes('partition')
-    ? menuTool('partition', t('tool.partition'), (model) => createPartitionPicker(() => latest ?? model, dispatch))
+    ? menuTool('partition', t('tool.partition'), (model, closed) =>
+        createPartitionPicker(() => latest ?? model, dispatch, closed),
+      )
     : nodeTool('isolate', t('verb.isolate'));
   const write = document.querySelector('.tools [data-tool="write"]');
   write?.before(timeout.button);
-  write?.after(network.button);
+  document.getElementById('choose-write-tool')?.after(network.button);
 
   return {
     update(model) {

@@ -14,7 +14,7 @@ const isUsable = (element) =>
 /** Closes the popovers that the keyboard has left, because they may cover the focus. @param {Element} focused */
 function closePopovers(focused) {
   if (!focused.matches(':focus-visible')) return;
-  for (const popover of document.querySelectorAll('[popover=auto]')) {
+  for (const popover of document.querySelectorAll('[popover=auto], .dropdown')) {
     const isLeft = !popover.contains(focused) && focused.getAttribute('popovertarget') !== popover.id;
     if (isLeft && popover instanceof HTMLElement && isUsable(popover)) popover.hidePopover();
   }

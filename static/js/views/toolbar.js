@@ -136,10 +136,10 @@ export function createToolbar(root, dispatch) {
   const writeValue = html('code');
   const write = button('write', { class: 'tool primary', onclick: () => sendWrite() }, [writeLabel, writeValue]);
   const writeArrow = arrow('choose-write', t('tool.write.choose'));
-  attachDropdown(writeArrow, t('tool.write.choose'), async () => {
+  attachDropdown(writeArrow, t('tool.write.choose'), async (preset) => {
     const { createWritePicker } = await import('./parts/write_picker.js');
     const model = () => /** @type {Model} */ (latest);
-    return [createWritePicker(model, () => writeCount(model()), sendWrite)];
+    return [createWritePicker(model, () => writeCount(model()), sendWrite, preset)];
   });
   const chosenValue = createChosenValue();
   const startOver = button(
@@ -176,10 +176,15 @@ export function createToolbar(root, dispatch) {
   ];
 
   const sides = arrow('sides', t('tool.sides'));
-  attachDropdown(sides, t('tool.partition'), async () => {
-    const { createPartitionPicker } = await import('./parts/partition_picker.js');
-    return [createPartitionPicker(() => /** @type {Model} */ (latest), dispatch)];
-  });
+  attachDropdown(
+    sides,
+    t('tool.partition'),
+    async ({ node }, closed) => {
+      const { createPartitionPicker } = await import('./parts/partition_picker.js');
+      return [createPartitionPicker(() => /** @type {Model} */ (latest), dispatch, closed, node)];
+    },
+    { usesCards: true },
+  );
 
   const openMore = () =>
     void loadMenus().then(
@@ -236,9 +241,10 @@ export function createToolbar(root, dispatch) {
     const count = writeCount(latest);
     const commands = chosen ?? writeCommands(latest, count);
     if (commands.length === 0) return;
-    if (!isOffline(latest)) sentCount = count + 1;
+    const isNewRequest = commands.some(({ client, retry }) => !client && !retry);
+    if (isNewRequest && !isOffline(latest)) sentCount = count + 1;
     // A leaderless cluster is paused until its first proposal.
-    if (count === 0 && !hasLeaders(latest.protocol)) dispatch({ type: 'move', commands });
+    if (isNewRequest && count === 0 && !hasLeaders(latest.protocol)) dispatch({ type: 'move', commands });
     else sendCommands(dispatch, commands);
     drawWrite(latest);
   }
@@ -253,7 +259,7 @@ export function createToolbar(root, dispatch) {
     const hadFocus = document.activeElement === other || (isOver && document.activeElement === writeArrow);
     hide(shown, !model.may('write'));
     hide(other, true);
-    hide(writeArrow, Boolean(write.hidden || model.session.challenge));
+    hide(writeArrow, Boolean(write.hidden));
     if (hadFocus) shown.focus();
     toggle(shown, 'primary', !model.session.challenge && !isInPast(model));
     toggle(writeArrow, 'primary', write.classList.contains('primary'));

@@ -53,8 +53,8 @@ test('a drawn line is one move if it partitions the network, and none if it is n
 });
 
 test('the partition form needs nodes on both sides', () => {
-  assert.deepEqual(separateCommand(model(), ['b']), { partition: [['b'], ['a', 'c']] });
-  for (const side of [[], ['a', 'b', 'c']]) assert.match(String(separateCommand(model(), side)), /would be empty/);
+  assert.deepEqual(separateCommand(model(), { b: 0 }), { partition: [['b'], ['a', 'c']] });
+  for (const side of [{}, { a: 0, b: 0, c: 0 }]) assert.match(String(separateCommand(model(), side)), /would be empty/);
 });
 
 test('a move is described by its command and its target', () => {

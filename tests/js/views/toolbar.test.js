@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import { nextWrite, splitSizes, writeCommand, writeCommands } from '../../../static/js/views/parts/quick_commands.js';
 import { bugGroups } from '../../../static/js/views/parts/tool_menus.js';
-import { chosenWriteCommands } from '../../../static/js/views/parts/write_picker.js';
+import { requestCommands } from '../../../static/js/views/parts/write_picker.js';
 import { quickItemsFor } from '../../../static/js/views/stage/menu_items.js';
 import { openRoom } from '../room_page.js';
 import { createToolbar, healFault } from '../../../static/js/views/toolbar.js';
@@ -120,11 +120,13 @@ test('the violation banner says what happened in a complete sentence', () => {
   assert.equal(banner('no order fits'), 'P is violated: no order fits.');
 });
 
+const chosenWriteCommands = (model, count, body, to) => requestCommands(model, count, { kind: 'write', body, to });
+
 test('a chosen write for the leader is sent like the button’s, and one for a node is not retried elsewhere', () => {
   const write = { key: 'color', value: 'red' };
   const led = cluster({ nodes: { b: { state: 'leader', term: 1 } } });
   assert.deepEqual(chosenWriteCommands(led, 0, write, ''), [{ write: { ...write, to: 'b' } }]);
-  assert.deepEqual(chosenWriteCommands(led, 0, write, 'c'), [{ write: { ...write, to: 'c', client: 'client' } }]);
+  assert.deepEqual(chosenWriteCommands(led, 0, write, 'c'), [{ write: { ...write, to: 'c' } }]);
   const [retries, request] = chosenWriteCommands(cluster(), 0, write, '');
   assert.deepEqual(request.write, { ...write, to: 'a', client: retries.client.client });
   assert.deepEqual(chosenWriteCommands(cluster({ allowed: ['write'] }), 0, write, 'c'), [

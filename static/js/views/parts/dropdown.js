@@ -6,20 +6,63 @@ import { t } from '../../lib/i18n.js';
 /** The gap between a menu and its button or the edge of the window, px. */
 const GAP = 6;
 
+/** Selects the nodes' cards. */
+export const CARDS = '.node[data-node]';
+
+/** @typedef {{command?: string, node?: string, client?: string}} Preset What a form has filled in when it opens. */
+
+/** Opens each menu, by the id of its button. @type {Map<string, (preset: Preset) => void>} */
+const openers = new Map();
+
+/** Opens a button's form from elsewhere, even if the button is hidden. @param {string} id @param {Preset} preset */
+export const openDropdown = (id, preset) => openers.get(id)?.(preset);
+
+/**
+ * Closes a menu on Escape or a press outside it, as the browser would, except for a press on a card.
+ * @param {HTMLElement} menu
+ * @param {AbortSignal} signal
+ */
+function dismissExceptOnCards(menu, signal) {
+  /** @param {Event} event */
+  function onPress({ target }) {
+    const inside = `${CARDS}, #${menu.id}, [popovertarget="${menu.id}"]`;
+    if (target instanceof Element && !target.closest(inside)) menu.hidePopover();
+  }
+  /** @param {KeyboardEvent} event */
+  function onKey(event) {
+    if (event.key !== 'Escape') return;
+    event.stopPropagation();
+    menu.hidePopover();
+  }
+  window.addEventListener('pointerdown', onPress, { capture: true, signal });
+  window.addEventListener('keydown', onKey, { capture: true, signal });
+}
+
 /**
  * Attaches a menu to a button. The content is built each time the menu opens, so a closed menu costs nothing.
  * @param {HTMLButtonElement} button It must have an id.
  * @param {string} name The menu's accessible name.
- * @param {() => Array<Element|null>|Promise<Array<Element|null>>} build Returns a promise if its code is loaded lazily.
+ * @param {(preset: Preset, closed: AbortSignal) => Array<Element|null>|Promise<Array<Element|null>>} build Returns a
+ *   promise if its code is loaded lazily.
+ * @param {{usesCards?: boolean}} [options] With `usesCards`, a click on a card leaves the menu open.
  * @returns {HTMLElement} The menu.
  */
-export function attachDropdown(button, name, build) {
+export function attachDropdown(button, name, build, { usesCards = false } = {}) {
   const id = `${button.id}-menu`;
-  const menu = html('div', { class: 'dropdown overlay', id, popover: 'auto', role: 'dialog', 'aria-label': name });
+  const popover = usesCards ? 'manual' : 'auto';
+  const menu = html('div', { class: 'dropdown overlay', id, popover, role: 'dialog', 'aria-label': name });
   attr(button, 'popovertarget', id);
   attr(button, 'aria-haspopup', 'dialog');
   attr(button, 'aria-expanded', 'false');
   document.body.append(menu); // In browsers without popover support, an enclosing container would displace it.
+  let opening = new AbortController();
+  /** @type {Preset} */
+  let preset = {};
+  openers.set(button.id, (chosen) => {
+    preset = chosen;
+    menu.showPopover();
+    preset = {};
+  });
 
   /** @returns {HTMLElement[]} */
   const items = () =>
@@ -29,7 +72,7 @@ export function attachDropdown(button, name, build) {
 
   function focusItem() {
     if (menu.contains(document.activeElement)) return;
-    const current = items().find((each) => each.matches('[aria-current], [type=radio]:checked'));
+    const current = items().find((each) => each.matches('[aria-current], [data-autofocus], [type=radio]:checked'));
     (current ?? items()[0])?.focus();
   }
 
@@ -59,13 +102,16 @@ export function attachDropdown(button, name, build) {
     attr(menu, 'data-open', opens); // Browsers that need the popover polyfill lack :popover-open.
     // Hiding the element that has the focus could drop the focus to the body.
     if (!opens && menu.contains(document.activeElement)) button.focus();
-    window.removeEventListener('resize', place);
+    opening.abort();
     if (!opens) return;
-    const content = build();
+    opening = new AbortController();
+    const { signal } = opening;
+    if (usesCards) dismissExceptOnCards(menu, signal);
+    const content = build(preset, signal);
     if (Array.isArray(content)) fill(content);
     else void fillLater(content);
     place();
-    window.addEventListener('resize', place);
+    window.addEventListener('resize', place, { signal });
   });
   menu.addEventListener('toggle', (event) => {
     const open = /** @type {ToggleEvent} */ (event).newState === 'open';

@@ -17,7 +17,7 @@ const CLIENTS = ['client', 'client2', 'client3', 'client4'];
 const MAX_VALUE = 999;
 
 /** The most attempts that the simulator allows a client: about five seconds of rejections. */
-const MAX_TRIES = 100;
+export const MAX_TRIES = 100;
 
 /**
  * @param {Pick<Model, 'view'|'nodes'>} model

@@ -263,7 +263,7 @@ function clientItems(down) {
 }
 
 /** @param {Model} model @returns {string} The key of the latest request that has one, or else of the next write. */
-function latestKey(model) {
+export function latestKey(model) {
   const clients = Object.values(model.view.clients).sort((one, other) => other.sent - one.sent);
   return clients.find(({ request }) => request.key)?.request.key ?? nextWrite(model).key;
 }
