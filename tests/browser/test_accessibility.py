@@ -152,7 +152,7 @@ def test_sandbox_and_its_dialogs_are_accessible(open_room: Open) -> None:
     page.keyboard.press("Escape")
     for panel in ("Key-value", "Safety"):
         room.inspect(panel)
-        room.act("Partition the cluster" if panel == "Safety" else "Change options")
+        room.act("Inject a message" if panel == "Safety" else "Change options")
         assert axe_violations(page, "#acts, #tabs") == [], panel
         page.keyboard.press("Escape")
     for kind, id in (("link", "node1>node2"), ("client", "client")):

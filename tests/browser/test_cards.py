@@ -301,8 +301,8 @@ def test_legend_is_hidden_rather_than_cut_off(open_room: Open) -> None:
 
 def test_typing_in_a_clicked_nodes_menu_leaves_no_focus_ring(open_room: Open) -> None:
     room = open_room("/sandbox")
-    room.do_to_node("node1", "Write…")
-    room.menu().locator("form input").first.press("y")
+    room.do_to_node("node1", "Clock rate…")
+    room.menu().locator("form input").first.press("2")
     room.page.keyboard.press("Escape")
     expect(room.menu()).to_be_hidden()
     expect(room.node("node1")).not_to_be_focused()

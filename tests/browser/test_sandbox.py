@@ -40,9 +40,10 @@ def test_five_nodes_play_and_elect(open_room: Open) -> None:
 
 def test_cluster_is_controlled_by_forms_menus_and_tools(open_room: Open) -> None:
     room = elected(open_room)
-    form = room.act("Partition the cluster")
-    form.get_by_label("node1 in partition B").check()
-    form.get_by_role("button", name="Partition", exact=True).click()
+    room.do_to_node("node1", "Move to partition…")
+    expect(room.page.get_by_role("checkbox", name="node1")).to_be_checked()
+    room.node("node3").click()
+    room.press("Separate them")
     room.wait_for(
         "Object.entries(model.view.links).filter(([, link]) => link.cut).map(([way]) => way).sort().join()"
         " === 'node1>node2,node2>node1,node2>node3,node3>node2'"
@@ -70,9 +71,7 @@ def test_cluster_is_controlled_by_forms_menus_and_tools(open_room: Open) -> None
 
 def test_write_is_committed_and_shown_with_markup_escaped(open_room: Open) -> None:
     room = elected(open_room)
-    room.tool("Write or read…")  # On this first use, the form is loaded lazily.
-    form = room.page.get_by_role("dialog", name="Cluster actions")
-    expect(form.get_by_role("combobox", name="Action", exact=True)).to_have_value("write")
+    form = room.request_form()
     form.get_by_label("key").fill("")
     form.get_by_role("button", name="Send").click()
     expect(form.get_by_role("alert")).to_contain_text("Enter a key")
@@ -85,7 +84,7 @@ def test_write_is_committed_and_shown_with_markup_escaped(open_room: Open) -> No
     assert all("stateMachine: {colour: green}" in line for line in room.lines())
 
     key = "<script>document.title='x'</script><img src=x onerror=document.title='x'>"
-    form = room.act("Write, read or delete")
+    form = room.request_form()
     form.get_by_label("key").fill(key)
     form.get_by_label("value").fill("<b>bold</b>")
     form.get_by_role("button", name="Send").click()

@@ -4,6 +4,12 @@ import { Window } from 'happy-dom';
 
 const never = () => 0;
 
+/** Returns a popover method that only sends its event. */
+const announceToggle = (newState) =>
+  function () {
+    this.dispatchEvent(Object.assign(new window.Event('beforetoggle'), { newState }));
+  };
+
 /** The result of the media query for reduced motion. A test may change it. */
 export const reducedMotion = { matches: false };
 
@@ -28,8 +34,8 @@ export function useHappyDom() {
     },
   });
   Object.assign(window.Element.prototype, {
-    showPopover: never,
-    hidePopover: never,
+    showPopover: announceToggle('open'),
+    hidePopover: announceToggle('closed'),
     /** Records an element's motion in its markup. */
     animate(frames) {
       const record = (at) => this.setAttribute('data-motion', `${JSON.stringify(frames)} ${at}`);

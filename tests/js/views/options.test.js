@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 
 import { bugNoticeText, earlierBugs } from '../../../static/js/views/bug_notice.js';
-import { unusedName, partitionGroups } from '../../../static/js/views/parts/command_fields.js';
-import { parseClockRate, requestCommand } from '../../../static/js/views/parts/forms.js';
+import { unusedName } from '../../../static/js/views/parts/command_fields.js';
+import { parseClockRate } from '../../../static/js/views/parts/forms.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { propertyOnRequest, checkedProperties } from '../../../static/js/views/parts/properties.js';
 import { changedOptions, optionsForm } from '../../../static/js/views/parts/option_forms.js';
@@ -117,22 +117,9 @@ test("validates a clock rate against the server's range", () => {
   for (const wrong of ['', 'fast', '0', '11', '-1']) assert.match(String(parseClockRate(wrong)), /from 0.1 to 10/);
 });
 
-test('a request includes the read mode and the client only if they are set', () => {
-  const plain = { op: 'read', key: 'x', value: '1', to: '' };
-  assert.deepEqual(requestCommand(plain), { read: { key: 'x' } });
-  assert.deepEqual(requestCommand({ ...plain, mode: 'lease', client: 'ann', to: 'node2' }), {
-    read: { key: 'x', mode: 'lease', to: 'node2', client: 'ann' },
-  });
-  assert.deepEqual(requestCommand({ ...plain, op: 'write', mode: 'lease' }), { write: { key: 'x', value: '1' } });
-});
-
 test('suggests an unused name for a new node', () => {
   assert.equal(unusedName(['node1', 'node2', 'node3']), 'node4');
   assert.equal(unusedName(['node1', 'node4', 'ann']), 'node5');
-});
-
-test('partition groups preserve node order and omit empty sides', () => {
-  assert.deepEqual(partitionGroups({ a: 0, b: 2, c: 0 }, ['a', 'b', 'c', 'd']), [['a', 'c', 'd'], ['b']]);
 });
 
 test('separates continuously checked properties from the one checked on request', () => {

@@ -303,8 +303,8 @@ test.slow('a member is removed and added again from its menu', async () => {
 test('a leader shows its lease and serves lease reads', async () => {
   const room = await committed({ check_quorum: true, leader_stickiness: true, read_mode: 'lease' });
   await advanceUntil(room, ['leader', 'holds a lease']);
-  await room.act('Write, read or delete');
-  fill('request', 'Read');
+  await room.doToNode(leaderOf(room.model()), 'Read…');
+  await button('Send');
   fill('mode', 'lease-based');
   await room.submit();
   const { request, outcome } = room.model().view.clients.client;

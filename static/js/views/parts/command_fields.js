@@ -1,12 +1,12 @@
 /** The forms of the Actions dialog, for the commands that have no button or menu item. */
 
-import { attr, createButton, html } from '../../lib/dom.js';
+import { attr, html } from '../../lib/dom.js';
 import { hasOptions, newRunOptions, protocolNamed, supportsCommand } from '../../lib/protocol.js';
 import { PROTOCOLS } from '../../lib/protocols.js';
 import { votersOf } from '../../lib/quorums.js';
 import { urlOf } from '../../lib/urls.js';
 import { t } from '../../lib/i18n.js';
-import { checkboxGroup, createSelect, field, numberInput, readInteger, textInput, writeForm } from './forms.js';
+import { checkboxGroup, createSelect, field, textInput } from './forms.js';
 import { injectForm } from './inject_form.js';
 import { configurationOf, currentConfiguration } from './roles.js';
 import { offeredOptions } from './options.js';
@@ -17,17 +17,6 @@ import { timeoutsForm } from './timeout_fields.js';
 /** @import { Model } from '../../types.js' */
 /** @import { Form } from './forms.js' */
 /** @typedef {(model: Model) => Form} ActionForm */
-
-const SIDES = ['A', 'B', 'C'];
-
-/**
- * @param {Record<string, number>} sideOf The side of each node, as an index of SIDES.
- * @param {string[]} nodes
- * @returns {string[][]} The groups of a partition, without empty ones.
- */
-export function partitionGroups(sideOf, nodes) {
-  return SIDES.map((_, side) => nodes.filter((id) => (sideOf[id] ?? 0) === side)).filter((each) => each.length > 0);
-}
 
 /**
  * Adds a choice of node to a form, and rebuilds the form's fields when the choice changes.
@@ -45,41 +34,6 @@ function withNodeSelect(model, options, describe) {
     container.replaceChildren(...form.fields);
   });
   return { fields: [field(t('act.node'), select), container], label: form.label, read: () => form.read?.() ?? [] };
-}
-
-/** Partitions the network, with a choice of side for each node. @type {ActionForm} */
-function partitionForm({ nodes }) {
-  const half = Math.ceil(nodes.length / 2);
-  let sideOf = /** @type {Record<string, number>} */ (Object.fromEntries(nodes.map((id, i) => [id, i < half ? 0 : 1])));
-  const rows = nodes.map((id) => {
-    const buttons = SIDES.map((name, side) =>
-      createButton(
-        name,
-        () => {
-          sideOf = { ...sideOf, [id]: side };
-          buttons.forEach((each, i) => attr(each, 'aria-checked', i === side ? 'true' : 'false'));
-        },
-        {
-          class: 'side-choice',
-          role: 'radio',
-          'aria-label': t('act.side', { node: id, side: name }),
-          'aria-checked': sideOf[id] === side ? 'true' : 'false',
-        },
-      ),
-    );
-    return html('div', { class: 'side-row', role: 'radiogroup', 'aria-label': t('act.sides', { node: id }) }, [
-      html('span', { class: 'side-node', text: id }),
-      ...buttons,
-    ]);
-  });
-  return {
-    fields: [html('div', { class: 'side-rows' }, rows)],
-    label: t('act.partition.do'),
-    read() {
-      const groups = partitionGroups(sideOf, nodes);
-      return groups.length < 2 ? t('act.partition.one') : { partition: groups };
-    },
-  };
 }
 
 /**
@@ -121,32 +75,6 @@ function reconfigureForm(model) {
   };
 }
 
-/** Sets a client's retry timeout and number of attempts. @type {ActionForm} */
-function clientForm({ view }) {
-  const name = textInput(Object.keys(view.clients)[0] ?? 'client', { size: 10 });
-  const timeoutInput = numberInput(500, 60_000, { step: 50 });
-  const attemptsInput = numberInput(10, 100, { min: 1, step: 1 });
-  return {
-    fields: [
-      html('p', { class: 'act-hint', text: t('act.client.about') }),
-      field(t('act.client.name'), name),
-      field(t('act.client.patience'), timeoutInput),
-      field(t('act.client.tries'), attemptsInput),
-    ],
-    label: t('act.client.do'),
-    read() {
-      if (name.value.trim() === '' || [...name.value].length > 40) return t('act.client.name.wrong');
-      const [patience, tries] = [timeoutInput, attemptsInput].map(readInteger);
-      if (patience === null) return t('act.client.patience.wrong');
-      if (tries === null) return t('act.client.tries.wrong');
-      return { client: { client: name.value.trim(), patience, tries } };
-    },
-  };
-}
-
-/** Sends a client's request. @type {ActionForm} */
-const requestForm = (model) => writeForm(model, { clients: Object.keys(model.view.clients) });
-
 /** Changes the options of one node or of all nodes. @type {ActionForm} */
 function anyOptionsForm(model) {
   const cluster = offeredOptions(model.protocol).length > 0 ? [['', t('act.rules.all')]] : [];
@@ -177,12 +105,9 @@ function protocolForm({ nodes, protocol, session }) {
 
 /** The dialog's commands: catalog name, group and form. */
 export const COMMANDS = /** @type {const} */ ([
-  ['partition', 'network', partitionForm],
   ['inject', 'network', injectForm],
   ['add', 'cluster', addNodeForm],
   ['reconfigure', 'cluster', reconfigureForm],
-  ['write', 'clients', requestForm],
-  ['client', 'clients', clientForm],
   ['rules', 'rules', anyOptionsForm],
   ['timeouts', 'rules', timeoutsForm],
   ['protocol', 'rules', protocolForm],

@@ -1,7 +1,6 @@
 /** Building blocks of the command forms, and the forms that the stage menu and the Actions dialog share. */
 
 import { attr, html, text } from '../../lib/dom.js';
-import { protocolText, supportsCommand, usablePart } from '../../lib/protocol.js';
 import { t } from '../../lib/i18n.js';
 import { closeButton } from './icons.js';
 
@@ -156,35 +155,6 @@ export function validateField(name, input) {
 }
 
 /**
- * Validates the inputs for a key and a value, and marks those that are invalid. A hidden one is not validated.
- * @param {HTMLInputElement} key
- * @param {HTMLInputElement} value
- * @returns {string|null} The first error message, if any.
- */
-export function validateWrite(key, value) {
-  const [keyError, valueError] = [key, value].map((input) => {
-    const error = input.parentElement?.hidden ? null : validateField(input === key ? 'key' : 'value', input.value);
-    attr(input, 'aria-invalid', String(error !== null));
-    return error;
-  });
-  return keyError ?? valueError;
-}
-
-/**
- * Creates the command for a client's request.
- * @param {{op: string, key: string, value: string, to: string, mode?: string, client?: string}} request An empty `to`
- *   means the leader, an empty `mode` the configured read mode, and an empty `client` the default client.
- * @returns {Record<string, any>}
- */
-export function requestCommand({ op, key, value, to, mode = '', client = '' }) {
-  const target = { ...(to ? { to } : {}), ...(client ? { client } : {}) };
-  if (op === 'sync') return { sync: target };
-  if (op === 'delete') return { delete: { key, ...target } };
-  if (op === 'read') return { read: { key, ...(mode ? { mode } : {}), ...target } };
-  return { write: { key, value, ...target } };
-}
-
-/**
  * Describes a form whose only field is a choice of node.
  * @param {string} name The label of the field.
  * @param {HTMLSelectElement} select
@@ -241,65 +211,6 @@ export function clockForm(node, currentRate) {
     read() {
       const rate = parseClockRate(input.value);
       return typeof rate === 'string' ? rate : { clock: { node, rate } };
-    },
-  };
-}
-
-/** The label of each read mode. @type {Record<string, import('../../lib/i18n.js').TranslationKey>} */
-const READ_MODE_LABELS = {
-  linearizable: 'form.mode.linearizable',
-  lease: 'rule.read_mode.lease',
-  follower: 'rule.read_mode.follower',
-  local: 'form.mode.local',
-};
-
-/**
- * Describes a form that sends a client's write, read, delete or sync request.
- * @param {Pick<import('../../types.js').Model, 'nodes'|'protocol'|'view'>} model
- * @param {{to?: string, clients?: string[], op?: string}} options `to` is the node that receives the request; empty
- *   means the leader. `clients` lists the known clients; if it is omitted, the default client sends the request.
- * @returns {Form}
- */
-export function writeForm({ nodes, protocol, view }, { to = '', clients, op: initialOp = 'write' }) {
-  const op = createSelect(
-    [
-      ['write', t('form.write')],
-      ['read', t('form.read')],
-      ['delete', t('form.delete')],
-      ['sync', t('form.sync')],
-    ].filter(([name]) => name === 'write' || supportsCommand(protocol, name)),
-    initialOp,
-  );
-  const key = textInput('x');
-  const value = textInput('1');
-  const target = createSelect([['', protocolText(protocol, 'form.leader')], ...nodes], to);
-  const { reads } = usablePart(protocol, view.options);
-  const mode = createSelect([['', t('form.mode')], ...reads.map((name) => [name, t(READ_MODE_LABELS[name])])]);
-  const client = textInput(clients?.[0] ?? 'client');
-  const keyField = field(t('store.key'), key);
-  const valueField = field(t('form.value'), value);
-  const modeField = field(t('form.how'), mode);
-  function showFields() {
-    keyField.hidden = op.value === 'sync';
-    valueField.hidden = op.value !== 'write';
-    modeField.hidden = op.value !== 'read';
-  }
-  op.addEventListener('change', showFields);
-  showFields();
-  return {
-    fields: [
-      field(t('form.request'), op),
-      keyField,
-      valueField,
-      modeField,
-      field(t('form.to'), target),
-      ...(clients ? [field(t('client.name'), client)] : []),
-    ],
-    label: t('form.send'),
-    live: true,
-    read() {
-      const request = { op: op.value, key: key.value, value: value.value, to: target.value, mode: mode.value };
-      return validateWrite(key, value) ?? requestCommand({ ...request, client: clients ? client.value.trim() : '' });
     },
   };
 }

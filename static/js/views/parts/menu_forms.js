@@ -1,12 +1,9 @@
 /** The forms that the stage menu opens for the selected node, link, message or client. */
 
-import { groupsWithout, partitionCommand as dropCommand, regroup } from '../../geometry/node_drop.js';
-import { partitionSides } from '../../geometry/sides.js';
-import { html } from '../../lib/dom.js';
 import { votersOf } from '../../lib/quorums.js';
 import { t } from '../../lib/i18n.js';
 import { forceForm } from './forced_cluster.js';
-import { clockForm, createSelect, field, nodeChoiceForm, numberInput, readNumber, writeForm } from './forms.js';
+import { clockForm, createSelect, field, nodeChoiceForm, numberInput, readNumber } from './forms.js';
 import { proposeForm } from './propose_form.js';
 import { bugsForm, optionsForm } from './option_forms.js';
 
@@ -71,72 +68,30 @@ function delayForm(_, id) {
   };
 }
 
-/** Moves a node to another side of the partition, as dragging it would. @type {MenuForm} */
-function sideForm(model, id) {
-  const found = partitionSides(model.nodes, model.view.links);
-  const groups = found.length > 0 ? found.map(({ ids }) => ids) : [model.nodes];
-  const rest = groupsWithout(id, groups);
-  const others = rest.map((ids, i) => [String(i), t('side.with', { nodes: ids.join(t('comma.list')) })]);
-  const goal = createSelect([
-    ['own', t('side.own')],
-    ...(groups.length > 1 ? [['all', t('side.all')], ...others] : []),
-  ]);
-  return {
-    fields: [field(t('side.goal'), goal)],
-    label: t('side.do'),
-    read() {
-      const { value } = goal;
-      const target =
-        value === 'own' || value === 'all'
-          ? { kind: /** @type {'own'|'all'} */ (value) }
-          : { kind: /** @type {const} */ ('join'), ids: rest[Number(value)] };
-      return dropCommand(regroup(id, groups, target), model.view.links) ?? t('side.same');
-    },
-  };
-}
-
-/** Sets the timeout after which a client retries automatically. @type {MenuForm} */
-function autoRetryForm(_, client) {
-  const input = numberInput(300, 60_000);
-  return {
-    fields: [html('p', { class: 'act-hint', text: t('act.client.about') }), field(t('act.client.patience'), input)],
-    label: t('act.client.do'),
-    read() {
-      const patience = readNumber(input);
-      return patience === null ? t('act.client.patience.wrong') : { client: { client, patience } };
-    },
-  };
-}
-
 /** Transfers a node's leadership to one of the others. @type {MenuForm} */
 function transferForm(model, id) {
   const others = createSelect(votersOf(model).filter((each) => each !== id));
   return nodeChoiceForm(t('form.to'), others, t('act.transfer.do'), (to) => ({ transfer: { to } }));
 }
 
-/** Makes a client retry its request at a chosen node. @type {MenuForm} */
-function retryForm({ nodes }, client) {
-  return nodeChoiceForm(t('form.to'), createSelect(nodes), t('verb.retry'), (to) => ({ retry: { client, to } }));
-}
+/** The items that open a form of the bottom bar: its button, and the command. @type {Record<string, string[]>} */
+export const BAR_FORMS = {
+  write: ['choose-write-tool', 'write'],
+  read: ['choose-write-tool', 'read'],
+  delete: ['choose-write-tool', 'delete'],
+  retry: ['choose-write-tool', 'retry'],
+  self: ['choose-write-tool', 'client'],
+  side: ['sides-tool', 'partition'],
+};
 
-/** Returns a form for a request from the selected client, or to the selected node. @type {(op: string) => MenuForm} */
-const requestForm = (op) => (model, id) =>
-  writeForm(model, model.selection?.kind === 'client' ? { clients: [id], op } : { to: id, op });
-
-/** @type {Record<import('../stage/menu_items.js').FormKind, MenuForm>} */
+/** The forms that open inside the menu. @type {Record<string, MenuForm>} */
 export const MENU_FORMS = {
-  write: requestForm('write'),
-  read: requestForm('read'),
-  delete: requestForm('delete'),
   transfer: transferForm,
   clock: ({ view }, id) => clockForm(id, view.nodes[id]?.clock ?? 1),
   rules: optionsForm,
   force: forceForm,
-  side: sideForm,
   link: linkForm,
   delay: delayForm,
-  retry: retryForm,
-  self: autoRetryForm,
   propose: proposeForm,
   bugs: bugsForm,
 };

@@ -4,7 +4,6 @@ import { offersBugRun } from '../../lib/bug_runs.js';
 import { attr, createButton, html, style } from '../../lib/dom.js';
 import { propertyName } from '../../lib/property_names.js';
 import { t } from '../../lib/i18n.js';
-import { protocolText } from '../../lib/protocol.js';
 import { changeRuleAction } from '../../lib/rule_editing.js';
 import { COMMANDS, isSupported } from './command_fields.js';
 import { createCommandForm } from './command_form.js';
@@ -82,7 +81,6 @@ export function moreGroups(model) {
   const changeRule = isPresenter && changeRuleAction(model);
   const acts = COMMANDS.map(([act]) => act).filter((act) => isSupported(model.protocol, act, model.view.options));
   const forms = [
-    { label: protocolText(model.protocol, 'tool.request'), form: 'write' },
     ...(acts.includes('add') ? [{ label: t('tool.add'), form: 'add' }] : []),
     ...(acts.length > 0 ? [{ label: t('tool.act'), form: '' }] : []),
   ];

@@ -3,9 +3,10 @@
 import { popoverPosition } from '../../geometry/popover_position.js';
 import { attr, createButton, hide, html, keyed, style, text } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { openDropdown } from '../parts/dropdown.js';
 import { renderForm } from '../parts/forms.js';
 import { closeButton, icon } from '../parts/icons.js';
-import { MENU_FORMS } from '../parts/menu_forms.js';
+import { BAR_FORMS, MENU_FORMS } from '../parts/menu_forms.js';
 import { sendCommands } from '../parts/quick_commands.js';
 import { createMenuCard, omitsFields } from './menu_card.js';
 import { causesSection } from './menu_causes.js';
@@ -18,9 +19,6 @@ import { menuFor, quickItemsFor } from './menu_items.js';
 
 /** The minimum distance from the popover to the edges of the window, px. */
 const MARGIN = 8;
-
-/** The forms whose first field chooses among these commands. */
-const REQUESTS = ['write', 'read', 'delete'];
 
 /**
  * Returns the box of a node's card as drawn, which is larger than its box in the layout if the card is enlarged.
@@ -195,13 +193,17 @@ export function createMenu(root, dispatch) {
 
   /** @param {Model} model @param {import('./menu_items.js').FormKind} kind */
   function showForm(model, kind) {
+    if (open && kind in BAR_FORMS) {
+      const [button, command] = BAR_FORMS[kind];
+      const preset = { command, [open.kind]: open.id };
+      close();
+      openDropdown(button, preset);
+      return;
+    }
     const { root: form } = renderForm(MENU_FORMS[kind](model, open?.id ?? ''), (commands) => {
       sendCommands(dispatch, commands);
       close();
     });
-    for (const option of form.querySelector('select')?.querySelectorAll('option') ?? []) {
-      if (REQUESTS.includes(kind) && !model.may(option.value)) option.remove();
-    }
     form.addEventListener('keydown', (event) => {
       if (event.key !== 'Escape') event.stopPropagation();
     });
