@@ -616,6 +616,7 @@
  *   | {type: 'move', commands: Array<Record<string, any>>, from?: number, pauses?: boolean}
  *   | {type: 'play'}
  *   | {type: 'begin'}
+ *   | {type: 'settings'}
  *   | {type: 'pause'}
  *   | {type: 'toggle'}
  *   | {type: 'step'}

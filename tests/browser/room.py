@@ -295,14 +295,14 @@ class Room:
         self.settle()
 
     def open_setup(self) -> Locator:
-        """Open the cluster menu's form for a new sandbox, with all its settings, and return it."""
+        """Open the Settings panel, and return it."""
         self.page.locator("#cluster-button").click()
-        form = self.page.get_by_role("dialog", name="New sandbox")
-        form.get_by_text("More settings").click()
+        form = self.page.get_by_role("dialog", name="Settings")
+        form.locator(".settings").wait_for()
         return form
 
     def submit_setup(self) -> None:
-        """Submit the cluster menu's form, and wait for the new sandbox, which starts paused."""
+        """Press New sandbox, and wait for the new sandbox, which starts paused."""
         submit = self.button("New sandbox")
         submit.evaluate("button => Object.assign(button, { name: 'play', value: 'no' })")
         with self.page.expect_navigation():

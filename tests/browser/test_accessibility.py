@@ -152,7 +152,7 @@ def test_sandbox_and_its_dialogs_are_accessible(open_room: Open) -> None:
     page.keyboard.press("Escape")
     for panel in ("Key-value", "Safety"):
         room.inspect(panel)
-        room.act("Inject a message" if panel == "Safety" else "Change options")
+        room.act("Inject a message" if panel == "Safety" else "Change membership")
         assert axe_violations(page, "#acts, #tabs") == [], panel
         page.keyboard.press("Escape")
     for kind, id in (("link", "node1>node2"), ("client", "client")):
@@ -190,8 +190,6 @@ def test_past_picker_and_cluster_menu_are_accessible(open_room: Open) -> None:
     room.page.keyboard.press("Escape")
     expect(room.button("Choose the sides of a partition")).to_be_focused()
     room.open_setup()
-    # Until the form is scrolled to its end, its pinned button covers part of some row.
-    room.page.locator(":popover-open").evaluate("menu => menu.scrollTo(0, menu.scrollHeight)")
     assert axe_violations(room.page, ":popover-open") == []
 
 

@@ -302,8 +302,7 @@ def test_cluster_layout_fits_small_phones(open_room: Open, path: str) -> None:
             for name in ("Inject bug…", "Add a node…", "Actions…"):
                 items.filter(has_text=re.compile(f"^{name}")).click(trial=True)
             room.page.keyboard.press("Escape")
-            form = room.act("Change options")
-            form.get_by_role("button", name="Apply options").click(trial=True)
+            room.open_setup().get_by_role("button", name="New sandbox").click(trial=True)
             room.page.keyboard.press("Escape")
 
 

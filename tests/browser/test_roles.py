@@ -22,7 +22,7 @@ def test_exam_question_is_set_up_in_the_form_and_played_from_the_menus(
     page = room.page
     room.open_setup()
     page.get_by_role("radio", name=re.compile("^Paxos")).check()
-    summary = page.get_by_text("Roles, quorums and timeouts")
+    summary = page.get_by_text("Roles and quorums")
     status = page.locator(".setup-status")
     submit = room.button("New sandbox")
     summary.click()
@@ -59,7 +59,7 @@ def test_new_zab_runs_break_ties_as_zookeeper_does(open_room: Open) -> None:
     page = room.page
     room.open_setup()
     page.get_by_role("radio", name=re.compile("^ZAB")).check()
-    page.get_by_text("Observers, tie-break and timeouts").click()
+    page.get_by_text("Observers and tie-break").click()
     expect(page.get_by_label("Commit quorum")).to_have_count(0)
     page.get_by_role("checkbox", name="node5: Observer").check()
     page.get_by_role("radio", name="3", exact=True).check()
@@ -105,11 +105,8 @@ def test_new_sandbox_keeps_the_changed_rules_and_offers_only_what_they_allow(
     room = open_room(f"/sandbox?nodes=3&play=no&{query}")
     room.open_setup()
     keep = room.page.get_by_role("checkbox", name="Keep the changed rules")
-    pre_vote = room.page.locator("input[name=pre_vote]")
-    keep.uncheck()
-    pre_vote.check()
-    keep.check()
-    expect(pre_vote).to_have_count(0)
+    expect(keep).to_be_checked()
+    expect(room.page.locator("input[name=pre_vote]")).to_have_count(0)
     room.submit_setup()
     assert room.model("view.options.rules") == rules
 

@@ -50,16 +50,20 @@ def test_property_expands_and_linearizability_is_checked_on_request(open_room: O
     expect(room.page.get_by_role("status").filter(has_text="order")).to_be_visible()
 
 
-def test_options_and_bugs_can_be_set_in_the_cluster_menu(open_room: Open) -> None:
-    room = open_room("/sandbox?play=no#setup")
+def test_new_sandbox_keeps_the_settings_and_bugs(open_room: Open) -> None:
+    room = open_room("/sandbox?play=no&bugs=vote-twice,retry-twice#setup")
     page = room.page
     page.get_by_role("combobox", name="Membership").select_option(label="joint consensus")
     page.get_by_role("spinbutton", name="Pipelining").fill("4")
+    page.get_by_role("spinbutton", name="Heartbeat interval").fill("62.5")
     page.get_by_role("spinbutton", name="Seed").fill("7")
-    page.get_by_text("Injected bugs").click()
-    for name in ("vote-twice", "retry-twice"):
-        page.get_by_role("checkbox", name=name).check()
+    page.get_by_role("slider", name="Message loss").press("ArrowRight")
+    is_lossy = "model.view.links['node1>node2']?.loss === 0.05"
+    room.wait_for(is_lossy)
+    room.settle()
     room.submit_setup()
+    room.wait_for(is_lossy)
+    assert room.model("session.timing.heartbeat") == 62_500
     assert room.model("session.seed") == 7
     options = room.model("view.options")
     assert (options["membership"], options["max_inflight"]) == ("joint", 4)

@@ -439,6 +439,8 @@ def test_sandbox_with_prevote_from_the_cluster_menu(open_room: Open) -> None:
     form = room.open_setup()
     form.get_by_role("radio", name="3").check()
     form.get_by_role("checkbox", name="PreVote").check()
+    room.wait_for("model.view.options.pre_vote")
+    room.settle()
     room.submit_setup()
     room.do_to_node("node1", "Time out")
     expect(room.node("node1", "precandidate", "1 pre-vote")).to_be_visible()

@@ -13,9 +13,10 @@ def test_synchronous_backup_splits_its_brain_as_expected(open_room: Callable[...
     room = open_room("/sandbox?nodes=3&seed=1")
     form = room.open_setup()
     form.get_by_role("radio", name="Primary-backup").check()
-    form.get_by_role("checkbox", name="Synchronous replication").check()
     room.submit_setup()
-    assert room.model("view.options.synchronous") is True
+    room.open_setup().get_by_role("checkbox", name="Synchronous replication").check()
+    room.wait_for("model.view.options.synchronous")
+    room.page.keyboard.press("Escape")
 
     room.do("isolate: 'node1'", "advance: 400", "write: {key: 'x', value: 1}", "advance: 100")
     expect(room.nodes("primary")).to_have_count(2)

@@ -10,6 +10,7 @@ import { createPlayer } from '../../static/js/store/player.js';
 import { situationAt } from '../../static/js/store/situations.js';
 import { createStore } from '../../static/js/store/store.js';
 import { createViews } from '../../static/js/views/index.js';
+import { createSettingsPanel } from '../../static/js/views/parts/settings_panel.js';
 import { flush } from './fake_dom.js';
 import { useHappyDom } from './happy_dom.js';
 
@@ -107,10 +108,11 @@ export async function openRoom(what) {
 
   useHappyDom();
   document.body.innerHTML = VIEWS.map((id) => `<div id="${id}"></div>`).join('');
-  const views = createViews((action) => {
+  function dispatch(action) {
     if (action.type === 'select') uiState.selection = action.selection;
     else commands.push(...(action.commands ?? [action.command]));
-  });
+  }
+  const views = createViews(dispatch);
 
   function draw() {
     const next = model();
@@ -165,6 +167,13 @@ export async function openRoom(what) {
         store.journal().situations.addRange(situations, store.journal().last());
       }
       draw();
+    },
+    draw,
+    /** Shows the Settings panel, without its popover. */
+    openSettings() {
+      const panel = createSettingsPanel(model(), dispatch, () => {});
+      document.body.append(panel.root);
+      views.push(panel);
     },
     /** Opens the Actions form with the action `name`. */
     async act(name) {

@@ -323,7 +323,7 @@ recap: |
   - Broadcast time ≪ election timeout. Votes and heartbeats must arrive well before a node times out.
   - Election timeout ≪ MTBF. Failover must be brief compared with the time between failures.
 try: |
-  - Press *Play*, and choose *More*, *Actions…*, *Set timeouts and heartbeats*. Raise *Heartbeat interval (ms)* to 100,
+  - Press *Play*, and choose *More*, *Settings…*. Raise *Heartbeat interval (ms)* to 100,
     then 200, then 400. When does the leader start to change, and why? Clear the field to restore 50 ms. Do the
     elections stop?
   - Set every link's delay to 100 ms while there is a leader. Does it stay in office? Now crash it. Is a new leader

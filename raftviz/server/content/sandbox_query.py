@@ -21,7 +21,7 @@ _NAMES = ("nodes", "seed", "protocol", "logs", "rows", *DEFAULT_TIMING, *_OPTION
 
 #: Options whose values are combined when the parameter is repeated. For others, the first counts.
 _REPEATABLE = (*cluster_options.NODE_LISTS, cluster_options.TIMEOUTS, cluster_options.RULES)
-_PAGE_SETTINGS = ("lang", "compare", "play", "edit", "screen")
+_PAGE_SETTINGS = ("lang", "compare", "play", "edit", "screen", "loss")
 
 
 def parse_sandbox_query(query: Mapping[str, Sequence[str]]) -> SandboxConfig:
@@ -30,7 +30,7 @@ def parse_sandbox_query(query: Mapping[str, Sequence[str]]) -> SandboxConfig:
     For example: `?nodes=5&seed=7&latency=10-20&pre_vote=1&learners=node4,node5`.
 
     `nodes` and `seed` are integers, `protocol`, `logs` and `rows` are text, and timing values are
-    milliseconds or ranges. `lang`, `compare`, `play` and `edit` are page settings and are ignored.
+    milliseconds or ranges. `lang`, `compare`, `play`, `edit` and `loss` are left to the page.
     Every other parameter is a protocol option; `bugs` is comma-separated.
 
     Raises RequestError for a malformed value. Protocol and option names are not checked here.

@@ -47,6 +47,13 @@ const COMMANDS = [
   { key: 'u', shown: 'U', label: 'class.projector.lessons', action: { type: 'chooseLesson' }, when: inClass },
   { key: 'j', shown: 'J', label: 'class.projector.join', action: { type: 'showJoin' }, when: inClass },
   { key: 'm', shown: 'M', label: 'class.projector.menu', action: { type: 'teach' }, when: inClass },
+  {
+    key: 'k',
+    shown: 'K',
+    label: 'settings.open',
+    action: { type: 'settings' },
+    when: ({ lesson, session, may }) => lesson === null && !session.challenge && may('network'),
+  },
   { key: 'f', shown: 'F', label: 'class.projector.full', action: { type: 'slides' } },
   { key: 'escape', shown: 'Esc', label: 'class.projector.exit', action: { type: 'project', on: false } },
 ];

@@ -64,8 +64,10 @@ const EVENT_TIMEOUT = 2000;
  */
 
 /**
- * @typedef {'theme'|'help'|'share'|'openExport'|'tour'|'print'|'compare'|'leaveCompare'|'otherSide'|'swapSides'}
- *   PageAction The actions that the page's theme and dialogs handle.
+ * @typedef {(
+ *   | 'theme' | 'help' | 'share' | 'settings' | 'openExport' | 'tour' | 'print' | 'compare' | 'leaveCompare'
+ *   | 'otherSide' | 'swapSides'
+ * )} PageAction The actions that the page's theme and dialogs handle.
  */
 
 /** The fraction of the minimum election timeout that a new sandbox skips. */
@@ -176,7 +178,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
       } catch (error) {
         if (timeoutNotice && error instanceof RequestError && ['run_until', 'step'].includes(String(error.where)))
           showNotice(timeoutNotice());
-        else showError(error);
+        else if (first || !uiState.error) showError(error); // The first rejection may have caused the later ones.
         rejected = true;
         return first ? null : done;
       }

@@ -129,6 +129,7 @@ export function createDialogs(source, dispatch, store) {
       share,
       print,
       tour,
+      settings: () => document.getElementById('cluster-button-menu')?.showPopover(),
       help: () => helpDialog.use((dialog) => dialog.show(source.model().protocol)),
       /**
        * Opens a comparison with `target`, or lets the user choose one.

@@ -41,3 +41,13 @@ export function describeBadValues(bad) {
   );
   return sentences.join(' ') || null;
 }
+
+/**
+ * Applies a new sandbox's `loss` parameter, in percent. A cluster has no initial loss, so this takes a command.
+ * @param {string|null} percent
+ * @param {import('../types.js').Dispatch} dispatch
+ */
+export function applyLoss(percent, dispatch) {
+  const loss = Number(percent) / 100;
+  if (loss) dispatch({ type: 'command', command: { network: { loss } } });
+}

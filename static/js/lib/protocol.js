@@ -209,9 +209,6 @@ export const hasSilentLeader = (protocol) => hasLeaders(protocol) && !protocol.h
  */
 export const newRunOptions = ({ options }) => (options.includes('tie_break') ? { tie_break: 'highest_id' } : {});
 
-/** @param {Protocol} protocol @returns {boolean} Whether the protocol has options that a run can turn on or off. */
-export const hasOptions = ({ options }) => options.some((name) => !['bugs', ...CLUSTER_OPTIONS].includes(name));
-
 /**
  * @param {Protocol} protocol
  * @param {string} action

@@ -27,7 +27,7 @@ import { createFrameLoop } from '../lib/frame_loop.js';
 import { deferIdleUntilDrawn } from '../lib/idle.js';
 import { linkedEdition } from '../lib/lesson_editions.js';
 import { createProgress } from '../lib/lesson_progress.js';
-import { describeBadValues, readPosition } from '../lib/page_query.js';
+import { applyLoss, describeBadValues, readPosition } from '../lib/page_query.js';
 import { presentsOnF5 } from '../lib/presenting.js';
 import { whenSettled } from '../lib/settled.js';
 import { linkedSolution } from '../lib/solution_link.js';
@@ -283,6 +283,7 @@ const followed = {
     const compared = comparisonToRestore(before, queryParam('compare'), branches);
     dialogs.beginComparing(compared);
     if (!compared && !isReturning && page.kind === 'sandbox' && role === 'presenter' && !playing.on && isUntouched()) {
+      applyLoss(queryParam('loss'), dispatch);
       if (!/^(no|0|false)$/i.test(queryParam('play') ?? '')) dispatch({ type: 'begin' });
     }
   },

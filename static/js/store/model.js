@@ -53,6 +53,9 @@ const TABS = [PANELS.why, PANELS.events, ...Object.values(PANELS), 'branches', '
 /** The features that would look empty in a trace that does not report logs. */
 const LOG_FEATURES = ['logs', 'key-value', 'commitIndex'];
 
+/** A plain sandbox's timing, matching the server. @type {import('../types.js').Timing} */
+export const DEFAULT_TIMING = { election_timeout: [150000, 300000], heartbeat: 50000, latency: [10000, 20000] };
+
 /** @type {Session} A placeholder shown until the session arrives. */
 const NO_SESSION = {
   kind: 'sandbox',
@@ -60,7 +63,7 @@ const NO_SESSION = {
   nodes: [],
   seed: 0,
   timers: 'manual',
-  timing: { election_timeout: [150000, 300000], heartbeat: 50000, latency: [10000, 20000] },
+  timing: DEFAULT_TIMING,
   options: {},
 };
 

@@ -1,4 +1,4 @@
-/** The page header: the site's navigation, the lesson or cluster menu, connection problems, and the page's buttons. */
+/** The page header: the site's navigation, the lesson menu, Settings, connection problems, and the page's buttons. */
 
 import { isCopyBlocked } from '../lib/class_activity.js';
 import { attr, createButton, hide, html, text, toggle } from '../lib/dom.js';
@@ -7,7 +7,7 @@ import { isProjectorMode, restoreProjectorMode, toggleProjector } from '../lib/p
 import { isSite, urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { attachDropdown, dropdownGroup, dropdownItem } from './parts/dropdown.js';
-import { SECTIONS, canTeach, clusterMenu, isRecorded, lessonMenu, overflowMenu } from './parts/header_menus.js';
+import { SECTIONS, canTeach, isRecorded, lessonMenu, overflowMenu, runFacts } from './parts/header_menus.js';
 import { icon } from './parts/icons.js';
 
 /** @import { Model } from '../types.js' */
@@ -108,7 +108,16 @@ export function createHeader(root, dispatch) {
   attachDropdown(lessonButton, t('header.menu.lesson'), () =>
     latest?.session.lesson ? lessonMenu(latest, latest.session.lesson, dispatch) : [],
   );
-  const setup = attachDropdown(clusterButton, t('header.new'), () => (latest ? clusterMenu(latest) : []));
+  /** @type {import('./parts/settings_panel.js').SettingsPart|null} */
+  let panel = null;
+  /** @type {HTMLElement} */
+  const settings = attachDropdown(clusterButton, t('settings.title'), async () => {
+    if (!latest) return [];
+    if (recorded) return [runFacts(latest)];
+    const { createSettingsPanel } = await import('./parts/settings_panel.js');
+    panel = createSettingsPanel(latest, dispatch, () => settings.hidePopover());
+    return [panel.root, latest.session.challenge ? runFacts(latest) : null];
+  });
   attachDropdown(more, t('header.more'), () => {
     if (!latest) return [];
     const page = { isPhone: phone.matches, isProjecting: isProjectorMode(), hasNav: !nav.hidden, toggleProjector };
@@ -182,9 +191,10 @@ export function createHeader(root, dispatch) {
       const isLoaded = model.session.nodes.length > 0;
       if (isLoaded && changed) drawTitle(model);
       if (isLoaded || document.body.dataset.kind === 'sandbox') drawNav(model);
+      if (settings.hasAttribute('data-open')) panel?.update(model);
       if (opensSetup && !clusterButton.hidden) {
         opensSetup = false;
-        setup.showPopover();
+        settings.showPopover();
       }
     },
   };

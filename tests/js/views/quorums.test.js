@@ -4,7 +4,7 @@ import { explainNoMoment } from '../../../static/js/controllers/next_moment.js';
 import { partitionSides } from '../../../static/js/geometry/sides.js';
 import { createChosenValue } from '../../../static/js/lib/chosen_value.js';
 import { messageDetail, messageLabel } from '../../../static/js/lib/messages.js';
-import { hasOptions, termColor, supportsCommand, usablePart } from '../../../static/js/lib/protocol.js';
+import { termColor, supportsCommand, usablePart } from '../../../static/js/lib/protocol.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { votersOf } from '../../../static/js/lib/quorums.js';
 import { addRoles, markOf } from '../../../static/js/store/marks.js';
@@ -167,7 +167,6 @@ test('no membership change is offered once a quorum size is set', () => {
       [true, false],
     );
   }
-  assert.deepEqual([raft, multipaxos, paxos, zab].map(hasOptions), [true, true, false, true]);
 });
 
 test('a run with changed rules is offered only what Figure 2 has', () => {
@@ -266,7 +265,7 @@ test('a timeout is read as people type it', () => {
 
 test('the sandbox form sends only what differs from the defaults, and names what is wrong', () => {
   /** @param {typeof raft} protocol @param {string[]} roles The initials of each node's lists. */
-  const setup = (protocol, roles, timeout = '') =>
+  const setup = (protocol, roles) =>
     readNodeSetup(
       protocol,
       roles.map((initials, i) => ({
@@ -274,17 +273,15 @@ test('the sandbox form sends only what differs from the defaults, and names what
         lists: /** @type {const} */ (['proposers', 'acceptors', 'learners', 'observers']).filter(([first]) =>
           initials.includes(first),
         ),
-        timeout: i === 0 ? timeout : '',
       })),
     );
   assert.deepEqual(setup(paxos, ['pal', 'pal']), { options: {}, voters: 2, error: '' });
   assert.deepEqual(setup(paxos, ['pl', 'pal']).options, { acceptors: ['b'], learners: ['a', 'b'] });
-  assert.deepEqual(setup(zab, ['', 'o'], '10 - 20').options, { observers: ['b'], election_timeouts: ['a:10-20'] });
+  assert.deepEqual(setup(zab, ['', 'o']).options, { observers: ['b'] });
   assert.match(setup(paxos, ['pl', 'p']).error, /no acceptor/);
   assert.match(setup(paxos, ['a', 'a']).error, /no proposer/);
   assert.match(setup(paxos, ['pa', '']).error, /^b has no role/);
   assert.match(setup(raft, ['l', 'l']).error, /No node can vote/);
-  assert.match(setup(raft, ['', ''], 'soon').error, /^a: enter a timeout/);
 });
 
 test('an injected message leaves out blank fields and nests the accepted proposal', () => {

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 
 import { propertyName } from '../../../static/js/lib/property_names.js';
 import { leaderOf } from '../../../static/js/views/parts/roles.js';
-import { clusterMenu } from '../../../static/js/views/parts/header_menus.js';
 import { all, button, control, fill, nodes, openRoom, texts } from '../room_page.js';
 import { test } from '../suite.js';
 
@@ -118,15 +117,10 @@ test.slow('faults are injected and healed from the toolbar', async () => {
   const room = await elected({ nodes: 5 });
   const links = (has = () => true) => Object.values(room.model().view.links).filter(has).length;
   const [isCut, isLossy] = [({ cut }) => cut, ({ loss }) => loss === 0.3];
-  const [isSlow, isUsual] = [({ latency }) => latency?.[0] === 50_000, ({ latency }) => latency === null];
   await room.press('Partition');
   assert.equal(links(isCut), 12);
-  await room.tool('Lossy network');
+  await room.run({ network: { loss: 0.3 } });
   assert.equal(links(isLossy), 20);
-  await room.tool('Slow network');
-  assert.equal(links(isSlow), 20);
-  await room.tool('Slow network');
-  assert.equal(links(isUsual), 20);
   await room.press('Crash leader');
   assert.equal(nodes('crashed').length, 1);
   for (let i = 0; i < 3; i += 1) {
@@ -171,11 +165,11 @@ test('the inject form names an invalid field', async () => {
 test.slow('timeouts are changed during a run, and a learner serves a read', async () => {
   const room = await sandbox({ options: { learners: ['node3'], election_quorum: 2 } });
   assert.equal(texts('[role=note]').join().trim(), 'Quorums: 2 of 2 voters to elect, 2 to commit.');
-  await room.act('Set timeouts and heartbeats');
-  assert.doesNotMatch(texts('option').join(), /Add|Remove/);
-  assert.match(await room.submit(), /already in effect/);
+  room.openSettings();
+  fill('node2', 'soon');
+  assert.match(texts('.settings [role=alert]').join(''), /^node2/);
   fill('node2', '400 - 500 ms');
-  await room.submit();
+  await room.run();
   assert.deepEqual(room.model().view.options.election_timeouts.node2, [400, 500]);
   await room.run({ timeout: 'node1' }, { settle: true }, { write: { key: 'x', value: 7 } }, { settle: true });
   assert.equal(nodes('node3', 'learner').length, 1);
@@ -185,26 +179,10 @@ test.slow('timeouts are changed during a run, and a learner serves a read', asyn
   assert.deepEqual([request.mode, value], ['follower', 7]);
 });
 
-test.slow('the heartbeat interval is changed and restored in the form for timeouts', async () => {
-  const room = await sandbox();
-  const submit = async (input) => {
-    await room.act('Set timeouts and heartbeats');
-    fill('Heartbeat interval (ms)', input);
-    return room.submit();
-  };
-  assert.match(await submit('200-300'), /one heartbeat interval/);
-  await submit('400 ms');
-  assert.equal(room.model().view.options.heartbeat_interval, 400);
-  assert.equal(room.model().view.options.election_timeouts, undefined);
-  assert.match(await submit('400'), /already in effect/);
-  await submit('');
-  assert.equal(room.model().view.options.heartbeat_interval ?? null, null);
-});
-
 test('the forms offer every option, and every bug with its property', async () => {
   const room = await sandbox();
-  await room.act('Change options');
-  const offered = all('form [name]').map(({ name }) => name);
+  room.openSettings();
+  const offered = all('.settings fieldset [name]').map(({ name }) => name);
   const elsewhere = [
     'bugs',
     'rules',
@@ -226,26 +204,11 @@ test('the forms offer every option, and every bug with its property', async () =
 });
 
 test('the header offers new clusters of three to nine nodes', async () => {
-  const [form] = await clusterMenu((await sandbox()).model());
+  (await sandbox()).openSettings();
   assert.deepEqual(
-    all('[name=nodes]', form).map(({ value }) => Number(value)),
+    all('[name=nodes]').map(({ value }) => Number(value)),
     [3, 4, 5, 6, 7, 8, 9],
   );
-});
-
-test.slow('changed options are shown in the cluster menu', async () => {
-  const room = await sandbox();
-  await room.act('Change options');
-  fill('Reads', 'lease-based');
-  assert.equal(control('CheckQuorum').checked, true);
-  fill('Snapshot threshold', '0');
-  assert.match(await room.submit(), /Snapshot threshold: enter a whole number from 1/);
-  fill('Snapshot threshold', '5');
-  await room.submit();
-  assert.deepEqual(all('form'), []);
-  const rules = (await clusterMenu(room.model())).flatMap((group) => texts('.rules', group));
-  assert.deepEqual(rules, ['CheckQuorum, leader stickiness, lease reads, snapshot threshold 5']);
-  assert.equal(room.model().view.options.snapshot_threshold, 5);
 });
 
 test('the bug notice is shown while the bug is enabled', async () => {

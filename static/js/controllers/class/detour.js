@@ -2,6 +2,7 @@
 
 import { claimDetour, clusterAddress, startDetour } from '../../lib/detour.js';
 import { errorReporter } from '../../lib/error_text.js';
+import { applyLoss } from '../../lib/page_query.js';
 
 /**
  * Creates the controller for a class's detours.
@@ -29,6 +30,7 @@ export function createDetourActions({ store, player, uiState, room, changed }, d
       uiState.editing ??= query.get('edit');
       if (store.role() !== 'presenter' || query.has('finding') || query.has('bug') || !claimDetour(detour)) return;
       const seq = Number(query.get('event')) || player.journal().last();
+      if (!isSavedRun) applyLoss(query.get('loss'), dispatch);
       dispatch(isSavedRun ? { type: 'seekSeq', seq } : { type: 'begin' });
     },
   };

@@ -2,11 +2,10 @@
 
 import { t } from '../../lib/i18n.js';
 import { votersOf } from '../../lib/quorums.js';
-import { readTimeouts } from './timeout_fields.js';
 
 /** @import { Protocol } from '../../lib/protocol.js' */
 /** @typedef {'proposers'|'acceptors'|'learners'|'observers'} NodeList */
-/** @typedef {{id: string, lists: NodeList[], timeout: string}} NodeSetup A node's roles and its timeout as typed. */
+/** @typedef {{id: string, lists: NodeList[]}} NodeSetup A node's roles. */
 
 /** @type {NodeList[]} */
 const NODE_LISTS = ['proposers', 'acceptors', 'learners', 'observers'];
@@ -41,12 +40,9 @@ export function readNodeSetup(protocol, nodes) {
   const lists = chosenLists(protocol, nodes);
   const voters = votersOf({ protocol, nodes: nodes.map(({ id }) => id), view: { options: lists } }).length;
   const unused = protocol.owned && nodes.find((node) => node.lists.length === 0);
-  const timeouts = readTimeouts(nodes.map(({ id, timeout }) => [id, timeout]));
   const failure = (/** @type {string} */ error) => ({ options: lists, voters, error });
   if (voters === 0) return failure(t(protocol.owned ? 'setup.no_acceptor' : 'setup.no_voter'));
   if (lists.proposers?.length === 0) return failure(t('setup.no_proposer'));
   if (unused) return failure(t('setup.no_role', { node: unused.id }));
-  if (typeof timeouts === 'string') return failure(timeouts);
-  const own = Object.entries(timeouts).map(([id, range]) => `${id}:${[...new Set(range)].join('-')}`);
-  return { options: { ...lists, ...(own.length > 0 && { election_timeouts: own }) }, voters, error: '' };
+  return { options: lists, voters, error: '' };
 }

@@ -1,4 +1,4 @@
-/** The contents of the header's menus: the lesson menu, the cluster menu and the overflow menu. */
+/** The contents of the header's menus: the lesson menu, a run's facts and the overflow menu. */
 
 import { stepLimit } from '../../lib/class_activity.js';
 import { html } from '../../lib/dom.js';
@@ -89,19 +89,13 @@ export function lessonMenu(model, lesson, dispatch) {
   ];
 }
 
-/**
- * Builds the cluster menu: a form that opens a new sandbox, and this run's settings.
- * @param {Model} model
- */
-export async function clusterMenu(model) {
+/** Lists the seed and options of a run whose settings cannot change. @param {Model} model */
+export function runFacts(model) {
   const { seed } = model.session;
-  const facts = dropdownGroup([
+  return dropdownGroup([
     seed === undefined ? null : html('p', { class: 'dropdown-text hint', text: t('header.seed', { seed }) }),
     optionsLine(model),
   ]);
-  if (isRecorded()) return [facts];
-  const { createSandboxForm } = await import('./sandbox_form.js');
-  return [createSandboxForm(model), facts];
 }
 
 /**

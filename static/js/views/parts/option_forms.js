@@ -29,30 +29,46 @@ const optionsOf = (model, id) => ({ ...model.view.options, ...model.view.nodes[i
 const optionCommand = (id, changes) => ({ option: { ...(id ? { node: id } : {}), ...changes } });
 
 /**
- * Describes the form that changes the options of one node or of the whole cluster.
+ * Creates the fields for the options of one node or of the whole cluster.
  * @param {Model} model
  * @param {string} id A node id, or an empty string for the cluster.
- * @returns {Form}
+ * @returns {Omit<import('./settings_panel.js').Setting, 'read'> & {
+ *   read: (model: Model, changed?: Element) => import('./quick_commands.js').Command|string
+ * }}
  */
-export function optionsForm(model, id) {
+export function optionsSetting(model, id) {
   const options = optionsOf(model, id);
-  const fields = offeredOptions(usablePart(model.protocol, options), Boolean(id)).map((option) =>
-    optionField(option, options[option.name]),
-  );
+  const specs = offeredOptions(usablePart(model.protocol, options), Boolean(id));
+  const fields = specs.map((option) => optionField(option, options[option.name]));
   linkLeaseOptions(fields.map(({ control }) => control));
-  const chosen = () => Object.fromEntries(fields.map(({ option, value }) => [option.name, value()]));
-  const before = chosen(); // Unlike the view, this includes every option that has its default.
   const labels = fields.map(({ label }) => label);
+  /** Fills in the defaults, which the view may omit. @param {Model} current */
+  const values = (current) =>
+    specs.map(({ name, choices, max }) => optionsOf(current, id)[name] ?? choices?.[0][0] ?? (max ? null : false));
+  const byName = (/** @type {any[]} */ list) => Object.fromEntries(specs.map(({ name }, i) => [name, list[i]]));
   return {
-    fields: [html('div', { class: 'rule-list stack' }, labels)],
-    label: t('act.rules.do'),
-    read() {
+    root: html('div', { class: 'rule-list stack' }, labels),
+    command: 'option',
+    values,
+    show(i, value) {
+      Object.assign(fields[i].control, typeof value === 'boolean' ? { checked: value } : { value: value ?? '' });
+    },
+    read(current, changed) {
       const invalid = fields.find(({ value }) => Number.isNaN(value()));
       if (invalid) return t('rule.wrong', { rule: t(`rule.${invalid.option.name}`), most: invalid.option.max ?? '' });
-      const found = changedOptions(before, chosen());
+      const found = changedOptions(byName(values(current)), byName(fields.map(({ value }) => value())));
+      // The view lags behind rapid clicks, so the second of two would seem to change nothing.
+      const touched = fields.find(({ control }) => control === changed);
+      if (touched) found[touched.option.name] = touched.value();
       return Object.keys(found).length > 0 ? optionCommand(id, found) : t('act.rules.same');
     },
   };
+}
+
+/** Describes the form that changes one node's options. @param {Model} model @param {string} id @returns {Form} */
+export function optionsForm(model, id) {
+  const { root, read } = optionsSetting(model, id);
+  return { fields: [root], label: t('act.rules.do'), read: () => read(model) };
 }
 
 /**

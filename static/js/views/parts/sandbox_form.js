@@ -1,4 +1,4 @@
-/** The cluster menu's form, which opens a new sandbox with any protocol, size, seed, options, roles and bugs. */
+/** The part of Settings that needs a new cluster: the protocol, size, seed and roles. */
 
 import { html, text } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
@@ -7,8 +7,7 @@ import { protocolNamed, usablePart } from '../../lib/protocol.js';
 import { PROTOCOLS } from '../../lib/protocols.js';
 import { urlOf } from '../../lib/urls.js';
 import { field, numberInput } from './forms.js';
-import { bugFields, linkLeaseOptions, optionField } from './option_fields.js';
-import { offeredOptions } from './options.js';
+import { keptSettings } from './kept_settings.js';
 import { setupFields } from './setup_fields.js';
 
 const MAX_SEED = 999_999_999;
@@ -33,35 +32,6 @@ function choices(name, options, current) {
 }
 
 /**
- * Creates the fields for a protocol's options, cluster setup and bugs.
- * @param {import('../../lib/protocol.js').Protocol} protocol
- * @param {() => number} nodeCount
- */
-function protocolFields(protocol, nodeCount) {
-  const options = offeredOptions(protocol).map((option) => optionField(option));
-  linkLeaseOptions(options.map(({ control }) => control));
-  const setup = setupFields(protocol, nodeCount);
-  const bugs = bugFields(protocol);
-  const mistakes = html('details', { class: 'mistakes', hidden: Object.keys(protocol.mistakes).length === 0 }, [
-    html('summary', { text: t('mistake.title') }),
-    html('p', { class: 'tick-hint', text: t('mistake.about') }),
-    bugs.root,
-  ]);
-  return {
-    elements: [...options.map(({ label }) => label), setup.root, mistakes],
-    update: setup.update,
-    /** Makes the form's data hold only the choices that differ from the defaults. @param {FormData} data */
-    write(data) {
-      for (const { option, value } of options) {
-        if (value() === (option.choices?.[0][0] ?? null)) data.delete(option.name);
-      }
-      for (const [name, value] of Object.entries(setup.parameters())) data.set(name, String(value));
-      if (bugs.chosen().length > 0) data.set('bugs', bugs.chosen().join(','));
-    },
-  };
-}
-
-/**
  * Creates the checkbox that carries the current run's changed rules into the new sandbox.
  * @param {Record<string, string>} rules
  */
@@ -73,16 +43,18 @@ function keepRulesField(rules) {
 
 /**
  * Creates the form, set to the protocol and size of the current run.
- * @param {import('../../types.js').Model} model
+ * @param {() => import('../../types.js').Model} latest
  * @returns {HTMLFormElement}
  */
-export function createSandboxForm(model) {
+export function createSandboxForm(latest) {
+  const model = latest();
   const nodes = choices(
     'nodes',
     NODE_COUNTS.map((count) => [count, count]),
     Math.min(Math.max(model.nodes.length, NODE_COUNTS[0]), Math.max(...NODE_COUNTS)),
   );
-  const form = html('form', { class: 'dropdown-group dropdown-form', action: urlOf('/sandbox') }, [
+  const form = html('form', { class: 'dropdown-form', action: urlOf('/sandbox') }, [
+    html('strong', { text: t('settings.new') }),
     nodes.root,
     html('div', { class: 'sandbox-submit' }, [html('button', { class: 'primary', text: t('header.new') })]),
   ]);
@@ -97,9 +69,12 @@ export function createSandboxForm(model) {
   const about = html('p', { class: 'sandbox-about hint' });
   const seed = numberInput(null, MAX_SEED, { name: 'seed', step: 1, placeholder: t('header.new.random') });
   const specific = html('div', { class: 'stack' });
-  const settings = html('details', { class: 'sandbox-settings', open: location.hash === '#setup' }, [
-    html('summary', { text: t('header.new.options') }),
-    html('div', { class: 'rule-list stack' }, [field(t('home.seed'), seed), specific]),
+  const current = html('p', { class: 'hint', text: t('header.seed', { seed: model.session.seed ?? '' }) });
+  current.hidden = model.session.seed === undefined || Boolean(model.session.challenge);
+  const settings = html('div', { class: 'sandbox-settings rule-list stack' }, [
+    field(t('home.seed'), seed),
+    current,
+    specific,
   ]);
   nodes.root.before(protocols.root, about);
   nodes.root.after(settings);
@@ -112,19 +87,20 @@ export function createSandboxForm(model) {
     const protocol = protocolNamed(protocols.value());
     keep.label.hidden = keep.box.disabled = !(rules && protocol.optionsWithRules);
     const usable = keep.box.checked && !keep.box.disabled ? usablePart(protocol, { rules }) : protocol;
-    const created = protocolFields(usable, () => Number(nodes.value()));
+    const options = protocol.name === model.protocol.name && !model.session.challenge ? model.view.options : undefined;
+    const created = setupFields(usable, () => Number(nodes.value()), options);
     text(about, t(`home.protocol.${protocol.name}`));
-    specific.replaceChildren(...created.elements);
+    specific.replaceChildren(created.root);
     return created;
   }
   let fields = showProtocol();
   protocols.root.addEventListener('change', () => (fields = showProtocol()));
   keep.box.addEventListener('change', () => (fields = showProtocol()));
   nodes.root.addEventListener('change', () => fields.update());
-  form.addEventListener('invalid', () => (settings.open = true), true);
   form.addEventListener('formdata', ({ formData }) => {
     if (!seed.value) formData.delete('seed');
-    fields.write(formData);
+    const kept = keptSettings(latest(), protocols.value(), Number(nodes.value()));
+    for (const [name, value] of [...kept, ...Object.entries(fields.parameters())]) formData.set(name, String(value));
   });
   return form;
 }

@@ -1,39 +1,38 @@
-/**
- * The folded part of the sandbox form that sets the nodes' roles and timeouts, the heartbeat interval, the quorum sizes
- * and ZAB's tie-break.
- */
+/** The folded part of the sandbox form that sets the nodes' roles, the quorum sizes and ZAB's tie-break. */
 
 import { createButton, html, text, toggle } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { newRunOptions, protocolText } from '../../lib/protocol.js';
-import { hasQuorumSizes, quorumSize } from '../../lib/quorums.js';
+import { hasQuorumSizes, hasRole, quorumSize } from '../../lib/quorums.js';
 import { nodeListsOf, readNodeSetup } from './cluster_setup.js';
-import { createSelect, field, textInput } from './forms.js';
+import { createSelect, field } from './forms.js';
 import { describeQuorums } from './quorum_text.js';
-import { intervalField } from './timeout_fields.js';
 
 /** @import { Protocol } from '../../lib/protocol.js' */
+/** @import { PaxosRole } from '../../lib/quorums.js' */
 
 /** The largest sandbox, matching the server. */
 const MAX_NODES = 9;
 
 /**
- * Creates a node's table row: a checkbox for each role, and its timeout.
+ * Creates a node's table row: a checkbox for each role.
  * @param {Protocol} protocol
  * @param {string} id
+ * @param {Record<string, any>} current The options to start from.
  */
-function nodeRow(protocol, id) {
+function nodeRow(protocol, id, current) {
   const lists = nodeListsOf(protocol);
   const named = (/** @type {string} */ what) => ({ 'aria-label': t('setup.cell', { node: id, what }) });
+  const isListed = (/** @type {string} */ name) =>
+    protocol.owned ? hasRole(current, /** @type {PaxosRole} */ (name.slice(0, -1)), id) : current[name]?.includes(id);
   const boxes = lists.map((name) =>
-    html('input', { type: 'checkbox', checked: Boolean(protocol.owned), ...named(t(`rule.${name}`)) }),
+    html('input', { type: 'checkbox', checked: isListed(name), ...named(t(`rule.${name}`)) }),
   );
-  const timeout = textInput('', { placeholder: t('setup.default'), ...named(t('rule.election_timeouts')) });
-  const cells = [...boxes, timeout].map((control) => html('td', {}, [html('label', {}, [control])]));
+  const cells = boxes.map((control) => html('td', {}, [html('label', {}, [control])]));
   return {
     boxes,
     root: html('tr', {}, [html('th', { scope: 'row', text: id }), ...cells]),
-    read: () => ({ id, lists: lists.filter((_, i) => boxes[i].checked), timeout: timeout.value }),
+    read: () => ({ id, lists: lists.filter((_, i) => boxes[i].checked) }),
   };
 }
 
@@ -55,27 +54,30 @@ function offerSizes(select, voters) {
  * Creates the fields that set up a protocol's cluster.
  * @param {Protocol} protocol
  * @param {() => number} nodeCount
+ * @param {Record<string, any>} [current] The options to start from.
  * @returns {{root: HTMLElement, update: () => void, parameters: () => Record<string, any>}} Call `update` when the
  *   number of nodes changes.
  */
-export function setupFields(protocol, nodeCount) {
+export function setupFields(protocol, nodeCount, current = newRunOptions(protocol)) {
   const lists = nodeListsOf(protocol);
-  const rows = Array.from({ length: MAX_NODES }, (_, i) => nodeRow(protocol, `node${i + 1}`));
+  const rows = Array.from({ length: MAX_NODES }, (_, i) => nodeRow(protocol, `node${i + 1}`, current));
   const sizes = /** @type {const} */ (['election_quorum', 'commit_quorum'])
     .filter((name) => protocol.options.includes(name))
     .map((name) => ({ name, select: html('select', { title: t(`rule.${name}.hint`) }) }));
   const tieBreak = protocol.options.includes('tie_break')
-    ? createSelect([
-        [newRunOptions(protocol).tie_break, t('rule.tie_break.highest_id')],
-        ['', t('rule.tie_break.lowest_id')],
-      ])
+    ? createSelect(
+        [
+          [newRunOptions(protocol).tie_break, t('rule.tie_break.highest_id')],
+          ['', t('rule.tie_break.lowest_id')],
+        ],
+        current.tie_break === 'highest_id' ? current.tie_break : '',
+      )
     : null;
-  const heartbeat = intervalField(protocol, null, t('setup.default'));
-  const headings = [...lists, /** @type {const} */ ('election_timeouts')].map((name) =>
+  const headings = lists.map((name) =>
     html('th', { scope: 'col', text: t(`rule.${name}`), title: t(`rule.${name}.hint`) }),
   );
   const status = html('p', { class: 'setup-status', role: 'status' });
-  const root = html('details', { class: 'cluster-setup', hidden: !protocol.options.includes('election_timeouts') }, [
+  const root = html('details', { class: 'cluster-setup', hidden: lists.length + sizes.length === 0 }, [
     html('summary', { text: protocolText(protocol, `setup.title.${protocol.term}`) }),
     html('p', { class: 'tick-hint', text: protocolText(protocol, `setup.about.${protocol.term}`) }),
     html('div', { class: 'setup-body' }, [
@@ -91,7 +93,6 @@ export function setupFields(protocol, nodeCount) {
         protocol.owned ? createButton(t('setup.separate'), separateRoles) : null,
         ...sizes.map(({ name, select }) => field(t(`rule.${name}`), select)),
         tieBreak && field(t('rule.tie_break'), tieBreak),
-        heartbeat.root,
         status,
       ]),
     ]),
@@ -105,9 +106,6 @@ export function setupFields(protocol, nodeCount) {
       if (select.value) options[name] = Number(select.value);
     }
     if (tieBreak?.value) options.tie_break = tieBreak.value;
-    const interval = heartbeat.read();
-    if (typeof interval === 'string') return { options, voters, error: error || interval };
-    if (interval) options.heartbeat_interval = interval;
     return { options, voters, error };
   }
 
@@ -142,6 +140,10 @@ export function setupFields(protocol, nodeCount) {
     },
     true,
   );
+  for (const { name, select } of sizes) {
+    offerSizes(select, MAX_NODES);
+    select.selectedIndex = current[name] ?? 0;
+  }
   update();
   return { root, update, parameters: () => read().options };
 }

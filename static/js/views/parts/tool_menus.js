@@ -31,43 +31,6 @@ import { activeBugs, bugDescription } from './options.js';
 
 /** @typedef {{title: string, items: Item[]}} Group */
 
-/** Message loss rate of the lossy network. */
-const LOSS = 0.3;
-
-/** Latency multiplier of the slow network. */
-const SLOWDOWN = 5;
-
-/**
- * @param {Model} model
- * @param {(link: import('../../types.js').LinkView) => boolean} predicate
- * @returns {boolean} Whether there are links, and all of them have custom settings that satisfy the predicate.
- */
-function everyLink({ view: { links }, nodes }, predicate) {
-  const keys = nodes.flatMap((from) => nodes.filter((to) => to !== from).map((to) => `${from}>${to}`));
-  return keys.length > 0 && keys.every((key) => links[key] && predicate(links[key]));
-}
-
-/** @param {Model} model @returns {Item[]} The faults that have no button of their own. */
-function faultItems(model) {
-  const lossy = everyLink(model, ({ loss }) => loss > 0);
-  const slow = everyLink(model, ({ latency }) => Boolean(latency));
-  const latency = slow ? 'usual' : model.session.timing.latency.map((each) => (each / 1000) * SLOWDOWN);
-  return [
-    {
-      label: t('trouble.lose'),
-      hint: t('trouble.lose.hint', { share: LOSS * 100 }),
-      checked: lossy,
-      commands: [{ network: { loss: lossy ? 0 : LOSS } }],
-    },
-    {
-      label: t('trouble.slow'),
-      hint: t('trouble.slow.hint', { times: SLOWDOWN }),
-      checked: slow,
-      commands: [{ network: { latency } }],
-    },
-  ];
-}
-
 /**
  * Lists the items of the More menu that the user may use.
  * @param {Model} model
@@ -80,14 +43,16 @@ export function moreGroups(model) {
   const isPresenter = model.role === 'presenter';
   const changeRule = isPresenter && changeRuleAction(model);
   const acts = COMMANDS.map(([act]) => act).filter((act) => isSupported(model.protocol, act, model.view.options));
+  /** @type {Item[]} */
   const forms = [
+    { label: t('settings.open'), action: { type: 'settings' } },
     ...(acts.includes('add') ? [{ label: t('tool.add'), form: 'add' }] : []),
     ...(acts.length > 0 ? [{ label: t('tool.act'), form: '' }] : []),
   ];
   /** @type {Item[]} */
   const rules = changeRule ? [{ label: t('rulebook.open'), action: changeRule }] : [];
   return [
-    { title: t('trouble.title'), items: [...(isPresenter ? faultItems(model) : []), ...bugs, ...rules] },
+    { title: t('trouble.title'), items: [...bugs, ...rules] },
     { title: t('tool.commands'), items: isPresenter ? forms : [] },
   ].filter(({ items }) => items.length > 0);
 }

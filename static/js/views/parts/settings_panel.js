@@ -1,0 +1,112 @@
+/** The Settings panel: the running cluster's timing and options, above the form for a new sandbox. */
+
+import { attr, html, text } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { usablePart } from '../../lib/protocol.js';
+import { closeButton } from './icons.js';
+import { optionsSetting } from './option_forms.js';
+import { describeNodeOverrides } from './options.js';
+import { createSandboxForm } from './sandbox_form.js';
+import { nodeTimeoutsSetting } from './timeout_fields.js';
+import { TIMING } from './timing.js';
+import { timingSlider } from './timing_slider.js';
+
+/** @import { Dispatch, Model } from '../../types.js' */
+
+/**
+ * @typedef {object} Setting Fields that show the cluster's values, and send a command when one changes.
+ * @property {HTMLElement} root
+ * @property {'option'|'network'} command The command that the user must be allowed to send.
+ * @property {(model: Model) => any[]} values Returns each field's value at the displayed time.
+ * @property {(index: number, value: any) => void} show Sets a field.
+ * @property {(model: Model, changed: Element) => import('./quick_commands.js').Command|string} read Returns what to
+ *   send, or an error message.
+ */
+
+/** @typedef {{root: HTMLElement, update: (model: Model) => void}} SettingsPart */
+
+/**
+ * Connects a setting to the cluster.
+ * @param {Setting} setting
+ * @param {() => Model} latest
+ * @param {Dispatch} dispatch
+ * @returns {SettingsPart}
+ */
+function connect(setting, latest, dispatch) {
+  const complaint = html('p', { class: 'complaint', role: 'alert' });
+  const root = html('fieldset', {}, [setting.root, complaint]);
+  /** The values at the last update. Only changes are drawn, so playback leaves the user's input alone. @type {any[]} */
+  let shown = [];
+  let isPending = false;
+
+  root.addEventListener('change', ({ target }) => {
+    const changed = /** @type {Element} */ (target);
+    const command = setting.read(latest(), changed);
+    changed.closest('label')?.after(complaint);
+    text(complaint, typeof command === 'string' ? command : '');
+    if (typeof command === 'string') return;
+    isPending = true;
+    dispatch({ type: 'command', command });
+  });
+
+  return {
+    root,
+    update(model) {
+      attr(root, 'disabled', !model.may(setting.command));
+      const rejection = isPending && model.error;
+      const values = setting.values(model);
+      for (const [i, value] of values.entries()) {
+        if (value === shown[i] && !rejection) continue;
+        setting.show(i, value);
+        text(complaint, rejection || '');
+        isPending = false;
+      }
+      shown = values;
+    },
+  };
+}
+
+/** @param {Model} model @returns {Setting[]} The settings that the run supports, timing first. */
+function settingsOf(model) {
+  if (model.session.challenge) return [];
+  const { options } = usablePart(model.protocol, model.view.options);
+  const sliders = Object.entries(TIMING)
+    .filter(([, { option }]) => !option || options.includes(option))
+    .map(([name]) => timingSlider(/** @type {keyof typeof TIMING} */ (name), model));
+  const timeouts = options.includes('election_timeouts') ? [nodeTimeoutsSetting(model)] : [];
+  return [...sliders, ...timeouts, optionsSetting(model, '')];
+}
+
+/**
+ * Creates the panel's content.
+ * @param {Model} model
+ * @param {Dispatch} dispatch
+ * @param {() => void} close
+ * @returns {SettingsPart}
+ */
+export function createSettingsPanel(model, dispatch, close) {
+  let latest = model;
+  /** @type {SettingsPart[]} */
+  let parts = [];
+  const fields = html('div', { class: 'stack' });
+  const overrides = html('p', { class: 'hint' });
+  const root = html('div', { class: 'settings' }, [
+    html('div', { class: 'settings-head row' }, [html('strong', { text: t('settings.title') }), closeButton(close)]),
+    fields,
+    overrides,
+    model.session.lesson ? null : createSandboxForm(() => latest),
+  ]);
+
+  /** @param {Model} next */
+  function update(next) {
+    if (parts.length === 0 || next.nodes !== latest.nodes || next.protocol !== latest.protocol) {
+      parts = settingsOf(next).map((setting) => connect(setting, () => latest, dispatch));
+      fields.replaceChildren(...parts.map((part) => part.root));
+    }
+    latest = next;
+    for (const part of parts) part.update(next);
+    text(overrides, describeNodeOverrides(next.view).join(t('comma.list')));
+  }
+  update(model);
+  return { root, update };
+}

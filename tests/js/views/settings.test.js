@@ -1,0 +1,101 @@
+/** Tests the Settings panel against a real room. */
+
+import assert from 'node:assert/strict';
+
+import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
+import { keptSettings } from '../../../static/js/views/parts/kept_settings.js';
+import { addNodeCommands } from '../../../static/js/views/parts/timing.js';
+import { all, control, fill, openRoom, texts } from '../room_page.js';
+import { test } from '../suite.js';
+
+async function openSettings(config = {}) {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1, ...config } });
+  room.openSettings();
+  return room;
+}
+
+const inputs = (name, type = 'number') => all(`[data-setting=${name}] [type=${type}]`);
+const shown = (name) => inputs(name).map(({ value }) => value);
+const complaint = (input) => texts('[role=alert]', input.closest('fieldset')).join('');
+
+function enter(input, value, events = ['input', 'change']) {
+  input.value = value;
+  for (const type of events) input.dispatchEvent(new window.Event(type, { bubbles: true }));
+}
+
+test('a slider applies when it is released, and a rewind shows the earlier value', async () => {
+  const room = await openSettings();
+  const [slider] = inputs('heartbeat', 'range');
+  enter(slider, '400', ['input']);
+  await room.run({ advance: 10 });
+  assert.deepEqual([shown('heartbeat'), room.model().view.options.heartbeat_interval], [['400'], undefined]);
+  enter(slider, '400', ['change']);
+  await room.run();
+  assert.equal(room.model().view.options.heartbeat_interval, 400);
+  room.seek(0);
+  assert.deepEqual(shown('heartbeat'), ['50']);
+});
+
+test('an invalid number is not sent, and a cleared field restores the default', async () => {
+  const room = await openSettings({ options: { heartbeat_interval: 80 } });
+  const [input] = inputs('heartbeat');
+  enter(input, '0');
+  await room.run();
+  assert.match(complaint(input), /60,?000/);
+  enter(input, '');
+  await room.run();
+  assert.deepEqual([input.value, complaint(input)], ['50', '']);
+  assert.ok(!room.model().view.options.heartbeat_interval);
+});
+
+test('a rejected value is taken back, with the reason beside its field', async () => {
+  const room = await openSettings();
+  const [input] = inputs('election_timeout');
+  enter(input, '20');
+  room.uiState.error = 'a lease is held';
+  room.draw();
+  assert.deepEqual([input.value, complaint(input), complaint(inputs('loss')[0])], ['150', 'a lease is held', '']);
+});
+
+test.slow('an added node gets the shared values, and a value that varies is blank', async () => {
+  const room = await openSettings();
+  await room.run({ run_until: { leader: true } }, { write: { key: 'x', value: 1 } }, { advance: 100 });
+  const changes = { election_timeout: '400', latency: '15', loss: '7' };
+  for (const [name, value] of Object.entries(changes)) enter(inputs(name)[0], value);
+  await room.run();
+  await room.run(...addNodeCommands(room.model(), 'node4'));
+  assert.deepEqual(Object.keys(changes).map(shown), [['400', '400'], ['15', '20'], ['7']]);
+  await room.run({ link: { from: 'node4', to: 'node1', loss: 1 } });
+  assert.deepEqual(shown('loss'), ['']);
+});
+
+test('options apply with those that they require, and the last of two rapid clicks counts', async () => {
+  const room = await openSettings();
+  fill('Reads', 'lease-based');
+  control('PreVote').click();
+  control('PreVote').click();
+  fill('Snapshot threshold', '0');
+  assert.match(complaint(control('Reads')), /Snapshot threshold/);
+  await room.run();
+  const { options } = room.model().view;
+  assert.deepEqual([options.read_mode, options.check_quorum, options.pre_vote], ['lease', true, false]);
+});
+
+test('a new sandbox keeps the timing, and the options of the same protocol', async () => {
+  const room = await openSettings({ nodes: 5, options: { election_timeouts: { node1: [90, 95], node5: [70, 80] } } });
+  await room.run({ option: { pre_vote: true, heartbeat_interval: 20 } });
+  const kept = (protocol) => Object.fromEntries(keptSettings(room.model(), protocol, 3));
+  assert.deepEqual(kept('raft'), { heartbeat: '20', pre_vote: 'true', election_timeouts: 'node1:90-95' });
+  assert.deepEqual(kept('zab'), { heartbeat: '20' });
+});
+
+for (const { name, options } of Object.values(PROTOCOLS)) {
+  test.slow(`${name} accepts every slider and switch that it is offered`, async () => {
+    const room = await openSettings({ protocol: name });
+    assert.deepEqual(keptSettings(room.model(), name, 3), []);
+    assert.equal(inputs('heartbeat').length > 0, options.includes('heartbeat_interval'));
+    for (const slider of all('.settings [type=range]')) enter(slider, '30');
+    for (const box of all('.settings fieldset [type=checkbox]')) box.click();
+    await room.run();
+  });
+}
