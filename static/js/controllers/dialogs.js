@@ -6,6 +6,7 @@
 import { createLessonComparison } from '../compare/lesson_comparison.js';
 import { errorReporter } from '../lib/error_text.js';
 import { lazyParts } from '../lib/idle.js';
+import { openDropdown } from '../views/parts/dropdown.js';
 
 /**
  * @typedef {object} Source The page state and callbacks that the dialogs need.
@@ -129,7 +130,7 @@ export function createDialogs(source, dispatch, store) {
       share,
       print,
       tour,
-      settings: () => document.getElementById('cluster-button-menu')?.showPopover(),
+      settings: () => openDropdown('cluster-button', {}),
       help: () => helpDialog.use((dialog) => dialog.show(source.model().protocol)),
       /**
        * Opens a comparison with `target`, or lets the user choose one.

@@ -1,7 +1,7 @@
 /** Queries on protocol descriptions: what each role does, what each message is for, and what a term is called. */
 
 import { PROTOCOLS } from './protocols.js';
-import { CLUSTER_OPTIONS, hasQuorumSizes } from './quorums.js';
+import { hasQuorumSizes } from './quorums.js';
 import { hasTranslation, t } from './i18n.js';
 
 /** @import { NodeView } from '../types.js' */

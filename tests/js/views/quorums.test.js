@@ -171,10 +171,10 @@ test('no membership change is offered once a quorum size is set', () => {
 
 test('a run with changed rules is offered only what Figure 2 has', () => {
   const options = { rules: { wins: 'votes >= 2' } };
-  const acts = ['add', 'snapshot', 'transfer', 'force_new_cluster', 'crash', 'inject', 'rules'];
+  const acts = ['add', 'snapshot', 'transfer', 'force_new_cluster', 'crash', 'inject'];
   assert.deepEqual(
     acts.filter((act) => isSupported(raft, act, options)),
-    ['crash', 'inject', 'rules'],
+    ['crash', 'inject'],
   );
   const usable = usablePart(raft, options);
   assert.deepEqual(Object.keys(usable.injectable), ['RequestVote', 'AppendEntries']);

@@ -1,6 +1,6 @@
 /** The Settings panel: the running cluster's timing and options, above the form for a new sandbox. */
 
-import { attr, html, text } from '../../lib/dom.js';
+import { attr, createButton, html, text } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { usablePart } from '../../lib/protocol.js';
 import { closeButton } from './icons.js';
@@ -78,6 +78,25 @@ function settingsOf(model) {
 }
 
 /**
+ * Creates the pinned title, with a shortcut to the form that a long list of options pushes out of view.
+ * @param {HTMLFormElement|null} form
+ * @param {() => void} close
+ */
+function createHead(form, close) {
+  function showForm() {
+    form?.scrollIntoView();
+    /** @type {HTMLElement|null|undefined} */ (form?.querySelector('input:checked'))?.focus();
+  }
+  const closer = closeButton(close);
+  attr(closer, 'data-autofocus', true);
+  return html('div', { class: 'settings-head row' }, [
+    html('strong', { text: t('settings.title') }),
+    form && createButton(t('settings.jump'), showForm, { class: 'plain' }),
+    closer,
+  ]);
+}
+
+/**
  * Creates the panel's content.
  * @param {Model} model
  * @param {Dispatch} dispatch
@@ -90,11 +109,12 @@ export function createSettingsPanel(model, dispatch, close) {
   let parts = [];
   const fields = html('div', { class: 'stack' });
   const overrides = html('p', { class: 'hint' });
-  const root = html('div', { class: 'settings' }, [
-    html('div', { class: 'settings-head row' }, [html('strong', { text: t('settings.title') }), closeButton(close)]),
+  const form = model.session.lesson ? null : createSandboxForm(() => latest);
+  const root = html('div', { class: 'settings', 'data-side': form ? 'right' : 'left' }, [
+    createHead(form, close),
     fields,
     overrides,
-    model.session.lesson ? null : createSandboxForm(() => latest),
+    form,
   ]);
 
   /** @param {Model} next */
