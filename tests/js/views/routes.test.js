@@ -7,7 +7,7 @@ import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { COMMANDS } from '../../../static/js/views/parts/command_fields.js';
 import { moreGroups } from '../../../static/js/views/parts/tool_menus.js';
 import { menuFor } from '../../../static/js/views/stage/menu_items.js';
-import { all, openRoom, texts } from '../room_page.js';
+import { all, button, nodes, openRoom, texts } from '../room_page.js';
 import { test } from '../suite.js';
 
 const STAGE_COMMANDS = [
@@ -72,4 +72,12 @@ test.slow("every group in a node's list has a heading", async () => {
   const groups = all('.menu-verbs').map((each) => each.getAttribute('aria-label'));
   assert.ok(groups.length > 1);
   assert.deepEqual(texts('.menu-verbs .eyebrow'), groups);
+});
+
+test.slow("the second half of a double-click chooses nothing from a node's list", async () => {
+  const room = await sandbox();
+  await room.doToNode('node1', 'Reconnect');
+  (await button('Crash')).dispatchEvent(new window.MouseEvent('click', { detail: 2 }));
+  await room.run();
+  assert.deepEqual(nodes('crashed'), []);
 });

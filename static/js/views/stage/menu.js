@@ -1,7 +1,7 @@
 /** The popover for the selected stage object. For a node it opens with four actions, and More reveals the rest. */
 
 import { popoverPosition } from '../../geometry/popover_position.js';
-import { attr, createButton, hide, html, keyed, style, text } from '../../lib/dom.js';
+import { attr, createButton, firstClickOnly, hide, html, keyed, style, text } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { openDropdown } from '../parts/dropdown.js';
 import { renderForm } from '../parts/forms.js';
@@ -154,7 +154,9 @@ export function createMenu(root, dispatch) {
       text(reason, item.why ?? '');
       hide(reason, !item.why);
     }
-    return createButton(item.label, () => activate(item), {
+    // The list may have opened under the pointer, where the second half of a double-click lands.
+    const onClick = firstClickOnly(() => activate(item));
+    return createButton(item.label, onClick, {
       class: `menu-verb${item.danger ? ' danger' : ''}`,
       'aria-disabled': item.why ? 'true' : null,
       title: item.why ?? null,
