@@ -10,6 +10,7 @@ import { readStored } from '../lib/storage.js';
 import { positionAt } from './bisect.js';
 import { branchOrigin } from './branch_origin.js';
 import { maySendCommand, emptyClassroom, shownAnswers } from './classroom.js';
+import { DEFAULT_TIMING } from '../lib/default_timing.js';
 import { JITTER } from './clock.js';
 import { shownRound } from './prediction_round.js';
 import { flightsAt, nodesAt } from './queries.js';
@@ -52,9 +53,6 @@ const TABS = [PANELS.why, PANELS.events, ...Object.values(PANELS), 'branches', '
 
 /** The features that would look empty in a trace that does not report logs. */
 const LOG_FEATURES = ['logs', 'key-value', 'commitIndex'];
-
-/** A plain sandbox's timing, matching the server. @type {import('../types.js').Timing} */
-export const DEFAULT_TIMING = { election_timeout: [150000, 300000], heartbeat: 50000, latency: [10000, 20000] };
 
 /** @type {Session} A placeholder shown until the session arrives. */
 const NO_SESSION = {

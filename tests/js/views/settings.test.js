@@ -85,8 +85,8 @@ test('a new sandbox keeps the timing, and the options of the same protocol', asy
   const room = await openSettings({ nodes: 5, options: { election_timeouts: { node1: [90, 95], node5: [70, 80] } } });
   await room.run({ option: { pre_vote: true, heartbeat_interval: 20 } });
   const kept = (protocol) => Object.fromEntries(keptSettings(room.model(), protocol, 3));
-  assert.deepEqual(kept('raft'), { heartbeat: '20', pre_vote: 'true', election_timeouts: 'node1:90-95' });
-  assert.deepEqual(kept('zab'), { heartbeat: '20' });
+  assert.deepEqual(kept('raft'), { heartbeat: '20ms', pre_vote: 'true', election_timeouts: 'node1:90-95' });
+  assert.deepEqual(kept('zab'), { heartbeat: '20ms' });
 });
 
 for (const { name, options } of Object.values(PROTOCOLS)) {

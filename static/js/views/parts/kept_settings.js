@@ -1,6 +1,6 @@
 /** Chooses the settings that a new sandbox takes over from the displayed cluster. */
 
-import { DEFAULT_TIMING } from '../../store/model.js';
+import { DEFAULT_TIMING } from '../../lib/default_timing.js';
 import { activeBugs, offeredOptions } from './options.js';
 import { TIMING, sharedValue } from './timing.js';
 
@@ -11,7 +11,8 @@ function timingParameters(model) {
   const plain = { ...model, session: { ...model.session, timing: DEFAULT_TIMING } };
   return Object.entries(TIMING).flatMap(([name, setting]) => {
     const value = sharedValue(setting, model) ?? setting.initial(model);
-    return String(value) === String(setting.initial(plain)) ? [] : [[name, value.join('-')]];
+    const unit = name === 'heartbeat' ? 'ms' : ''; // Without a unit, a single time must be a whole number.
+    return String(value) === String(setting.initial(plain)) ? [] : [[name, value.join('-') + unit]];
   });
 }
 
