@@ -674,7 +674,7 @@
  *   | {type: 'arrange', arrangement: import('./store/lesson_screen.js').Arrangement}
  *   | {type: 'inspect', open?: boolean}
  *   | {type: 'editRule', rule: string|null}
- *   | {type: 'randomFaults', on: boolean}
+ *   | {type: 'randomFaults', on?: boolean}
  *   | {type: 'showBug', name: string}
  *   | {type: 'clearUndo'}
  *   | {type: 'tryIt'}

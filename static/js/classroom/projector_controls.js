@@ -6,6 +6,7 @@
 import { attr, createButton, hide, html, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { forwardLabel } from '../lib/next_button.js';
+import { offersRandomFaults } from '../lib/random_faults.js';
 import { blankScreen, isBlankKey } from '../ui/blank_screen.js';
 import { TEXT_FIELDS } from '../ui/character_keys.js';
 import { actionFor } from '../ui/keys.js';
@@ -31,6 +32,15 @@ const inClass = ({ classroom }) => classroom.taught;
 /** @type {Command} */
 const FORWARD = { key: 'pagedown', shown: 'Pg↓', label: 'class.projector.next', action: { type: 'forward' } };
 
+/** @type {Command} */
+const RANDOM = {
+  key: 'x',
+  shown: 'X',
+  label: 'tool.random',
+  action: { type: 'randomFaults' },
+  when: offersRandomFaults,
+};
+
 /** @type {Command[]} */
 const COMMANDS = [
   { key: 'pageup', shown: 'Pg↑', label: 'lesson.back', action: { type: 'back' } },
@@ -54,6 +64,7 @@ const COMMANDS = [
     action: { type: 'settings' },
     when: ({ lesson, session, may }) => lesson === null && !session.challenge && may('network'),
   },
+  RANDOM,
   { key: 'f', shown: 'F', label: 'class.projector.full', action: { type: 'slides' } },
   { key: 'escape', shown: 'Esc', label: 'class.projector.exit', action: { type: 'project', on: false } },
 ];
@@ -132,6 +143,7 @@ export function createProjectorControls(dispatch) {
       hide(closeInspect, !model || model.tab === model.screen.panel);
       if (!model) return;
       COMMANDS.forEach(({ when }, i) => hide(buttons[i], when?.(model) === false));
+      attr(buttons[COMMANDS.indexOf(RANDOM)], 'aria-pressed', String(model.randomFaults));
       const { joining, challenge, taught, question } = model.classroom;
       attr(forward, 'data-polling', taught && Boolean(question?.open));
       const move = joining || challenge ? null : model.move;

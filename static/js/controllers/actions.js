@@ -614,7 +614,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     pan: ({ share }) => uiState.timeWindows.pan(share),
     timeWindow: ({ timeWindow }) => uiState.timeWindows.show(timeWindow),
     point: ({ message }) => void (uiState.pointed = message),
-    randomFaults: ({ on }) => void (uiState.randomFaults = on),
+    randomFaults: ({ on = !uiState.randomFaults }) => void (uiState.randomFaults = on),
     markMove: ({ on }) => void (uiState.marksMove = on),
     lessonStep: ({ index }) => inLesson(() => lessonPlayer.go(index), true),
     next() {

@@ -4,6 +4,7 @@ import { offersBugRun } from '../../lib/bug_runs.js';
 import { attr, createButton, html, style } from '../../lib/dom.js';
 import { propertyName } from '../../lib/property_names.js';
 import { t } from '../../lib/i18n.js';
+import { offersRandomFaults } from '../../lib/random_faults.js';
 import { changeRuleAction } from '../../lib/rule_editing.js';
 import { COMMANDS, isSupported } from './command_fields.js';
 import { createCommandForm } from './command_form.js';
@@ -51,8 +52,15 @@ export function moreGroups(model) {
   ];
   /** @type {Item[]} */
   const rules = changeRule ? [{ label: t('rulebook.open'), action: changeRule }] : [];
+  /** @type {Item} */
+  const random = {
+    label: t('tool.random'),
+    hint: t('tool.random.hint'),
+    checked: model.randomFaults,
+    action: { type: 'randomFaults' },
+  };
   return [
-    { title: t('trouble.title'), items: [...bugs, ...rules] },
+    { title: t('trouble.title'), items: [...(offersRandomFaults(model) ? [random] : []), ...bugs, ...rules] },
     { title: t('tool.commands'), items: isPresenter ? forms : [] },
   ].filter(({ items }) => items.length > 0);
 }
