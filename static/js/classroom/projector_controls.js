@@ -34,8 +34,8 @@ const FORWARD = { key: 'pagedown', shown: 'Pg↓', label: 'class.projector.next'
 
 /** @type {Command} */
 const RANDOM = {
-  key: 'x',
-  shown: 'X',
+  key: 'h',
+  shown: 'H',
   label: 'tool.random',
   action: { type: 'randomFaults' },
   when: offersRandomFaults,

@@ -1,5 +1,6 @@
 /** Chooses the kind and the seed of the next practice question. */
 
+import { randomBelow } from '../lib/random.js';
 import { readProgress } from '../lib/lesson_progress.js';
 import { countedId } from '../lib/mastery.js';
 
@@ -20,9 +21,6 @@ import { countedId } from '../lib/mastery.js';
 
 /** @returns {Catalog} */
 export const readCatalog = () => JSON.parse(document.body.dataset.catalog ?? '');
-
-/** @param {number} count */
-const randomBelow = (count) => crypto.getRandomValues(new Uint32Array(1))[0] % count;
 
 /**
  * Chooses a kind for mixed practice: one whose lesson is done, or else the first.

@@ -9,14 +9,14 @@ async function start(context, protocol, rolls) {
   const room = await startPages(context);
   const page = await room.open({ sandbox: { protocol, nodes: 3, seed: 7 } });
   const sent = () => page.requests.flatMap(({ body }) => Object.keys(body?.command ?? {})).slice(1);
-  context.mock.method(Math, 'random', () => rolls[sent().length] ?? 0);
+  context.mock.method(crypto, 'getRandomValues', (array) => array.fill(rolls[sent().length] ?? 0));
   await page.act('randomFaults', { on: true });
   return { room, page, sent };
 }
 
 for (const protocol of ['raft', 'multipaxos', 'zab']) {
   test.slow(`${protocol}: a random fault is repaired within three actions`, async (context) => {
-    const { room, sent } = await start(context, protocol, [0.9, 0, 0, 0, 0.5, 0.9]);
+    const { room, sent } = await start(context, protocol, [2, 0, 0, 0, 1, 1]);
     await room.until(() => sent().length === 6, 300_000);
     assert.deepEqual(sent(), ['split', 'write', 'write', 'heal', 'crash', 'restart']);
   });

@@ -1,6 +1,7 @@
 /** *Random faults*: whenever the story rests, the page takes one of the bottom bar's actions. */
 
 import { latestMoment } from '../../lib/moments.js';
+import { randomBelow } from '../../lib/random.js';
 import { isUnfolding } from '../strip/next_move.js';
 import {
   healCommands,
@@ -74,7 +75,7 @@ export async function runRandomFaults(current, dispatch, signal) {
     if (!model.live || !isRead || commandCount < sent.count || isUnfolding({}, model)) continue;
 
     const actions = possibleActions(model, writes);
-    const commands = actions[Math.floor(Math.random() * actions.length)] ?? [];
+    const commands = actions[randomBelow(actions.length)] ?? [];
     writes = commands.some(({ write }) => write) ? writes + 1 : 0;
     sent = { after: model.last, count: commands.length };
     rested = 0;
