@@ -5,8 +5,9 @@ import { createHelp } from '../../../static/js/ui/help.js';
 import { createEvents } from '../../../static/js/views/events.js';
 import { moreGroups } from '../../../static/js/views/parts/tool_menus.js';
 import { createSafety } from '../../../static/js/views/safety.js';
+import { menuFor } from '../../../static/js/views/stage/menu_items.js';
 import { createWhy } from '../../../static/js/views/why.js';
-import { all, control, openRoom, texts } from '../room_page.js';
+import { all, openRoom, texts } from '../room_page.js';
 import { test } from '../suite.js';
 
 const sandbox = (protocol) => openRoom({ sandbox: { protocol, options: {}, nodes: 3, seed: 1 } });
@@ -22,20 +23,18 @@ for (const protocol of ['raft', 'primary-backup', '2pc']) {
   test.slow(`the controls of ${protocol} mention elections, logs and reads only if it has them`, async () => {
     const room = await sandbox(protocol);
     const [isRaft, hasReads] = [protocol === 'raft', protocol !== '2pc'];
-    await room.tool('Actions…');
-    const actions = texts('option', control('Action')).join();
+    const menus = [menuFor(room.model(), { kind: 'node', id: 'node1' }), ...moreGroups(room.model())];
+    const actions = menus.flatMap(({ items }) => items.map(({ label }) => label)).join();
     createHelp(() => {}).show(room.model().protocol);
     const hints = all('.arrange').map((each) => each.title);
-    for (const shown of [texts('.help td').join(), hints.join()]) {
+    for (const shown of [actions, texts('.help td').join(), hints.join()]) {
       assert.ok(shown);
       assert.equal(/\b(election|logs?)\b/.test(shown), isRaft, shown);
     }
 
-    assert.doesNotMatch(actions, /\b(election|logs?)\b/);
     assert.doesNotMatch(panel(room, createWhy).textContent, /\b(election|logs?)\b/);
 
-    const more = moreGroups(room.model()).flatMap(({ items }) => items.map(({ label }) => label));
-    for (const shown of [actions, more.join()]) assert.equal(/\bread\b/.test(shown), hasReads, shown);
+    assert.equal(/\bread\b/i.test(actions), hasReads, actions);
     const safety = panel(room, createSafety);
     for (const part of ['button', '.lamp-name']) assert.equal(/lineariz/i.test(texts(part, safety).join()), hasReads);
 
