@@ -66,8 +66,17 @@ test('a click on a card changes its side only while the partition form is open',
   assert.equal(room.uiState.selection, null);
   await room.submit();
   const { nodes, view } = room.model();
-  assert.deepEqual(connectedGroups(nodes, view.links).map(String).sort(), ['node1,node4', 'node2', 'node3,node5']);
+  assert.deepEqual(connectedGroups(nodes, view.links).map(String).sort(), ['node1,node4', 'node2,node5', 'node3']);
   assert.equal(all('.node[data-chosen-side]').length, 0);
   clickCard('node2');
   assert.equal(room.uiState.selection.id, 'node2');
+});
+
+test('a retry repeats the latest request, whichever client sent it', async () => {
+  const room = await elected();
+  await room.run({ write: { key: 'x', value: 1 } }, { advance: 100 }, { read: { key: 'x', client: 'client2' } });
+  await openRequest({ command: 'retry' });
+  await room.submit();
+  const { client, client2 } = room.model().view.clients;
+  assert.equal(client2.attempt, client.attempt + 1);
 });

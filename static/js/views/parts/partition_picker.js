@@ -85,7 +85,8 @@ export function createPartitionPicker(latest, dispatch, closed, moved) {
   const group = html('div', { role: 'group' });
   const addSide = createButton(t('form.sides.add'), () => {
     sides.push([]);
-    draw();
+    const hasCompany = (/** @type {string} */ id) => nodes.some((each) => each !== id && sideOf[each] === sideOf[id]);
+    move(nodes.findLast(hasCompany) ?? nodes[0], 2);
     rows[0].select.focus();
   });
   const options = Array.from({ length: Math.max(3, sides.length) }, (_, side) => [String(side), sideName(side)]);

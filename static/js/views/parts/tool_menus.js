@@ -139,7 +139,8 @@ export function createToolMenus(root, opener, dispatch) {
     place(sheet);
     if (command) form.choose(command);
     form.update(latest);
-    sheet.querySelector('select')?.focus();
+    const first = command ? sheet.querySelector('input') : null;
+    (first ?? sheet.querySelector('select'))?.focus();
   }
 
   /** @param {Item} item */

@@ -34,6 +34,18 @@ const READ_MODE_LABELS = {
 const parseValue = (typed) => (/^(0|-?[1-9]\d{0,14})$/.test(typed) ? Number(typed) : typed);
 
 /**
+ * Returns the client for a request that names none. A retry repeats the latest request.
+ * @param {Model} model
+ * @param {Kind} kind
+ */
+function defaultClient(model, kind) {
+  if (kind === 'client' || !model.may('client')) return 'client';
+  if (kind !== 'retry') return idleClient(model);
+  const byAge = Object.values(model.view.clients).sort((a, b) => a.sent - b.sent);
+  return byAge.at(-1)?.id ?? 'client';
+}
+
+/**
  * Builds the commands for a request. By default, it is routed like the Write button's. With a chosen node or client,
  * retries are turned on only on request, so that the node's own answer stays visible.
  * @param {Model} model
@@ -43,7 +55,7 @@ const parseValue = (typed) => (/^(0|-?[1-9]\d{0,14})$/.test(typed) ? Number(type
  */
 export function requestCommands(model, count, { kind, body, to, client, retries }) {
   const isNew = kind !== 'retry' && kind !== 'client';
-  const sender = client || (isNew && model.may('client') ? idleClient(model) : 'client');
+  const sender = client || defaultClient(model, kind);
   const setup = retries ? [{ client: { client: sender, ...retries } }] : [];
   if (kind === 'client') return setup;
   if (kind === 'retry' && !model.view.clients[sender]) return t('not.asked');
