@@ -13,6 +13,8 @@ from raftviz.simulation import DEFAULT_PROTOCOL, Simulation, require_known_proto
 from raftviz.simulation.inputs import LessonConfig
 from raftviz.simulation.queries import Displayable
 
+_TIMER_ADVICE = "; settle delivered nothing, so try a heartbeat or a timeout before it"
+
 
 @dataclass(frozen=True, slots=True)
 class Differs:
@@ -303,13 +305,17 @@ class Failure:
     got: str
     file: str
     line: int
+    _: KW_ONLY
+    needs_timer: bool = False
+    """Whether the step's last `settle` delivered nothing under manual timers."""
 
     def __str__(self) -> str:
         """Format the failure as one line with its location and the expected and actual values."""
         node = f"{self.node} " if self.node else ""
+        advice = _TIMER_ADVICE if self.needs_timer else ""
         return (
             f"{self.file}:{self.line}: lesson {self.lesson}, step {self.step} ({self.title}): "
-            f"{node}{self.field}: expected {self.expected}, got {self.got}"
+            f"{node}{self.field}: expected {self.expected}, got {self.got}{advice}"
         )
 
 

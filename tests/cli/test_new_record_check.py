@@ -209,12 +209,7 @@ def test_recording_reuses_titles_of_matching_lesson_steps(capsys: Capture) -> No
         assert main(["record", "saved.json", "--lang", lang, "-o", f"{lang}.yaml"]) == 0
         localized = script.texts.get(lang, script)
         made = lessons.load(f"{lang}.yaml")
-        acting = [
-            text.title
-            for step, text in zip(script.steps, localized.steps, strict=True)
-            if step.do or step is script.steps[0]
-        ]
-        assert [step.title for step in made.steps] == acting
+        assert [step.title for step in made.steps] == [step.title for step in localized.steps]
         assert made.summary == localized.summary
     simulation = lessons.run(script).simulation.fork(at=lessons.run(script).steps[2].end_seq)
     simulation.do({"crash": "node2"})

@@ -97,11 +97,11 @@ def test_every_log_notation_is_valid() -> None:
 def test_example_translation_matches_its_lesson(tmp_path: Path) -> None:
     for example in examples(TUTORIAL):
         name = example.text.partition("\n")[0].removeprefix("# ")
-        if name.startswith("crash."):
+        if name.startswith("split."):
             (tmp_path / name).write_text(example.text, "utf-8")
-    run = lessons.run(lessons.load(tmp_path / "crash.yaml"))
+    run = lessons.run(lessons.load(tmp_path / "split.yaml"))
     assert run.ok
-    prediction = run.steps[2].predict
+    prediction = run.steps[3].predict
     assert prediction is not None
     assert prediction.answer == "node2"
     assert lessons.translate_run(run, "zh").steps[0].say == "它的任期是 1。"

@@ -16,8 +16,15 @@ from raftviz.engine.core.commands import TIME_COMMANDS
 from raftviz.engine.core.events import Event
 from raftviz.engine.journal import CommandLogItem
 from raftviz.errors import LessonError
+from raftviz.lessons.execution.kept_steps import kept_steps
 from raftviz.lessons.execution.waits import Wait, WaitRewriter, is_time_command
-from raftviz.lessons.format.document import Expect, LessonDocument, StepDocument, expect_nodes
+from raftviz.lessons.format.document import (
+    Expect,
+    LessonDocument,
+    StepDocument,
+    document_of,
+    expect_nodes,
+)
 from raftviz.lessons.format.links import escape_links
 from raftviz.lessons.format.schema_parts import GAP
 from raftviz.lessons.model import Lesson, Translation
@@ -44,7 +51,7 @@ _KEPT_EVENTS = 20_000
 _MAX_MOMENTS = 6
 """Maximum number of moments in a step's text."""
 _MAX_TITLE_LENGTH = 120
-_START = -1
+_SCREEN_KEYS = ("layout", "focus", "panel", "hides")
 _MAX_STEPS = 100
 """Maximum number of steps in a recorded lesson."""
 
@@ -80,6 +87,8 @@ def recording(
     lang: str = "en",
     script: Lesson | None = None,
     max_events: int | None = None,
+    *,
+    with_answers: bool = True,
 ) -> Generator[None, None, str]:
     """Return a run as lesson YAML in `lang`, yielding periodically while working.
 
@@ -87,10 +96,10 @@ def recording(
     it produces the same events in the same order, except that a command interrupted by a branch is
     executed in full. Times may be rounded (see `waits`).
 
-    If the run started from the lesson `script`, its summary is kept, and so are its steps and titles until
-    the run diverges. Raise LessonError if the run has no commands or needs too many steps, or
-    if it has more than `max_events` events. Anything that `simulation` does after the first yield is
-    left out.
+    If the run started from the lesson `script`, its summary is kept, and so are its steps until the
+    run diverges. Their questions and notes are kept only `with_answers`. Raise LessonError if the run
+    has no commands or needs too many steps, or if it has more than `max_events` events. Anything that
+    `simulation` does after the first yield is left out.
     """
     if simulation.description.program is not None:
         raise LessonError(kind="lab.page.record")
@@ -128,11 +137,15 @@ def recording(
     if replay.start_error:
         lesson["cluster"]["allow_unreachable"] = True
     titles = _titles(script, lang, log) if script else {}
+    kept = kept_steps(script, len(titles), lang, with_answers) if script else []
+    if script:
+        screen = {k: v for k, v in document_of(script.tree).items() if k in _SCREEN_KEYS}
+        lesson |= cast("LessonDocument", screen)
     plan = yield from _planning(log, events, titles)
     headlines = yield from _choosing_titles(simulation)
     recorder = _Recorder(replay, events, headlines, lang, titles, max_events)
-    lesson["steps"] = yield from recorder.steps(plan)
-    return (yield from dumping(lesson))
+    lesson["steps"] = yield from recorder.steps(plan, kept)
+    return (yield from dumping(lesson, prose=bool(kept)))
 
 
 def _planning(
@@ -143,7 +156,7 @@ def _planning(
     The first items, which have `titles` from a lesson, stay as they are.
     """
     plan: list[Command | Wait] = []
-    fixed = sum(position != _START for position in titles)
+    fixed = len(titles)
     for item in log:
         yield
         command: Any = item.get("command")
@@ -240,7 +253,7 @@ class _Recorder:
             for field in simulation.description.fields
             if field.line and field.type not in (ValueType.LOG, ValueType.VALUES)
         ]
-        self._step = _Step(titles.get(_START) or _as_title(_narrate(original[0], original, lang)))
+        self._step = _Step(_as_title(_narrate(original[0], original, lang)))
         for event in simulation.event_log:
             self._observe(event)
         simulation.on_event = self._observe
@@ -256,8 +269,17 @@ class _Recorder:
             self._step.moments += self._teller.read(self._told)
             yield
 
-    def steps(self, plan: Sequence[Command | Wait]) -> Generator[None, None, list[StepDocument]]:
-        """Replay the commands and waits in `plan`, yielding periodically, and return the steps."""
+    def steps(
+        self, plan: Sequence[Command | Wait], kept: Sequence[StepDocument]
+    ) -> Generator[None, None, list[StepDocument]]:
+        """Replay the commands and waits in `plan`, yielding periodically, and return the steps.
+
+        The `kept` steps have the first commands of the plan.
+        """
+        self._steps += kept
+        kept_commands = sum(len(step.get("do", ())) for step in kept)
+        if kept:
+            self._skip_step()
         rewriter = WaitRewriter(plan, self._original)
         for position, item in enumerate(plan):
             yield
@@ -277,6 +299,8 @@ class _Recorder:
                     yield from self._execute(command)
             else:
                 yield from self._execute(item)
+            if position < kept_commands:
+                self._skip_step()
         self._start_step("")
         expected = self._steps[-1].setdefault("expect", {})
         expected |= self._expect_full_state()
@@ -284,6 +308,11 @@ class _Recorder:
         if not verdict.ok:
             expected["linearizable"] = False
         return self._steps
+
+    def _skip_step(self) -> None:
+        """Discard the step being recorded, because a kept step already has its commands."""
+        self._finish_step()
+        self._step = _Step(narrate.text(narrate.sentence("lesson.later"), self._lang))
 
     def _title_of(self, command: Command) -> str:
         """Return the title of a step that starts with `command`, which is about to run."""
@@ -421,13 +450,10 @@ def _titles(script: Lesson, lang: str, log: Sequence[CommandLogItem]) -> dict[in
     """Map positions in a run's command log to the step titles of the lesson `script`.
 
     A step's first command maps to its title, and its other commands map to None. The mapping ends
-    where the log diverges from the lesson. The title of a first step without commands is stored
-    under `_START`.
+    where the log diverges from the lesson.
     """
     names = [step.title for step in _translation_of(script, lang).steps]
     titles: dict[int, str | None] = {}
-    if not script.steps[0].do:
-        titles[_START] = names[0]
     position = 0
     for step, name in zip(script.steps, names, strict=True):
         for number, command in enumerate(step.do):

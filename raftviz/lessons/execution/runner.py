@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Generator
 from contextlib import closing, suppress
+from dataclasses import replace
 from typing import Any
 
 from raftviz.engine.actions.leader import LEADER
@@ -169,6 +170,8 @@ def _run_step(
         _failure(lesson, index, difference)
         for difference in expect.differences(step.expect, actual)
     ]
+    if failures and _settled_nothing(simulation, start):
+        failures[0] = replace(failures[0], needs_timer=True)
 
     def fill(text: str, *location: str) -> str:
         filled = template.fill_title if location == ("title",) else template.fill
@@ -203,6 +206,20 @@ def _run_step(
         screen=step.screen,
         try_it=step.try_it,
     )
+
+
+def _settled_nothing(simulation: Simulation, start: int) -> bool:
+    """Return whether timers are manual, and a step ends with a `settle` that delivered nothing."""
+    if not simulation.live_cluster.manual:
+        return False
+    events = simulation.event_log
+    for position in reversed(range(start, len(events))):
+        event = events[position]
+        if event.kind == ev.MESSAGE_DELIVERED:
+            return False
+        if command := event.data_if(ev.COMMAND):
+            return "settle" in command["command"]
+    return False
 
 
 def _failure(lesson: Lesson, index: int, difference: expect.Difference) -> Failure:

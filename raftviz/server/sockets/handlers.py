@@ -181,7 +181,9 @@ class Handlers:
         if isinstance(request, Save):
             return room.save(request.moment)
         if isinstance(request, Record):
-            return self._record(room, request)
+            role = room.members.get(client.sid, ClientRole.VIEWER)
+            is_teacher = role.is_teacher and has_teacher_access_in(room, client)
+            return self._record(room, request, with_answers=is_teacher)
         if isinstance(request, Compare):
             branch = room.branches.get(request.branch)
             if branch.simulation.description.program is not None:
@@ -309,7 +311,7 @@ class Handlers:
             ),
         )
 
-    def _record(self, room: Room, request: Record) -> RecordResponse:
+    def _record(self, room: Room, request: Record, with_answers: bool) -> RecordResponse:
         """Convert a branch to lesson source text in time slices, and return it in a response."""
         from raftviz import lessons
 
@@ -322,7 +324,9 @@ class Handlers:
         if 0 < request.seq < branch.last:
             simulation = simulation.fork(at=request.seq)
         text = run_sliced(
-            lessons.recording(simulation, name, title, lang, self._source_lesson(room)),
+            lessons.recording(
+                simulation, name, title, lang, self._source_lesson(room), with_answers=with_answers
+            ),
             seconds,
             self._clock,
             self._io.sleep,

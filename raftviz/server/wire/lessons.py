@@ -124,6 +124,7 @@ class WireFailure(TypedDict):
     field: str
     expected: str
     got: str
+    needs_timer: bool
 
 
 class _Experiment(TypedDict, total=False):
@@ -311,6 +312,7 @@ def wire_failure(failure: Failure) -> WireFailure:
         "field": failure.field,
         "expected": failure.expected,
         "got": failure.got,
+        "needs_timer": failure.needs_timer,
     }
 
 

@@ -2,6 +2,6 @@
 
 import { t } from './i18n.js';
 
-/** @param {Pick<import('../types.js').Failure, 'node'|'field'|'expected'|'got'>} failure */
-export const failureText = ({ node, field, expected, got }) =>
-  t('failure.what', { field: node ? `${node} ${field}` : field, expected, got });
+/** @param {Pick<import('../types.js').Failure, 'node'|'field'|'expected'|'got'|'needs_timer'>} failure */
+export const failureText = ({ node, field, expected, got, needs_timer: needsTimer }) =>
+  t(needsTimer ? 'failure.what.timer' : 'failure.what', { field: node ? `${node} ${field}` : field, expected, got });

@@ -18,7 +18,8 @@ import { isPresenting } from '../lib/presenting.js';
  */
 
 /**
- * @typedef {{file: string, line: number, node: string|null, field: string, expected: string, got: string}}
+ * @typedef {{file: string, line: number, node: string|null, field: string, expected: string, got: string,
+ *   needs_timer?: boolean}}
  *   Failure
  *   A failed lesson expectation: its location in the file, and the expected and actual values.
  */

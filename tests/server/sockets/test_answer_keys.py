@@ -200,6 +200,16 @@ def test_creating_a_room_grants_no_access(join, teacher):
 
 
 @pytest.mark.slow
+def test_recording_has_questions_only_for_the_rooms_teacher(join, teacher):
+    teacher.open(lesson=LESSON)
+    assert "predict:" in teacher.request_ok("record", {"branch": "main"})["lesson"]
+    student = join()
+    teacher.open(room=student.open(lesson=LESSON)["room"])  # The teacher is now a viewer.
+    for client in (student, teacher):
+        assert "predict:" not in client.request_ok("record", {"branch": "main"})["lesson"]
+
+
+@pytest.mark.slow
 def test_student_gets_feedback_only_for_an_answer(join):
     student = join()
     student.open(lesson=LESSON)
