@@ -82,11 +82,12 @@ def card_role(
 def term_color(term: int, protocol: Description | None) -> int:
     """Return the number of a term's color.
 
-    A ballot is colored by its last digit, so a node's automatic ballots share a color. Multiples of
-    ten take turns with the remaining colors.
+    Ballot 23 is node3's in round 2. Each round moves five places through the colors, so that five
+    nodes share none in two consecutive rounds.
     """
     if term and protocol and protocol.owned_terms:
-        return term % 10 or 10 + (term // 10 - 1) % 3
+        round_number, node = divmod(term, 10)
+        term = (node or 10) + 5 * max(0, round_number - 1)
     return (term - 1) % _TERM_COLORS + 1 if term else 0
 
 

@@ -20,6 +20,12 @@ CARD_COLUMNS = """(figure) => new Set([...figure.querySelectorAll('text')]
   .filter((each) => each.textContent === 'Follower')
   .map((each) => Math.round(each.getBoundingClientRect().x / 40))).size"""
 
+LAYOUTS = """(slides) => slides.map((slide) => {
+  const svg = slide.querySelector('figure svg');
+  const { a: scale, e: x, f: y } = svg.getScreenCTM();
+  return [100 * scale, x, y - slide.getBoundingClientRect().y];
+})"""
+
 
 def questions_of(room):
     return room.model("lesson.steps.flatMap((step) => step.ask ?? step.predict ?? [])")
@@ -70,12 +76,16 @@ def test_text_that_exceeds_one_slide_continues_on_the_next(open_room):
     assert sheet.locator("[data-continues] figure").count() > 0
 
 
-def test_short_text_leaves_the_cluster_the_full_width_and_choices_keep_letters(open_room):
-    page = open_room("/lesson/partition?screen=handout").page
-    handout_dialog(page).get_by_role("radio", name="Slides").check()
+def test_deck_has_one_scale_obeys_the_card_layout_and_choices_keep_letters(open_room):
+    page = open_room("/lesson/election?screen=handout").page
     sheet = handout_dialog(page)
-    slide = sheet.locator("section").nth(1)
-    assert slide.locator("figure").bounding_box()["width"] > 0.9 * slide.bounding_box()["width"]
+    sheet.get_by_role("radio", name="Slides").check()
+    for layout, columns in (("Ring", 2), ("Rows", 1)):
+        sheet.get_by_role("radio", name=layout).check()
+        slides = handout_dialog(page).locator("section[data-text]")
+        first, *others = slides.evaluate_all(LAYOUTS)
+        assert others == [pytest.approx(first, abs=2)] * len(others)
+        assert slides.first.evaluate(CARD_COLUMNS) == columns
     expect(sheet.locator(".print-question li").first).to_have_css("list-style-type", "upper-alpha")
 
 
@@ -91,6 +101,13 @@ def test_notes_have_checkboxes_and_numbers_but_no_bare_links(open_room):
     figures = range(1, sheet.locator("figure").count() + 1)
     numbers = [re.compile(rf"\b{number}$") for number in figures]
     expect(sheet.locator("footer span")).to_have_text(numbers)
+    # node2 grants this vote, while the request to node3 is still in flight.
+    texts = sheet.locator("figure").nth(17).locator("text")
+    granted, node2, node3 = (
+        texts.filter(has_text=word).last.bounding_box()["x"]
+        for word in ("granted", "node2", "node3")
+    )
+    assert abs(granted - node2) < abs(granted - node3)
     sheet.get_by_label("Title").fill("<b>Week 3</b>")
     expect(sheet.locator("h1")).to_have_text("<b>Week 3</b>")
     assert all(width < height for width, height in printed_pages(room.page))
@@ -139,6 +156,14 @@ def test_editor_opens_the_handout_of_its_draft(context, server):
     with page.context.expect_page() as opened:
         page.get_by_role("button", name="Handout").click()
     expect(handout_dialog(opened.value).locator("figure").first).to_be_visible()
+
+
+def test_handout_link_does_not_rejoin_the_class_of_its_tab(context, server):
+    teacher, _ = start_class(context(), server, "/lesson/election")
+    taught = teacher.model("room")
+    teacher.page.goto(f"{server.url}/lesson/election?screen=handout")
+    handout_dialog(teacher.page)
+    assert teacher.model("room") != taught
 
 
 def test_answers_need_the_teacher_key_and_students_get_no_handout(context, start_server):

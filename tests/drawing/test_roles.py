@@ -69,14 +69,8 @@ def test_worksheet_names_the_roles_and_quorum_sizes() -> None:
 
 
 def test_every_ballot_has_a_color() -> None:
-    assert [term_color(ballot, PAXOS) for ballot in (0, 2, 10, 20, 30, 100)] == [
-        0,
-        2,
-        10,
-        11,
-        12,
-        10,
-    ]
+    colors = {0: 0, 2: 2, 10: 10, 11: 1, 20: 3, 21: 6, 30: 8, 100: 7}
+    assert {ballot: term_color(ballot, PAXOS) for ballot in colors} == colors
 
 
 def test_small_card_keeps_the_phase_of_a_participant() -> None:

@@ -13,15 +13,15 @@ import { mayMakeHandout } from '../lib/teaching.js';
 import { urlOf } from '../lib/urls.js';
 import { iconButton } from '../views/parts/icons.js';
 import { createMomentPicker } from './moment_picker.js';
-import { closingNotes, sectionNotes } from './notes.js';
+import { addNotes } from './notes.js';
 import { addNumbers, titlePage } from './pages.js';
 import { createPageRule, ignoresPageSize, sizeSlides } from './paper.js';
 import { fetchRunsBeside, lessonSections, momentSections } from './sections.js';
-import { addClosingSlides, addSectionSlides } from './slides.js';
+import { addSlides } from './slides.js';
 
 /** @import { Section } from './sections.js' */
 /** @import { FrozenRun } from '../export/whole_run.js' */
-/** @import { Arrangement } from '../store/lesson_screen.js' */
+/** @import { CardLayout } from './slide_figures.js' */
 
 /**
  * @typedef {object} Handout
@@ -51,8 +51,8 @@ const nextTask = () => new Promise((resolve) => void setTimeout(resolve));
  * @returns {Handout}
  */
 export function createHandout(source) {
-  /** @type {{format: 'notes'|'slides', paper: import('./paper.js').Paper, answers: boolean, arrangement: Arrangement}} */
-  const options = { format: 'notes', paper: 'wide', answers: false, arrangement: 'ring' };
+  /** @type {{format: 'notes'|'slides', paper: import('./paper.js').Paper, answers: boolean, arrangement: CardLayout}} */
+  const options = { format: 'notes', paper: 'wide', answers: false, arrangement: 'auto' };
   /** @type {{run: FrozenRun, sections: () => Section[]}|null} */
   let content = null;
   /** The latest drawing of the pages, which may be under way. @type {Generator<void>|null} */
@@ -75,7 +75,7 @@ export function createHandout(source) {
   if (ignoresPageSize()) paper.append(html('p', { class: 'hint', text: t('handout.paper.landscape') }));
   const titleField = html('input', { type: 'text', maxlength: MAX_TITLE, oninput: () => showTitle(pages) });
   const title = html('label', { class: 'handout-name' }, [html('span', { text: t('handout.title') }), titleField]);
-  const layout = option('arrangement', t('arrange.title'), layoutOptions());
+  const layout = option('arrangement', t('arrange.title'), [['auto', t('handout.layout.auto')], ...layoutOptions()]);
   const answersBox = html('input', { type: 'checkbox', onchange: () => change({ answers: answersBox.checked }) });
   const answers = html('label', { class: 'tick' }, [answersBox, html('span', { text: t('handout.answers') })]);
   const signIn = html('a', { text: t('handout.answers.key') });
@@ -157,17 +157,11 @@ export function createHandout(source) {
   /** Draws the pages, and yields after each section. @param {NonNullable<typeof content>} shown */
   function* drawPages({ run, sections }) {
     const areSlides = options.format === 'slides';
-    const explained = new Set();
     draft.dataset.format = options.format;
     sizeSlides(draft, options.paper);
     draft.replaceChildren(titlePage(run.model));
-    for (const section of sections()) {
-      yield;
-      if (areSlides) addSectionSlides(draft, section, options.answers);
-      else draft.append(sectionNotes(section, options.answers, explained));
-    }
-    if (areSlides) addClosingSlides(draft, run);
-    else draft.append(...closingNotes(run));
+    const addPages = areSlides ? addSlides : addNotes;
+    yield* addPages(draft, run, sections(), options);
     addNumbers(draft, areSlides);
     showTitle(draft);
 
@@ -200,12 +194,14 @@ export function createHandout(source) {
     const runsBeside = await fetchRunsBeside(run, source.ask);
     if (isOutdated()) return;
     const { lesson } = run.model;
+    const onScreen = shownArrangement(run.model);
+    const arrangement = () => (options.arrangement === 'auto' ? onScreen : options.arrangement);
     if (lesson) {
-      content = { run, sections: () => lessonSections(run, lesson, options.arrangement, runsBeside) };
+      content = { run, sections: () => lessonSections(run, lesson, arrangement(), runsBeside) };
     } else {
       const picker = createMomentPicker(run, change);
       pickerSlot.append(picker.root);
-      content = { run, sections: () => momentSections(run, picker.checked(), options.arrangement) };
+      content = { run, sections: () => momentSections(run, picker.checked(), arrangement()) };
     }
     await draw(isOutdated);
   }
@@ -216,7 +212,7 @@ export function createHandout(source) {
       if (dialog.open || !mayMakeHandout(model)) return;
       const steps = model.lesson?.steps ?? [];
       // The dialog may be on a projector, so it never opens with the answers.
-      change({ answers: false, arrangement: shownArrangement(model) });
+      change({ answers: false });
       titleField.defaultValue = headline(model).title; // An edited title stays.
       for (const radio of dialog.querySelectorAll('input[type=radio]'))
         Object.assign(radio, {

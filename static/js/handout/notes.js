@@ -3,7 +3,7 @@
 import { drawFigure, toElement } from '../export/figure.js';
 import { symbolsOnStage } from '../export/legend.js';
 import { html } from '../lib/dom.js';
-import { blocksOf, diagramPages, page, questionOf, recapOf } from './pages.js';
+import { MIN_RING_HEIGHT, blocksOf, diagramPages, page, questionOf, recapOf } from './pages.js';
 
 /** @import { Section } from './sections.js' */
 
@@ -11,7 +11,7 @@ import { blocksOf, diagramPages, page, questionOf, recapOf } from './pages.js';
 const WIDTH = 960;
 
 /** The height of a ring of up to three, six and nine nodes, px. */
-const RING_HEIGHTS = [350, 470, 570];
+const RING_HEIGHTS = [MIN_RING_HEIGHT, 470, 570];
 
 /** The height of a stage in rows, px: for the clients and partitions, and for each node. */
 const ROWS = Object.freeze({ base: 130, each: 62 });
@@ -40,7 +40,7 @@ function drawPicture({ model, journal, name }, legend) {
  * @param {Set<string>} explained The symbols of earlier legends, which are not repeated. Updated in place.
  * @returns {HTMLElement}
  */
-export function sectionNotes(section, answers, explained) {
+function sectionNotes(section, answers, explained) {
   const { title, pictures, step, lines } = section;
   const figures = pictures.map((picture) => {
     const { size } = explained;
@@ -56,7 +56,24 @@ export function sectionNotes(section, answers, explained) {
  * Returns the last sections: a lesson's takeaways, and the diagram of the whole run.
  * @param {import('../export/whole_run.js').FrozenRun} run
  */
-export function closingNotes(run) {
+function closingNotes(run) {
   const { title, blocks } = recapOf(run.model);
   return [...(blocks.length > 0 ? [page(title, { text: blocks })] : []), ...diagramPages(run, WIDTH, true).pages];
+}
+
+/**
+ * Adds all sections after the title, and yields between them.
+ * @param {HTMLElement} notes
+ * @param {import('../export/whole_run.js').FrozenRun} run
+ * @param {Section[]} sections
+ * @param {{answers: boolean}} options
+ * @returns {Generator<void>}
+ */
+export function* addNotes(notes, run, sections, { answers }) {
+  const explained = new Set();
+  for (const section of sections) {
+    yield;
+    notes.append(sectionNotes(section, answers, explained));
+  }
+  notes.append(...closingNotes(run));
 }

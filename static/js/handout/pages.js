@@ -12,6 +12,12 @@ import { richText } from '../views/parts/rich_text.js';
 /** @import { Model } from '../types.js' */
 
 /**
+ * The least height of a ring, px before scaling. In a lower one, the arrows between two stacked cards bend toward a
+ * third, and their labels seem to be about it.
+ */
+export const MIN_RING_HEIGHT = 376;
+
+/**
  * Returns the paragraphs and lists of a lesson's text. A paragraph that is only a link means nothing on paper.
  * @param {string} markup
  * @returns {Element[]}

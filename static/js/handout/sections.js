@@ -27,6 +27,12 @@ import { trailOf } from '../trail/trail.js';
 /** The most moments in a run's handout. */
 export const MAX_MOMENTS = 40;
 
+/** The kinds of moment that a client's request causes in a healthy cluster. */
+const REQUEST_KINDS = new Set(['append', 'commit', 'learn', 'read', 'redirect']);
+
+/** A long run's handout drops the lowest priority first. A request is routine unless it is the first after a change. */
+const PRIORITY = Object.freeze({ routine: 0, firstRequest: 1, detail: 2, actionOrOutcome: 3 });
+
 /** How far the messages of a moment have flown in its figure, as a fraction of the shortest flight. */
 const FLOWN = 0.6;
 
@@ -44,8 +50,8 @@ function withTrail(model, isQuestionOpen) {
 }
 
 /**
- * Returns the moments that a run's handout starts with: all of them, or else the actions, their outcomes and the
- * ending.
+ * Returns the moments that a run's handout starts with: the ending, and as many others as fit. Among moments of equal
+ * priority, the later ones stay.
  * @param {FrozenRun} run
  * @param {StoryMoment[]} moments
  * @returns {StoryMoment[]}
@@ -57,8 +63,19 @@ export function defaultMoments({ model, journal }, moments) {
     const first = journal.event(findStep(run, seq, -1)?.start ?? 0);
     return first !== undefined && isAction(first);
   };
-  const earlier = moments.slice(0, -1).filter((moment) => moment.outcome || isOfAction(moment));
-  return [...earlier.slice(0, MAX_MOMENTS - 1), ...moments.slice(-1)];
+  const kindsSinceChange = new Set();
+  const ranked = moments.slice(0, -1).map((moment) => {
+    if (!REQUEST_KINDS.has(moment.kind)) {
+      kindsSinceChange.clear();
+      return { moment, priority: moment.outcome || isOfAction(moment) ? PRIORITY.actionOrOutcome : PRIORITY.detail };
+    }
+    const priority = kindsSinceChange.has(moment.kind) ? PRIORITY.routine : PRIORITY.firstRequest;
+    kindsSinceChange.add(moment.kind);
+    return { moment, priority };
+  });
+  ranked.sort((a, b) => a.priority - b.priority);
+  const dropped = new Set(ranked.slice(0, moments.length - MAX_MOMENTS).map(({ moment }) => moment));
+  return moments.filter((moment) => !dropped.has(moment));
 }
 
 /**

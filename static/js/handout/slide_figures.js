@@ -4,15 +4,20 @@ import { drawFigure, toElement } from '../export/figure.js';
 import { attr } from '../lib/dom.js';
 import { NO_NEEDS, regionsOf } from '../views/stage/card/regions.js';
 import { createLayoutCache } from '../views/stage/layout.js';
+import { MIN_RING_HEIGHT } from './pages.js';
 
 /** @import { Model } from '../types.js' */
 /** @import { Layout } from '../views/stage/layout.js' */
 
 /** @typedef {{width: number, height: number}} Space In px. */
 /** @typedef {{scale: number, arrangement: 'ring'|'rows', isRoomy: boolean}} Fit `isRoomy` if cards show all fields. */
+/** @typedef {Fit['arrangement']|'auto'} CardLayout The teacher's choice. */
 
 /** The scales to try, largest first. At the smallest, text of 11 px has 9 points. */
 const SCALES = [2, 1.8, 1.6, 1.5, 1.4, 1.3, 1.25, 1.2, 1.15, 1.1];
+
+/** The scales for a cluster that is not readable at any of those. */
+const SMALL_SCALES = [1, 0.9, 0.8, 0.7, 0.6, 0.5];
 
 /** The size of a node's name at 12 points, px. */
 const MIN_NAME_SIZE = 16;
@@ -32,16 +37,17 @@ const CROP_MARGIN = 4;
 /** @param {HTMLElement} figure A displayed one. @returns {Space} The space for its stage. */
 export function spaceOf(figure) {
   const caption = figure.querySelector('figcaption')?.offsetHeight ?? 0;
-  return { width: figure.clientWidth - 2 * CROP_MARGIN, height: figure.clientHeight - caption - 2 * CROP_MARGIN };
+  const height = Math.max(1, figure.clientHeight - caption - 2 * CROP_MARGIN);
+  return { width: figure.clientWidth - 2 * CROP_MARGIN, height };
 }
 
-/** @param {Layout} layout @param {number} scale */
-const isReadable = (layout, scale) =>
-  layout.scale >= scale && regionsOf(layout.card, WITH_VOTE).name.size * layout.scale >= MIN_NAME_SIZE;
+/** @param {Layout} layout */
+const isReadable = ({ card, scale }) => regionsOf(card, WITH_VOTE).name.size * scale >= MIN_NAME_SIZE;
 
 /** @param {Layout} layout */
-function isRoomy({ card, obstacles, scale }) {
+function isRoomy({ card, obstacles, scale, height }) {
   if (card.shape === 'row') return card.width >= ROOMY_ROW.width && card.height >= ROOMY_ROW.height;
+  if (height / scale < MIN_RING_HEIGHT) return false;
   const lefts = obstacles.map(({ x }) => x / scale);
   const gap = Math.max(...lefts) - Math.min(...lefts) - card.width;
   return card.shape !== 'mini' && gap >= (obstacles.length < 5 ? RING_GAP.small : RING_GAP.large);
@@ -51,37 +57,57 @@ function isRoomy({ card, obstacles, scale }) {
 export const withArrangement = (model, arrangement) => ({ ...model, screen: { ...model.screen, arrangement } });
 
 /**
- * Finds the largest scale at which the cards show all their fields, in the model's arrangement or else in rows. If
- * there is none, it finds the smallest readable one.
- * @param {Model} model
+ * Finds the largest scale at which the cards of every model show all their fields. If there is none, it finds the
+ * smallest readable one, or else one that fits.
+ * @param {Model[]} models
  * @param {Space} space
+ * @param {Fit['arrangement']} arrangement
  * @returns {Fit}
  */
-export function fitCluster(model, space) {
-  /** @type {Fit} */
-  let fit = { scale: 1, arrangement: 'rows', isRoomy: false };
-  for (const arrangement of new Set([model.screen.arrangement, /** @type {const} */ ('rows')])) {
-    const arranged = withArrangement(model, arrangement);
-    for (const scale of SCALES) {
-      const layout = createLayoutCache()(arranged, { ...space, scale });
-      if (layout.arrangement !== arrangement || !isReadable(layout, scale)) continue;
-      fit = { scale, arrangement, isRoomy: isRoomy(layout) };
-      if (fit.isRoomy) return fit;
-    }
-  }
-  return fit;
+function fitArrangement(models, space, arrangement) {
+  /** @param {number} scale @param {Array<(layout: Layout) => boolean>} conditions */
+  const fits = (scale, ...conditions) =>
+    models.every((model) => {
+      const layout = createLayoutCache()(withArrangement(model, arrangement), { ...space, scale });
+      return layout.arrangement === arrangement && layout.scale >= scale && conditions.every((holds) => holds(layout));
+    });
+  const roomy = SCALES.find((each) => fits(each, isReadable, isRoomy));
+  const scale = roomy ?? SCALES.findLast((each) => fits(each, isReadable)) ?? SMALL_SCALES.find((each) => fits(each));
+  return { scale: scale ?? Math.min(...SMALL_SCALES), arrangement, isRoomy: roomy !== undefined };
 }
 
-/** Crops a displayed figure to its content, which then grows to fill it. @param {HTMLElement} figure */
-export function crop(figure) {
-  const svg = /** @type {SVGSVGElement} */ (figure.querySelector('svg'));
-  svg.querySelector(':scope > rect')?.remove(); // The background would count as content.
-  const content = svg.getBBox();
-  const { y, height } = content;
+/** Returns a fit's size for comparison. Cards that omit fields count half. @param {Fit} fit */
+export const sizeOf = (fit) => (fit.isRoomy ? fit.scale : fit.scale / 2);
+
+/**
+ * Finds one scale for all models, in the chosen arrangement or else in the larger one.
+ * @param {Model[]} models
+ * @param {Space} space
+ * @param {CardLayout} cardLayout
+ * @returns {Fit}
+ */
+export function fitCluster(models, space, cardLayout) {
+  if (cardLayout !== 'auto') return fitArrangement(models, space, cardLayout);
+  const ring = fitArrangement(models, space, 'ring');
+  const rows = fitArrangement(models, space, 'rows');
+  return sizeOf(ring) > sizeOf(rows) ? ring : rows;
+}
+
+/**
+ * Crops displayed figures of one size to the box that holds the content of each. The content then grows to fill them.
+ * @param {HTMLElement[]} figures
+ */
+export function crop(figures) {
+  const svgs = figures.map((figure) => /** @type {SVGSVGElement} */ (figure.querySelector('svg')));
+  for (const svg of svgs) svg.querySelector(':scope > rect')?.remove(); // The background would count as content.
+  const boxes = svgs.map((svg) => svg.getBBox());
   // A diagram's box includes the arrows that its edges clip.
-  const x = Math.max(0, content.x);
-  const width = Math.min(svg.viewBox.baseVal.width, content.x + content.width) - x;
-  attr(svg, 'viewBox', [x - CROP_MARGIN, y - CROP_MARGIN, width + 2 * CROP_MARGIN, height + 2 * CROP_MARGIN].join(' '));
+  const left = Math.max(0, Math.min(...boxes.map(({ x }) => x))) - CROP_MARGIN;
+  const right =
+    Math.min(svgs[0].viewBox.baseVal.width, Math.max(...boxes.map(({ x, width }) => x + width))) + CROP_MARGIN;
+  const top = Math.min(...boxes.map(({ y }) => y)) - CROP_MARGIN;
+  const bottom = Math.max(...boxes.map(({ y, height }) => y + height)) + CROP_MARGIN;
+  for (const svg of svgs) attr(svg, 'viewBox', [left, top, right - left, bottom - top].join(' '));
 }
 
 /**
@@ -97,5 +123,4 @@ export function drawCluster(figure, { model, journal }, space, { scale, arrangem
   /** @type {import('../export/figure.js').FigureOptions} */
   const sheet = { what: 'stage', theme: 'light', legend: false, arrangement, inset, ...range };
   figure.append(toElement(drawFigure({ model, journal, sheet })));
-  crop(figure);
 }

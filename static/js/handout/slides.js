@@ -3,28 +3,18 @@
 import { drawLegend, toElement } from '../export/figure.js';
 import { symbolsOnStage } from '../export/legend.js';
 import { attr, html } from '../lib/dom.js';
-import { blocksOf, diagramPages, page, questionOf, recapOf, stateLines } from './pages.js';
-import { crop, drawCluster, fitCluster, spaceOf, withArrangement } from './slide_figures.js';
+import { illustrate, overflows, partOf } from './deck_layout.js';
+import { blocksOf, diagramPages, page, questionOf, recapOf } from './pages.js';
+import { crop } from './slide_figures.js';
 
+/** @import { Illustrated } from './deck_layout.js' */
 /** @import { Section } from './sections.js' */
-
-/** How much larger the cluster must become for the text to move from its usual place, beside it, to above it. */
-const MIN_GAIN = 1.1;
 
 /** The scale of the whole run's diagram. A tall one must shrink a little, and its text still has 9 points. */
 const DIAGRAM_SCALE = 1.15;
 
 /** The share of a slide's width that its legend may take. The numbers have the rest. */
 const LEGEND_SHARE = 0.84;
-
-/** @param {Element} slide @param {string} selector */
-const partOf = (slide, selector) => /** @type {HTMLElement} */ (slide.querySelector(selector));
-
-/** @param {HTMLElement} slide */
-function overflows(slide) {
-  const text = partOf(slide, '.handout-text');
-  return text.scrollHeight > text.clientHeight + 1 || slide.scrollHeight > slide.clientHeight + 1;
-}
 
 /**
  * Moves blocks of text onto a slide while they fit, in a smaller font if that makes all of them fit.
@@ -39,47 +29,6 @@ function fill(slide, blocks) {
   while (overflows(slide) && text.children.length > 1) text.lastElementChild?.remove();
   blocks.splice(0, text.children.length);
   return !overflows(slide);
-}
-
-/**
- * Returns how large a slide's pictures can be as it is laid out now; 0 if its text does not fit.
- * @param {HTMLElement} slide
- * @param {Section['pictures']} pictures
- */
-function sizeOf(slide, [{ model }]) {
-  if (overflows(slide)) return 0;
-  const { scale, isRoomy } = fitCluster(model, spaceOf(partOf(slide, 'figure')));
-  return isRoomy ? scale : scale / 2;
-}
-
-/**
- * Moves the text above the cluster if that makes the cluster larger.
- * @param {HTMLElement} slide
- * @param {Section['pictures']} pictures
- * @returns {Section['pictures']} The pictures to draw. A ring that needs rows beside the text may keep them below it.
- */
-function placeText(slide, pictures) {
-  const needed = partOf(slide, '.handout-text').hasChildNodes() ? sizeOf(slide, pictures) * MIN_GAIN : 0;
-  const { arrangement } = fitCluster(pictures[0].model, spaceOf(partOf(slide, 'figure')));
-  const asBeside = pictures.map((each) => ({ ...each, model: withArrangement(each.model, arrangement) }));
-  attr(slide, 'data-text', 'above');
-  const larger = [pictures, asBeside].find((each) => sizeOf(slide, each) >= needed);
-  if (!larger) attr(slide, 'data-text', 'beside');
-  return larger ?? pictures;
-}
-
-/**
- * Adds the state lines, unless they make the cluster smaller.
- * @param {HTMLElement} slide
- * @param {Section['pictures']} pictures
- * @param {string[]} lines
- */
-function addState(slide, pictures, lines) {
-  if (lines.length === 0) return;
-  const size = sizeOf(slide, pictures);
-  const state = partOf(slide, '.print-state');
-  state.append(...stateLines(lines));
-  if (sizeOf(slide, pictures) < size) state.replaceChildren();
 }
 
 /** @param {HTMLElement} slide @param {Set<string>} symbols @param {import('../types.js').Model} model */
@@ -102,11 +51,12 @@ function addText(deck, title, blocks) {
 }
 
 /**
- * Adds a slide with a section's pictures, and moves as much text onto it as fits.
+ * Adds a slide with space for a section's pictures, and moves as much text onto it as fits.
  * @param {HTMLElement} deck
  * @param {Section} section
  * @param {Element[]} blocks Updated in place.
  * @param {boolean} continues Whether an earlier slide has these pictures.
+ * @returns {Illustrated[]} The slide; none if it would only repeat the pictures.
  */
 function addIllustrated(deck, section, blocks, continues) {
   const { title, pictures } = section;
@@ -118,12 +68,9 @@ function addIllustrated(deck, section, blocks, continues) {
   if (!fill(slide, blocks)) {
     // A block that is too long for the column gets a whole slide.
     addText(deck, title, [...partOf(slide, '.handout-text').children]);
-    if (continues) return slide.remove();
+    if (continues) slide.remove();
   }
-  const placed = placeText(slide, pictures);
-  addState(slide, placed, section.lines);
-  const space = spaceOf(partOf(slide, 'figure'));
-  placed.forEach((picture, i) => drawCluster(figures[i], picture, space, fitCluster(picture.model, space)));
+  return slide.parentNode ? [{ ...section, slide }] : [];
 }
 
 /**
@@ -131,12 +78,15 @@ function addIllustrated(deck, section, blocks, continues) {
  * @param {HTMLElement} deck
  * @param {Section} section
  * @param {boolean} answers
+ * @returns {Illustrated[]}
  */
-export function addSectionSlides(deck, section, answers) {
+function addSectionSlides(deck, section, answers) {
   const blocks = [...blocksOf(section.step?.html ?? ''), ...questionOf(section, false)];
-  addIllustrated(deck, section, blocks, false);
-  while (blocks.length > 0) addIllustrated(deck, section, blocks, true);
-  for (const answer of answers ? questionOf(section, true) : []) addIllustrated(deck, section, [answer], true);
+  const slides = addIllustrated(deck, section, blocks, false);
+  while (blocks.length > 0) slides.push(...addIllustrated(deck, section, blocks, true));
+  for (const answer of answers ? questionOf(section, true) : [])
+    slides.push(...addIllustrated(deck, section, [answer], true));
+  return slides;
 }
 
 /**
@@ -144,12 +94,30 @@ export function addSectionSlides(deck, section, answers) {
  * @param {HTMLElement} deck It already has its title slide.
  * @param {import('../export/whole_run.js').FrozenRun} run
  */
-export function addClosingSlides(deck, run) {
+function addClosingSlides(deck, run) {
   const recap = recapOf(run.model);
   addText(deck, recap.title, recap.blocks);
   const { pages, symbols } = diagramPages(run, partOf(deck, 'h1').clientWidth / DIAGRAM_SCALE, false);
   for (const slide of pages) {
     addLegend(deck.appendChild(slide), symbols, run.model);
-    crop(partOf(slide, 'figure'));
+    crop([partOf(slide, 'figure')]);
   }
+}
+
+/**
+ * Adds all slides after the title, and yields between them.
+ * @param {HTMLElement} deck
+ * @param {import('../export/whole_run.js').FrozenRun} run
+ * @param {Section[]} sections
+ * @param {{answers: boolean, arrangement: import('./slide_figures.js').CardLayout}} options
+ * @returns {Generator<void>}
+ */
+export function* addSlides(deck, run, sections, { answers, arrangement }) {
+  const slides = [];
+  for (const section of sections) {
+    yield;
+    slides.push(...addSectionSlides(deck, section, answers));
+  }
+  yield* illustrate(slides, arrangement);
+  addClosingSlides(deck, run);
 }

@@ -270,14 +270,22 @@ export function termText(protocol, term, short = false) {
 /** The number of term colors, after which they repeat. */
 const TERM_COLORS = 12;
 
+/** How far each round of ballots moves through the colors. Five nodes then share none in two consecutive rounds. */
+const ROUND_SHIFT = 5;
+
+/** Returns a ballot's place in the cycle of colors. Ballot 23 is node3's in round 2. @param {number} ballot */
+function ballotPlace(ballot) {
+  const round = Math.floor(ballot / 10);
+  return (ballot % 10 || 10) + ROUND_SHIFT * Math.max(0, round - 1);
+}
+
 /**
  * @param {number} term
  * @param {Pick<Protocol, 'owned'>} protocol
- * @returns {number} The term's color index, from 1 to TERM_COLORS; 0 for term 0. A ballot is colored by its last
- *   digit, so a node's automatic ballots share a color. Multiples of ten take turns with the remaining colors.
+ * @returns {number} The term's color index, from 1 to TERM_COLORS; 0 for term 0.
  */
 export function termColor(term, { owned }) {
-  const which = owned && term > 0 ? term % 10 || 10 + ((term / 10 - 1) % 3) : term;
+  const which = owned && term > 0 ? ballotPlace(term) : term;
   return which > 0 ? ((which - 1) % TERM_COLORS) + 1 : 0;
 }
 

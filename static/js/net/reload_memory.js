@@ -64,6 +64,8 @@ export function roomPageKey(page, now) {
   const compare = query.get('compare');
   return pageKey(page, [
     ...(compare ? [compare] : []),
+    // A lesson's handout must not rejoin this tab's class, which may have moved to another lesson.
+    ...(page.kind === 'lesson' && query.get('screen') === 'handout' ? ['handout'] : []),
     ...(page.revision ? [page.revision] : []),
     ...(page.detour ? [page.detour] : []),
     ...(page.challenge ? [page.challenge, query.get('framed'), query.get('projector')] : []),

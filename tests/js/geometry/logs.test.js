@@ -19,7 +19,9 @@ test('draws only the visible rows and a few around them', () => {
 test('terms cycle through the color palette', () => {
   const colors = (/** @type {number[]} */ terms, owned = false) => terms.map((term) => termColor(term, { owned }));
   assert.deepEqual(colors([0, 1, 9, 12, 13, 25]), [0, 1, 9, 12, 1, 1]);
-  assert.deepEqual(colors([0, 11, 21, 13, 19], true), [0, 1, 1, 3, 9], 'a ballot has the color of its node');
+  assert.deepEqual(colors([0, 11, 21, 13, 19], true), [0, 1, 6, 3, 9]);
+  const ballots = [11, 12, 13, 14, 15, 21, 22, 23, 24, 25, 31, 32];
+  assert.equal(new Set(colors(ballots, true)).size, ballots.length);
 });
 
 test('scrolls the minimum distance needed to show changes', () => {

@@ -23,29 +23,28 @@ test.slow('a handout does not offer stage directions', async () => {
   assert.ok(checked().every(({ direction }) => !direction));
 });
 
-test.slow(
-  'a long run starts with its actions, outcomes and ending, and no more can be checked than the limit',
-  async () => {
-    const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
-    await room.run({ run_until: { leader: true } });
-    for (let value = 0; value < MAX_MOMENTS; value += 1)
-      await room.run({ write: { key: 'x', value } }, { advance: 60 });
-    const { root, checked } = createMomentPicker(frozen(room), () => {});
-    const boxes = [...root.querySelectorAll('input')];
-    const offered = () => boxes.filter((box) => !box.checked && !box.disabled);
-    assert.deepEqual([checked().length, offered().length], [MAX_MOMENTS, 0]);
-    const kinds = new Set(
-      checked()
-        .slice(0, -1)
-        .map(({ kind }) => kind),
-    );
-    assert.deepEqual([...kinds], ['elected', 'append', 'commit']);
-    assert.equal(checked().at(-1).seq, room.model().moments.at(-1).seq);
-    boxes.find((box) => box.checked).click();
-    offered().at(-1).click();
-    assert.deepEqual([checked().length, offered().length], [MAX_MOMENTS, 0]);
-  },
-);
+test.slow('a long run drops routine writes first, and no more can be checked than the limit', async () => {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  await room.run({ run_until: { leader: true } });
+  for (let value = 0; value < MAX_MOMENTS; value += 1) {
+    await room.run({ write: { key: 'x', value } }, { advance: 60 });
+    if (value % 30 === 1) await room.run({ isolate: 'node1' }, { advance: 900 }, { heal: true }, { advance: 900 });
+  }
+  const { root, checked } = createMomentPicker(frozen(room), () => {});
+  const boxes = [...root.querySelectorAll('input')];
+  const offered = () => boxes.filter((box) => !box.checked && !box.disabled);
+  assert.deepEqual([checked().length, offered().length], [MAX_MOMENTS, 0]);
+  const dropped = room.model().moments.filter((_, i) => !boxes[i].checked);
+  assert.deepEqual(
+    dropped.filter(({ kind }) => !['append', 'commit', 'learn'].includes(kind)),
+    [],
+  );
+  assert.equal(checked().filter(({ kind }) => kind === 'heal').length, 2);
+  assert.equal(checked().at(-1).seq, room.model().moments.at(-1).seq);
+  boxes.find((box) => box.checked).click();
+  offered().at(-1).click();
+  assert.deepEqual([checked().length, offered().length], [MAX_MOMENTS, 0]);
+});
 
 test.slow("a question's figure shows its step's end, without verdicts unless the step asks for them", async () => {
   const seen = new Set();

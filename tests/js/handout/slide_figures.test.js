@@ -13,11 +13,28 @@ test.slow('five nodes keep names of 12 points and text of 9 in a tight space', a
   const model = (await openRoom({ sandbox: { nodes: 5, seed: 1 } })).model();
   for (const width of [560, 620, 680, 840, 970]) {
     for (let height = 380; height <= 600; height += 20) {
-      const { scale, arrangement } = fitCluster(model, { width, height });
+      const { scale, arrangement } = fitCluster([model], { width, height }, 'auto');
       const layout = createLayoutCache()(withArrangement(model, arrangement), { width, height, scale });
       const { name } = regionsOf(layout.card, { ...NO_NEEDS, wanted: ['votedFor'] });
       const points = (px) => px * layout.scale * POINTS_PER_PX;
       assert.ok(points(name.size) >= 12 && points(11) >= 9, `${width}×${height}`);
+    }
+  }
+});
+
+test.slow('a chosen arrangement holds at one scale, with and without a partition', async () => {
+  const space = { width: 670, height: 480 };
+  for (const nodes of [3, 5, 9]) {
+    const room = await openRoom({ sandbox: { nodes, seed: 1 } });
+    const whole = room.model();
+    await room.run({ isolate: 'node1' }, { isolate: 'node2' });
+    const models = [whole, room.model()];
+    for (const chosen of ['ring', 'rows']) {
+      const { scale, arrangement } = fitCluster(models, space, chosen);
+      const [a, b] = models.map((model) =>
+        createLayoutCache()(withArrangement(model, arrangement), { ...space, scale }),
+      );
+      assert.deepEqual([a.arrangement, b.arrangement, a.scale], [chosen, chosen, b.scale], `${nodes} nodes`);
     }
   }
 });

@@ -218,7 +218,7 @@ test('predictions offer only the states and ballots that the roles allow', () =>
 test('ballots that a user chooses have colors of their own, also on the timeline', () => {
   assert.deepEqual(
     [0, 2, 4, 10, 20, 30, 100].map((ballot) => termColor(ballot, paxos)),
-    [0, 2, 4, 10, 11, 12, 10],
+    [0, 2, 4, 10, 3, 8, 7],
   );
   /** @type {Record<string, any[]>} */
   const roles = {};
