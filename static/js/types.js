@@ -703,7 +703,7 @@
  *   | {type: 'dismissQuestion'}
  *   | {type: 'allowClass', acts: string[]}
  *   | {type: 'dropBranch', id: string}
- *   | {type: 'forward', held?: boolean}
+ *   | {type: 'forward', held?: boolean, byMoment?: boolean}
  *   | {type: 'newRound'}
  *   | {type: 'chooseChallenge'}
  *   | {type: 'setChallenge', id: string|null}

@@ -22,12 +22,14 @@ def test_every_step_follows_the_rules(context, server, lesson, screen, language)
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("screen", ["laptop", "phone"])
-def test_correct_prediction_offers_its_outcome_in_view(context, server, screen) -> None:
+def test_correct_prediction_plays_its_outcome_with_the_answer_in_view(
+    context, server, screen
+) -> None:
     room = open_lesson(context, server, "what-is-consensus", screen)
     measure(room, "visit", 10)
     question = room.model("lesson.steps[10].predict")
     room.button(question["answer"]).click()
-    expect(room.page.locator(".outcome button")).to_be_in_viewport(ratio=0.95)
+    room.wait_for("model.aside")
     assert measure(room, "answerFaults", question) == []
 
 

@@ -80,10 +80,10 @@ steps:
   - title: Four nodes vote for L
     mark: [c, d]
     say: |
-      L moves to [term {L.term}](@L.term) and requests votes from the other six nodes. It gets votes from a, b, e and f.
-      Nodes c and d deny theirs because [their logs](@d.log) are more up to date.
+      L moves to [term {L.term}](@L.term) and requests votes from the other six nodes. Nodes a, b, e and f grant theirs.
+      Nodes c and d refuse because [their logs](@d.log) are more up to date.
 
-      Counting its own vote, L has five out of seven. It needed only four.
+      The replies are still in flight, so L counts only its own vote. It will get five out of seven, and needs four.
     ask:
       question: |
         Nodes c and d have logs that are more up to date than L's. Will they accept L as their leader?

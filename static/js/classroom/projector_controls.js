@@ -30,7 +30,12 @@ const VISIBLE_TIME = 3000;
 const inClass = ({ classroom }) => classroom.taught;
 
 /** @type {Command} */
-const FORWARD = { key: 'pagedown', shown: 'Pg↓', label: 'class.projector.next', action: { type: 'forward' } };
+const FORWARD = {
+  key: 'pagedown',
+  shown: 'Pg↓',
+  label: 'class.projector.next',
+  action: { type: 'forward', byMoment: true },
+};
 
 /** @type {Command} */
 const RANDOM = {
@@ -121,14 +126,15 @@ export function createProjectorControls(dispatch) {
     const key = event.key.toLowerCase();
     // Escape first dismisses whatever is on top of the picture.
     if (key === 'escape' && (latest.error || latest.notice || latest.selection)) return;
-    const type = actionFor(event)?.type;
+    const action = actionFor(event);
+    const type = action?.type;
     const isStep = type === 'forward' || type === 'back';
     const command = COMMANDS.find((each) => (isStep ? each.action.type === type : each.key === key));
     if (isBlankKey(event)) {
       if (!event.repeat) blankScreen();
     } else if (key === 'escape' && closeInspect.offsetParent) closeInspect.click();
     else if (!command || command.when?.(latest) === false) return;
-    else if (!event.repeat) run(command.action); // A held key would reveal an answer.
+    else if (!event.repeat) run(action && isStep ? action : command.action); // A held key would reveal an answer.
     event.preventDefault();
   }
   document.addEventListener('keydown', onKeyDown, { capture: true });

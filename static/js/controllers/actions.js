@@ -9,7 +9,14 @@ import { fetchAndSeek } from './earlier_events.js';
 import { nextRate } from '../lib/format.js';
 import { jumpKindsOf, markKindsOf } from '../lib/jump_kinds.js';
 import { toldMoments } from '../lib/moments.js';
-import { canNarrate, hasLeaders, hasSilentLeader, supportsAction, protocolNamed } from '../lib/protocol.js';
+import {
+  canNarrate,
+  hasLeaders,
+  hasSilentLeader,
+  playFiresTimers,
+  supportsAction,
+  protocolNamed,
+} from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
 import { RequestError } from '../net/protocol.js';
 import { explainNoMoment, advanceCommand } from './next_moment.js';
@@ -212,7 +219,7 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     const branch = done[0]?.branch;
     if (branch && done.every((each) => each.branch === branch)) {
       if (hasConsequences()) skipWaitBefore(done[0]);
-      const more = hasConsequences() ? await showConsequences(number, branch) : [];
+      const more = hasConsequences() ? await showConsequences(number, branch, isPresenting(uiState)) : [];
       undoHistory.note(branch, done[0].first, (more.at(-1) ?? done[done.length - 1]).first);
     }
     if (wasResting && done.length > 0 && !isIdle(store.journal().head())) playOutcome();
@@ -248,16 +255,17 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
    * Lets the cluster respond to the user's action, until the user acts again or leaves the branch.
    * @param {number} number The action's number.
    * @param {string} branch
+   * @param {boolean} failover Whether a quorum also replaces a leader that is cut off from it.
    * @returns {Promise<CommandResult[]>}
    */
-  async function showConsequences(number, branch) {
+  async function showConsequences(number, branch, failover) {
     const session = /** @type {import('../types.js').Session} */ (store.session());
     const protocol = protocolNamed(session.cluster?.protocol);
     const head = () => store.journal().head();
     const cluster = () => ({ view: head(), nodes: nodesAt(head(), session), protocol, session });
     const results = [];
     pendingCommands += 1; // The commands continue the animation instead of skipping to its end.
-    for (const command of consequences(cluster, { failover: isPresenting(uiState) })) {
+    for (const command of consequences(cluster, { failover })) {
       const done = gestures === number && store.active() === branch && (await sendCommand(command));
       if (!done) break;
       results.push(done);
@@ -298,15 +306,22 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
     return true;
   }
 
-  const playFiresTimers = () => isPresenting(uiState) && hasConsequences() && store.session()?.timers === 'manual';
+  /** Lets an experiment's cluster respond to Play, as one action for Undo. Time alone would fire no manual timer. */
+  async function fireTimers() {
+    const branch = store.active();
+    uiState.firesTimers = true;
+    const done = await showConsequences(gestures, branch, true).finally(() => (uiState.firesTimers = false));
+    if (done.length > 0) undoHistory.note(branch, done[0].first, done[done.length - 1].first);
+    else if (!hasConsequences()) startClock(); // The server reports why the cluster is idle.
+  }
 
   function requestPlay() {
     if (rejectIfReadOnly()) return;
-    if (playFiresTimers()) {
-      // Time alone fires no manual timer, so the server would only report that the cluster is idle.
-      if (pendingCommands === 0) gesturesNoted = showConsequences(gestures, store.active()).catch(showError);
-      return;
-    }
+    if (!playFiresTimers(store.session()) || uiState.parallelRun?.pending) startClock();
+    else if (pendingCommands === 0) gesturesNoted = fireTimers().catch(showError);
+  }
+
+  function startClock() {
     const comparison = uiState.parallelRun?.pending ? { beside: true } : {};
     room.ask('play', { ...player.speed(), ...comparison, stops_once: true }).catch(showError);
   }
@@ -401,7 +416,9 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
 
   /** @param {number} count @param {boolean} [continues] */
   function sendSteps(count, continues) {
-    const idle = uiState.parallelRun?.pending ? 'note.step.beside' : playFiresTimers() && 'note.step.idle';
+    const idle = uiState.parallelRun?.pending
+      ? 'note.step.beside'
+      : playFiresTimers(store.session()) && 'note.step.idle';
     return sendCommand({ step: count }, idle ? () => t(idle) : undefined, continues);
   }
 

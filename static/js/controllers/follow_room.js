@@ -102,9 +102,11 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     if (saved?.rate && saved.branch === store.active()) setSpeed({ rate: saved.rate, narrated: saved.narrated });
   }
 
-  /** Returns whether new events are an experiment's response to an action, which the story paces. */
+  /** Returns whether new events are an experiment's response to an action or to Play, which the story paces. */
   const isResponding = () =>
-    respondsByItself(store.session()?.lesson, uiState) && uiState.steppedFrom === null && !store.playing().on;
+    (uiState.firesTimers || respondsByItself(store.session()?.lesson, uiState)) &&
+    uiState.steppedFrom === null &&
+    !store.playing().on;
 
   /** Returns whether this page must remind a reloaded room of its pace, which is not stored. @param {Playing} playing */
   const knowsLostPace = ({ resumed }) => Boolean(resumed && player.speed().narrated) && store.role() === 'presenter';

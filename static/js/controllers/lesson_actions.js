@@ -101,8 +101,7 @@ export function withLessonActions(
   /** @type {Handlers['answer']} */
   function showFeedback(action) {
     handlers.answer(action);
-    const predict = store.lesson()?.steps[action.step]?.predict;
-    if (predict && predict.choices[action.choice] !== predict.answer) showOutcome(action.step);
+    showOutcome(action.step);
   }
 
   /** @param {Omit<import('../store/prediction_round.js').Turn, 'mark'|'changes'>} turn */

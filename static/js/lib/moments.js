@@ -1,5 +1,7 @@
 /** Selects the moments of a run's story that the page may show at the cursor. */
 
+import { playFiresTimers } from './protocol.js';
+
 /** @import { Model, Say, StoryMoment } from '../types.js' */
 
 /** @typedef {Pick<Model, 'moments'|'seq'|'screen'>} Story */
@@ -15,14 +17,23 @@ const isShown = ({ seq, screen }, moment) =>
  */
 export const momentsAt = (model) => model.moments.filter((moment) => isShown(model, moment));
 
+/** Returns whether the first command after an event is `settle`. @param {Model['event']} event @param {number} seq */
+function isSettledNext(event, seq) {
+  let next = event(seq + 1);
+  while (next && next.kind !== 'command') next = event(next.seq + 1);
+  return Boolean(next?.data.command.settle);
+}
+
 /**
- * Returns whether a moment is about a command that the page sent by itself, in a challenge or a guided experiment.
+ * Returns whether a moment is about a command that the page sent by itself, in a challenge or an experiment.
  * @param {Model} model
  * @param {StoryMoment} moment
  */
 function isUnasked({ event, session, screen }, { about }) {
   const command = event(about)?.data.command ?? {};
-  return 'settle' in command ? session.challenge || screen.responds : 'heartbeat' in command && screen.responds;
+  if ('settle' in command) return session.challenge || screen.responds || playFiresTimers(session);
+  // Play delivers its heartbeats at once, whereas one that the reader triggers stays in flight.
+  return 'heartbeat' in command && (screen.responds || (playFiresTimers(session) && isSettledNext(event, about)));
 }
 
 /** Returns those of `momentsAt` that "Last" tells, without a lesson's or a challenge's own. @param {Model} model */

@@ -147,7 +147,7 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     ended = false;
     player.use(other);
     player.seekSeq(target.end);
-    player.moveTo(other.last(), now, { maxDuration: MAX_OUTCOME_TIME });
+    playToEnd(now);
   }
 
   /** @param {number} index */
@@ -180,7 +180,7 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     const target = steps()[index];
     const skipsIdle = lessonOf()?.skipsIdle;
     const maxDuration = skipsIdle ? MAX_RECORDED_STEP_TIME : MAX_STEP_TIME;
-    player.moveTo(target.end, now, { maxDuration, skipsIdle, arrived: () => arrived(index, now) });
+    player.moveTo(target.end, now, { maxDuration, skipsIdle, skipsStill: true, arrived: () => arrived(index, now) });
   }
 
   /**
@@ -207,7 +207,7 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
 
   /** @param {number} now */
   function playToEnd(now) {
-    if (outcome) player.moveTo(outcome.aside.end, now, { maxDuration: MAX_OUTCOME_TIME });
+    if (outcome) player.moveTo(outcome.aside.end, now, { maxDuration: MAX_OUTCOME_TIME, skipsStill: true });
     else moveTo(Math.max(0, step), now);
   }
 

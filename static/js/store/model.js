@@ -39,7 +39,8 @@ import { createTimeWindows } from './time_window.js';
  * > & import('./lesson_screen.js').Reader & {
  *   timeWindows: import('./time_window.js').TimeWindows,
  *   round: import('./prediction_round.js').Round|null,
- * }} UiState
+ *   firesTimers?: boolean,
+ * }} UiState `firesTimers` is set while Play sends the commands with which an experiment responds.
  */
 
 /** The storage key for the preference to show all features in every lesson. */

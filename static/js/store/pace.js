@@ -6,6 +6,7 @@
 import { idleStretches } from '../lib/idle_stretch.js';
 import { runOf } from '../lib/steps.js';
 import { countUpTo } from './bisect.js';
+import { stillStretches } from './still_stretches.js';
 
 /** @import { Journal } from './journal.js' */
 /** @import { StoryMoment } from '../types.js' */
@@ -22,6 +23,9 @@ import { countUpTo } from './bisect.js';
 
 /** The longest fast-forward, ms of wall time. */
 const FAST_FORWARD_TIME = 800;
+
+/** The longest that a lesson's picture stands still within a step, ms of wall time. */
+const MAX_STILL_TIME = 400;
 
 /** How long before the next change a fast-forward ends, µs. That shows the timer or the message that causes it. */
 const LEAD_IN = 20_000;
@@ -91,6 +95,28 @@ export function fastForwardLegs(journal, protocol, { p0, p1 }, rate) {
   }
   return [...legs, { p: p1, ms: durationOf(p1 - at, rate) }];
 }
+
+/**
+ * Plans a movement that hurries through each stretch in which the picture stands still.
+ * @param {Journal} journal
+ * @param {{p0: number, p1: number}} span
+ * @param {number} rate
+ * @param {(part: {p0: number, p1: number}) => Leg[]} plan Plans the parts between those stretches.
+ * @returns {Leg[]}
+ */
+export function hurriedLegs(journal, span, rate, plan) {
+  const legs = [];
+  let at = span.p0;
+  for (const { p0, p1 } of stillStretches(journal, span)) {
+    if (durationOf(p1 - p0, rate) <= MAX_STILL_TIME) continue;
+    legs.push(...plan({ p0: at, p1: p0 }), { p: p1, ms: MAX_STILL_TIME });
+    at = p1;
+  }
+  return [...legs, ...plan({ p0: at, p1: span.p1 })];
+}
+
+/** Plans a movement at a constant rate. @param {{p0: number, p1: number}} span @param {number} rate @returns {Leg[]} */
+export const steadyLegs = ({ p0, p1 }, rate) => [{ p: p1, ms: durationOf(p1 - p0, rate) }];
 
 /**
  * Plans a narrated replay one moment at a time, because the run may be long.

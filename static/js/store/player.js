@@ -6,7 +6,16 @@
 import { protocolNamed } from '../lib/protocol.js';
 import { countUpTo } from './bisect.js';
 import { JITTER, createClock, followHead } from './clock.js';
-import { createLegClock, fastForwardLegs, jumpingLegs, narratedLegs, narratedRate, totalTime } from './pace.js';
+import {
+  createLegClock,
+  fastForwardLegs,
+  hurriedLegs,
+  jumpingLegs,
+  narratedLegs,
+  narratedRate,
+  steadyLegs,
+  totalTime,
+} from './pace.js';
 import { LINGER } from './queries.js';
 
 /** @import { Journal } from './journal.js' */
@@ -74,6 +83,7 @@ const MIN_DRAIN_DISTANCE = 50_000;
  * @property {boolean} [replay] Whether the movement starts in the past, unlike one that shows new events.
  * @property {boolean} [narrates] Whether the movement has slow motion and holds if the speed is Narrated.
  * @property {boolean} [skipsIdle] Whether to fast-forward through idle stretches, as a narrated movement always does.
+ * @property {boolean} [skipsStill] Whether to shorten the stretches in which nothing visible changes.
  * @property {() => void} [arrived] Called when the movement completes, but not if another movement replaces it.
  */
 
@@ -224,13 +234,15 @@ export function createPlayer(
    * @param {MoveOptions} options
    * @returns {Iterable<Leg>|null}
    */
-  function planLegs(span, { narrates, skipsIdle, maxDuration = Infinity }) {
+  function planLegs(span, { narrates, skipsIdle, skipsStill, maxDuration = Infinity }) {
     if (narrates && narrated) {
       const legs = narratedLegs(journal, protocol(), span, rate);
       return prefersReducedMotion() ? jumpingLegs(journal, legs, span.p0) : legs;
     }
-    if (!skipsIdle || prefersReducedMotion()) return null;
-    const legs = fastForwardLegs(journal, protocol(), span, rate);
+    if (!(skipsIdle || skipsStill) || prefersReducedMotion()) return null;
+    const plan = (/** @type {typeof span} */ part) =>
+      skipsIdle ? fastForwardLegs(journal, protocol(), part, rate) : steadyLegs(part, rate);
+    const legs = skipsStill ? hurriedLegs(journal, span, rate, plan) : plan(span);
     const scale = Math.min(1, maxDuration / totalTime(legs));
     return legs.map((leg) => ({ ...leg, ms: leg.ms * scale }));
   }

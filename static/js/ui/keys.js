@@ -22,7 +22,7 @@ export const BINDINGS = Object.freeze([
   { key: 'ArrowLeft', shift: false, shown: '←', label: 'keys.back', action: { type: 'back' } },
   { key: 'ArrowRight', shift: true, shown: 'Shift →', label: 'keys.step', action: { type: 'step' } },
   { key: 'ArrowLeft', shift: true, shown: 'Shift ←', label: 'keys.stepBack', action: { type: 'stepBack' } },
-  { key: 'PageDown', shown: 'Page ↓', label: 'keys.pageNext', action: { type: 'forward' } },
+  { key: 'PageDown', shown: 'Page ↓', label: 'keys.pageNext', action: { type: 'forward', byMoment: true } },
   { key: 'PageUp', shown: 'Page ↑', label: 'keys.pageBack', action: { type: 'back' } },
   { key: 'Home', shown: 'Home', label: 'keys.toStart', action: { type: 'toStart' } },
   { key: 'End', shown: 'End', label: 'keys.toEnd', action: { type: 'toEnd' } },
@@ -94,7 +94,7 @@ export function actionFor(pressed) {
       (shift === undefined || shift === pressed.shiftKey)
     );
   });
-  if (found?.action.type === 'forward' && pressed.repeat) return { type: 'forward', held: true };
+  if (found?.action.type === 'forward' && pressed.repeat) return { ...found.action, held: true };
   return found?.action ?? null;
 }
 

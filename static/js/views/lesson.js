@@ -10,6 +10,7 @@ import { attr, hide, html, style, text, toggle } from '../lib/dom.js';
 import { fitLessonText } from '../lib/fit_text.js';
 import { t } from '../lib/i18n.js';
 import { isPresenting } from '../lib/presenting.js';
+import { playFiresTimers } from '../lib/protocol.js';
 import { shownStep } from '../lib/shown_step.js';
 import { answerHeight, scrollToAnswer } from './parts/answer_scroll.js';
 import { lacksElectionQuorum } from './parts/election_quorum.js';
@@ -37,6 +38,7 @@ const INPUTS = [
   'step',
   'partway',
   'waiting',
+  'playing',
   'lesson',
   'answers',
   'classroom',
@@ -49,6 +51,14 @@ const INPUTS = [
 
 /** Returns whether the teacher is showing a step's answer. @param {Model} model @param {LessonStep} step */
 const isRevealed = (model, step) => revealedStep(model.classroom) === step.index && !isWithheld(step);
+
+/** Returns whether the cluster has yet to respond to the reader's last action in an experiment. @param {Model} model */
+function awaitsPlay(model) {
+  const { lesson, session, screen, role, playing, events, origin } = model;
+  if (lesson || playing || screen.responds || role !== 'presenter' || !playFiresTimers(session)) return false;
+  const last = events.findLast(({ kind }) => kind === 'command');
+  return last !== undefined && last.seq > origin.seq && !last.data.command.settle && !lacksElectionQuorum(model);
+}
 
 /** Creates the step count and the progress bar, which has one segment per step. */
 function createProgress() {
@@ -223,8 +233,8 @@ export function createLesson(root, dispatch) {
     const from = model.origin.step;
     const fallback = recorded ? 'lesson.recorded' : model.role === 'viewer' ? 'lesson.watched' : 'lesson.own';
     const label = model.classroom.taught ? 'class.branched' : 'lesson.left';
-    // A cluster that usually responds by itself would look frozen without an explanation.
-    const isStalled = model.screen.responds && lacksElectionQuorum(model);
+    // A cluster that usually responds would look frozen without an explanation.
+    const isStalled = (model.screen.responds || playFiresTimers(model.session)) && lacksElectionQuorum(model);
     const key = `free ${fallback} ${label} ${from?.index} ${isPresenting(model)} ${isStalled}`;
     const { lesson } = model.session;
     const experiments = from && from.index === Number(lesson?.steps.length) - 1 ? lesson?.try : '';
@@ -263,7 +273,8 @@ export function createLesson(root, dispatch) {
     if (lesson && step) drawStep(model, lesson, step, answer);
     else drawFreePlay(model);
     buttons.update(model, asking);
-    text(pause, step && waiting ? t(`lesson.pause.${waiting}`, { button: t('lesson.skip') }) : '');
+    if (step && waiting) text(pause, t(`lesson.pause.${waiting}`, { button: t('lesson.skip') }));
+    else text(pause, awaitsPlay(model) ? t('lesson.experiment.play') : '');
     attr(root, 'data-waiting', waiting);
     attr(root, 'data-question', hasQuestion);
 

@@ -3,7 +3,7 @@
  * even while the panel is hidden.
  */
 
-import { html, keyed, text, toggle } from '../lib/dom.js';
+import { attr, createButton, html, keyed, text, toggle } from '../lib/dom.js';
 import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
 import { changedFields, trailingComment, notationLines, lineText } from './notation.js';
@@ -38,7 +38,12 @@ export function createState(root, dispatch) {
     onclick: () => dispatch({ type: 'copyState' }),
   });
   const spacer = html('div', { class: 'state-spacer' });
-  root.append(body, spacer, copy);
+  const fold = createButton(
+    t('tab.state'),
+    () => attr(fold, 'aria-expanded', String(root.classList.toggle('unfolded'))),
+    { class: 'plain state-fold', 'aria-expanded': 'false' },
+  );
+  root.append(fold, body, spacer, copy);
 
   /** @type {Row[]} */
   let rows = [];

@@ -460,13 +460,10 @@ function pageAtPrediction() {
   };
 }
 
-test('shows the outcome automatically after a wrong prediction and on request after a correct one', async () => {
+test('shows the outcome after a correct prediction and after a wrong one', async () => {
   const { uiState, step, wrong, right, later, events } = pageAtPrediction();
   await withOutcome({ events, now: 0 }, async (asked) => {
     uiState.dispatch({ type: 'answer', step: step.index, choice: right });
-    await later();
-    assert.deepEqual([asked, uiState.model().aside], [[], null]);
-    uiState.dispatch({ type: 'outcome', step: step.index });
     await later();
     assert.deepEqual(asked, [`/api/lessons/election-1/outcome/${step.index + 1}.json`]);
     assert.deepEqual(uiState.model().aside, { step: step.index, from: step.end, end: step.end + 1 });

@@ -111,14 +111,24 @@ test("an election needs a quorum of the candidate's own configuration", async ()
   assert.equal(leaders(await run({ crash: leaderOf(script) })).length, 1);
 });
 
-/** Returns whether the lesson pane says that no election can succeed. */
-function explainsStall(model) {
+/** Returns whether the lesson pane shows a catalog's text. */
+function paneSays(model, key) {
   document.fonts = new EventTarget();
   Object.assign(globalThis, { DOMParser: window.DOMParser, Text: window.Text });
   const root = document.createElement('div');
   createLesson(root, () => {}).update(model, null);
-  return root.textContent.includes(t('lesson.experiment.stalled'));
+  return root.textContent.includes(t(key));
 }
+
+const explainsStall = (model) => paneSays(model, 'lesson.experiment.stalled');
+
+test('the pane hints at Play until the cluster has responded', async () => {
+  const { act, run } = await openLesson('partition', { presenting: false });
+  const hints = (model) => paneSays(model, 'lesson.experiment.play');
+  await act({ type: 'lessonStep', index: 2 });
+  assert.ok(hints(await run({ crash: 'node1' })));
+  assert.ok(!hints(await act({ type: 'play' })));
+});
 
 test('a crash partway through a step says that no quorum is left, until a restart brings an election', async () => {
   const { act, run } = await openLesson('leader-crash');

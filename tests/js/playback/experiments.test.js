@@ -156,3 +156,33 @@ test.slow("a class sees the remote's experiment at one pace, and then the lesson
   await remote.act('forward');
   for (const page of pages) assert.deepEqual(speedOf(page), LESSON, page.name);
 });
+
+test.slow('Play replaces a lost leader as the projector does, and one Undo takes that back', async (context) => {
+  const room = await startPages(context);
+  for (const command of [{ crash: 'node1' }, { isolate: 'node1' }]) {
+    const page = await openLesson(room, 'partition', 2);
+    const hasSuccessor = () => page.model().view.nodes.node2.state === 'leader';
+    await page.act('command', { command });
+    await room.until(() => !page.model().playing);
+    const { seq } = page.model();
+    assert.ok(!hasSuccessor());
+    await page.act('play');
+    await room.until(() => hasSuccessor() && !page.model().playing);
+    assert.match(lastOn(page), /2 of 3/);
+    await page.act('undo');
+    assert.equal(page.model().seq, seq);
+  }
+});
+
+test.slow("a clicker returns to an experiment's last sentence before it resumes the lesson", async (context) => {
+  const room = await startPages(context);
+  const page = await openLesson(room);
+  await page.act('command', WRITE);
+  await room.until(() => !page.model().playing);
+  const sentence = lastOn(page);
+  await page.act('back');
+  await page.act('forward', { byMoment: true });
+  assert.deepEqual([lastOn(page), page.model().lesson], [sentence, null]);
+  await page.act('forward', { byMoment: true });
+  assert.equal(page.model().step, 3);
+});

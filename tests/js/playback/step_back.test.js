@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 
+import { actionFor } from '../../../static/js/ui/keys.js';
 import { test } from '../suite.js';
 import { lastOn, startPages } from './pages.js';
 
@@ -83,3 +84,23 @@ test.slow('Step back loads a sentence that came before the events that the page 
   await room.wait(1000);
   assert.deepEqual([late.model().seq, lastOn(late)], [moments.at(-2).seq, told.at(-1)]);
 });
+
+test.slow(
+  'Page Down returns by the sentences that Page Up passed, and the Right arrow takes one step',
+  async (context) => {
+    const room = await startPages(context);
+    const page = await room.open({ sandbox: { nodes: 5, seed: 7 } });
+    const told = await watch(room, page);
+    const press = (key) => (page.dispatch(actionFor({ key, shiftKey: false, metaKey: false })), room.wait());
+    for (let count = 0; count < 3; count += 1) await press('PageUp');
+    for (const sentence of told.slice(-3)) {
+      await press('PageDown');
+      assert.equal(lastOn(page), sentence);
+    }
+    const { seq } = page.model();
+    await press('PageUp');
+    await press('ArrowRight');
+    await room.until(() => !page.model().playing);
+    assert.ok(page.model().seq < seq);
+  },
+);

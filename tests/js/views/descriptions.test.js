@@ -114,15 +114,16 @@ test("only the correct choice's name says so, and only after an answer", () => {
   assert.deepEqual([-1, 0, 1].map(named), [[], ['b'], ['b']]);
 });
 
-test('a mistake keeps the choices in order, and its feedback names the correct one and gives the reason', () => {
+test('a mistake folds the other choices, and its feedback names the correct one and gives the reason', () => {
   useHappyDom();
   const question = { question: 'Which?', choices: ['node1', 'node2', 'node3'], answer: 'node1', why: 'Because.' };
   const root = createQuestion(question, '', 2, [0, 1, 2], () => {});
   const choices = all('.choice', root);
   assert.deepEqual(
     choices.map((each) => each.textContent),
-    ['node1', 'node2', 'node3'],
+    ['node1', 'node3', 'node2'],
   );
+  assert.deepEqual(texts('details:not([open]) .choice', root), ['node2']);
   assert.match(root.querySelector('[role=status]').textContent, /node1/);
   assert.equal(choices[0].disabled, false);
   choices[0].click();

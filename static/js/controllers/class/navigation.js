@@ -1,9 +1,13 @@
 /** Handles the buttons that move a lesson. In a class, the teacher's become presses, and the room decides the rest. */
 
 import { AUTHORS_SOLUTION, classActivity } from '../../lib/class_activity.js';
+import { toldMoments } from '../../lib/moments.js';
 import { isPresenting } from '../../lib/presenting.js';
+import { canNarrate } from '../../lib/protocol.js';
+import { createModel } from '../../store/model.js';
 
 /** @import { Handlers } from '../../lib/dispatch.js' */
+/** @typedef {{held?: boolean, byMoment?: boolean}} Press */
 
 /**
  * Creates the handlers for forward, Back and a poll's buttons.
@@ -16,10 +20,25 @@ export function createClassNavigation(context, { press, isPending, mayGoBack }, 
   const { store, player, lessonPlayer, uiState, room, classroom, update, showError, handlers } = context;
   const isTeaching = () => classroom().taught && store.role() === 'presenter';
 
-  /** Moves this page on. From an experiment, it returns to the class's step, which Skip may have changed. */
-  function next(held = false) {
+  /** Finds the moment after the one that "Last" shows, if Back would also move by moments here. */
+  function findNextMoment() {
+    const session = store.session();
+    if (!session || !canNarrate(session) || session.challenge || store.lesson()) return undefined;
+    if (uiState.steppedFrom !== null || uiState.round) return undefined;
+    if (session.lesson && player.moving()) return undefined; // A press cuts a playing experiment short.
+    const model = createModel(store, player, lessonPlayer, uiState, () => null);
+    return toldMoments({ ...model, seq: model.last }).find(({ seq }) => seq > model.seq);
+  }
+
+  /**
+   * Moves this page on. From an experiment, it returns to the class's step, which Skip may have changed.
+   * @param {Press} [action]
+   */
+  function next({ held, byMoment } = {}) {
+    const moment = byMoment && findNextMoment();
     const index = isTeaching() && !store.lesson() ? classroom().progress?.step : null;
-    if (typeof index === 'number' && index !== lessonPlayer.lastStep())
+    if (moment) handlers.seekSeq({ type: 'seekSeq', seq: moment.seq });
+    else if (typeof index === 'number' && index !== lessonPlayer.lastStep())
       handlers.lessonStep({ type: 'lessonStep', index });
     else handlers.next({ type: 'next', ...(held && { held }) });
   }
@@ -41,17 +60,17 @@ export function createClassNavigation(context, { press, isPending, mayGoBack }, 
       .catch((error) => (error.code === 'forbidden' ? end() : showError(error)));
   }
 
-  /** @param {ReturnType<typeof classActivity>} activity @param {boolean} held */
-  function forwardInClass(activity, held) {
+  /** @param {ReturnType<typeof classActivity>} activity @param {Press} action */
+  function forwardInClass(activity, action) {
     const { challenge, question, upcoming } = classroom();
     const lesson = store.lesson();
     const step = lessonPlayer.step();
     const isCovered = activity === 'join' || activity === 'vote' || activity === 'results';
     // The answer describes the lesson's run, so an experiment ends first.
-    if (!lesson && activity !== 'join' && !challenge && question?.step !== undefined) next();
+    if (!lesson && activity !== 'join' && !challenge && question?.step !== undefined) next(action);
     else if (isCovered) press('forward');
     else if (challenge) forwardInChallenge(challenge).catch(showError);
-    else if (!lesson || lessonPlayer.partway()) next(held);
+    else if (!lesson || lessonPlayer.partway()) next(action);
     else if (lessonPlayer.ended() ? mayGoBack() : isPending()) press('forward');
     else if (lessonPlayer.ended() && upcoming) room.ask('next', { lesson: upcoming.id, keep: true }).catch(showError);
     else if (lessonPlayer.ended()) context.showDialog('report');
@@ -59,14 +78,14 @@ export function createClassNavigation(context, { press, isPending, mayGoBack }, 
     else press('forward');
   }
 
-  /** @param {boolean} held */
-  function forwardAlone(held) {
+  /** @param {Press} action */
+  function forwardAlone(action) {
     const { question, projecting } = classroom();
     if (projecting && question?.open) revealLocally();
     else if (lessonPlayer.ended()) context.openNextLesson?.();
     else if (projecting && !question && player.moving() && lessonPlayer.needsReader())
       lessonPlayer.go(lessonPlayer.step()); // Finishing the step shows its question.
-    else next(held);
+    else next(action);
   }
 
   /**
@@ -86,17 +105,18 @@ export function createClassNavigation(context, { press, isPending, mayGoBack }, 
 
   return /** @satisfies {Partial<Handlers>} */ ({
     // The Next button, the Right arrow, Page Down and the remote all call this, so one button can run a whole class.
-    forward({ held = false }) {
+    forward(action) {
       const activity = classActivity(classroom(), 'projector');
       // A held key stops before it skips a question, reveals an answer or leaves the lesson.
-      if (held && (isPending() || lessonPlayer.needsReader() || (activity !== 'watch' && activity !== 'act'))) return;
+      if (action.held && (isPending() || lessonPlayer.needsReader() || (activity !== 'watch' && activity !== 'act')))
+        return;
       if (store.role() !== 'presenter') {
-        next();
+        next({ byMoment: action.byMoment });
         return;
       }
       if (isPresenting(uiState) && store.session()?.lesson) Object.assign(uiState, { question: null, inspect: false });
-      if (isTeaching()) forwardInClass(activity, held);
-      else forwardAlone(held);
+      if (isTeaching()) forwardInClass(activity, action);
+      else forwardAlone(action);
     },
     next: () => move(classroom().question?.open ? 'skip' : 'forward', next),
     back: (action) => move('back', () => handlers.back(action)),

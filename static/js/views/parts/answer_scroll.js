@@ -22,7 +22,7 @@ function measureAnswer(body) {
   if (mistake && right.matches('.choices > li')) {
     // The correct choice has stayed among the others, between the question and the verdict.
     return {
-      whole: { top: topOf(question) - MARGIN, bottom: bottomOf(question) + MARGIN },
+      whole: { top: topOf(question) - MARGIN, bottom: bottomOf(mistake.parentElement ?? question) + MARGIN },
       essential: { top: topOf(mistake), bottom: bottomOf(mistake) },
     };
   }

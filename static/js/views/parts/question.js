@@ -14,8 +14,8 @@ const choiceClass = (choice) => (/^[\d_ ]+$/.test(choice) ? 'choice multiline di
  * Renders a multiple-choice question.
  *
  * Once it is answered, the choices keep their order. A correct answer has its reason under it. A mistake is explained
- * after all choices, and that reason follows. A phone has no room for both the choices and the explanation, so there the
- * correct choice moves down to its reason. The other choices keep their explanations folded until they are clicked.
+ * after the chosen and the correct choice, that reason follows, and the other choices fold away below. On a phone, the
+ * correct choice moves down to its reason. The other choices show their explanations when they are clicked.
  * @param {import('../../types.js').Ask|import('../../types.js').Predict} question
  * @param {string} heading A label before the question; may be empty.
  * @param {number} given The index of the chosen answer in the lesson; -1 if unanswered.
@@ -92,7 +92,15 @@ export function createQuestion(question, heading, given, order, answer, isReveal
     return html('li', {}, [button, isExplainedBelow ? null : feedback, hasOutcome ? outcome : null]);
   }
 
-  const listed = order.filter((index) => !movesRight || index !== right);
+  const folded = order.filter((index) => isMistaken && index !== given && index !== right);
+  const listed = order.filter((index) => !folded.includes(index) && (!movesRight || index !== right));
+
+  const createFold = () =>
+    html('details', { class: 'other-choices' }, [
+      html('summary', { class: 'hint', text: t('lesson.others') }),
+      html('ul', { class: 'choices' }, folded.map(answeredChoice)),
+    ]);
+
   return html('section', { class: 'question', 'data-mistaken': isMistaken }, [
     html('p', { class: 'question-text', tabindex: -1 }, [
       heading && html('strong', { text: t('lesson.heading', { heading }) }),
@@ -102,5 +110,6 @@ export function createQuestion(question, heading, given, order, answer, isReveal
       ? html('div', { class: 'choices', role: 'group', 'aria-label': question.question }, order.map(openChoice))
       : html('ul', { class: 'choices', 'aria-label': question.question }, listed.map(answeredChoice)),
     isMistaken ? createCorrection() : null,
+    folded.length > 0 ? createFold() : null,
   ]);
 }

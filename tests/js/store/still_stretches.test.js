@@ -1,0 +1,73 @@
+// Plays every step and every prediction's outcome of every lesson, on a fake clock.
+
+import assert from 'node:assert/strict';
+import { readdirSync } from 'node:fs';
+
+import { LESSON_RATE } from '../../../static/js/controllers/speed.js';
+import { timerFractionLeft } from '../../../static/js/geometry/message_path.js';
+import { protocolNamed } from '../../../static/js/lib/protocol.js';
+import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
+import { createPlayer } from '../../../static/js/store/player.js';
+import { flightsAt } from '../../../static/js/store/queries.js';
+import { createStore } from '../../../static/js/store/store.js';
+import { hasTimer } from '../../../static/js/views/stage/card/card.js';
+import { request } from '../room_page.js';
+import { test } from '../suite.js';
+
+const LESSONS = readdirSync(new URL('../../../raftviz/lessons/library', import.meta.url)).flatMap(
+  (name) => /^([\w-]+)\.yaml$/.exec(name)?.[1] ?? [],
+);
+
+const FRAME_TIME = 50;
+
+/** Describes the picture, with each message at the nearest hundredth of its way. */
+function pictureOf(player, protocol) {
+  const [journal, p] = [player.journal(), player.p()];
+  const view = journal.viewAt(player.seq());
+  const bar = (node) =>
+    hasTimer({ node, scene: { protocol } }) && timerFractionLeft(node.timers.election, journal.timeAt(p));
+  return JSON.stringify([
+    view.links,
+    Object.values(view.nodes).map((node) => [node.state, node.term, node.log, node.crashed, node.paused, bar(node)]),
+    flightsAt(journal, view, p, player.rest()).map(({ id, fraction, fade }) => [id, fraction.toFixed(2), fade]),
+  ]);
+}
+
+/** Plays a movement to its end, and returns the longest time without a change, ms. */
+function longestStill(player, protocol) {
+  let [picture, since, longest] = ['', 0, 0];
+  for (let now = 0; player.moving(); now += FRAME_TIME) {
+    player.tick(now);
+    longest = Math.max(longest, now - since);
+    const next = pictureOf(player, protocol);
+    if (next !== picture) [picture, since] = [next, now];
+  }
+  return longest;
+}
+
+test.slow('no lesson stands still for more than half a second within a step', async () => {
+  assert.ok(LESSONS.length > 40);
+  const faults = [];
+  for (const lesson of LESSONS) {
+    const store = createStore();
+    store.opened(await request({ lesson }));
+    const protocol = protocolNamed(store.session().cluster.protocol);
+    const player = createPlayer(store.journal(), LESSON_RATE);
+    const steps = createLessonPlayer(player, store.lesson, () => false);
+    function check(where) {
+      const ms = longestStill(player, protocol);
+      if (ms > 500) faults.push(`${lesson}, ${where}: ${ms} ms`);
+    }
+    for (const { index, end, predict } of store.lesson().steps) {
+      steps.go(index);
+      steps.replay(0);
+      check(`step ${index + 1}`);
+      assert.equal(player.seq(), end);
+      if (!predict) continue;
+      const { events, now } = await request({ lesson, outcome: index + 1 });
+      steps.show(index, events, now, 0);
+      check(`outcome ${index + 1}`);
+    }
+  }
+  assert.deepEqual(faults, []);
+});
