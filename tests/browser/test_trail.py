@@ -45,3 +45,21 @@ def test_embedded_lesson_shows_the_trail(context, server):
     page.goto(f"{server.url}/embed?lesson=leader-crash&step=12")
     expect(page.locator(".trail-label")).to_have_count(1)
     expect(page.locator(".card-deleted")).to_contain_text("y=7")
+
+
+def test_small_projector_has_room_for_words_and_for_an_experiment(open_room):
+    size = {"width": 1024, "height": 768}
+    room = open_room("/lesson/partition?step=7&screen=projector", viewport=size)
+    expect(room.page.locator(".trail-label")).to_contain_text(["RequestVote"] * 2)
+    room.do_to_node("node1", "Crash")
+    room.wait_for("!model.lesson")
+    assert room.page.locator("#stage").bounding_box()["width"] > 0.9 * size["width"]
+
+
+def test_unrelated_messages_appear_only_with_the_tools(open_room):
+    room = open_room("/lesson/log-repair?step=5", viewport=LAPTOP)
+    room.wait_for("model.trail?.receded.length")
+    messages = room.page.locator("#stage .message")
+    expect(messages).to_have_count(0)
+    room.press("Try it")
+    expect(messages).to_have_count(room.model("flights.length"))

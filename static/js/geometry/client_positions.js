@@ -98,6 +98,20 @@ export function placeClientLabel({ status, anchor }, texts, fontSize) {
 }
 
 /**
+ * Returns the plate that joins a client's pill to its status, which could otherwise be read as its neighbor's.
+ * @param {Box} pill
+ * @param {Box} label
+ * @param {number} scale
+ * @returns {Box}
+ */
+export function plateOf(pill, label, scale) {
+  const padding = (PILL.gap - 2) * scale;
+  const [x, y] = [Math.min(pill.x, label.x - padding), Math.min(pill.y, label.y)];
+  const right = Math.max(pill.x + pill.width, label.x + label.width + padding);
+  return { x, y, width: right - x, height: pill.y + pill.height - y };
+}
+
+/**
  * @param {Box} box
  * @param {{x: number, y: number}} toward
  * @returns {{x: number, y: number}} The point just outside the box that is nearest to another point, away from the

@@ -26,6 +26,12 @@ const CLIENT_COLUMN = Object.freeze({ from: 760, width: 116 });
  */
 const GUTTER = Object.freeze({ wide: 132, min: 60, share: 0.16, enlargedShare: 0.21 });
 
+/** The widest gutter beside short logs, px. */
+const ROOMY_GUTTER = 190;
+
+/** The widths below which a row loses a field or a column, px; see views/stage/card/regions.js. */
+const ROW_STEPS = [760, 650, 520, 420, 364];
+
 /** The width that a row keeps before the gutter is enlarged, px. A narrower one may have no room for votedFor. */
 const FIELDS_WIDTH = 320;
 
@@ -78,9 +84,10 @@ export function rowsFit(groups, { width, height }, hasChosen, mayBeThin = false)
  * @param {{width: number, height: number}} stage
  * @param {boolean} hasChosen Whether to reserve space for the chosen value.
  * @param {boolean} [mayBeThin] Whether rows may have a one-line header.
+ * @param {boolean} [hasShortLogs] Whether the gutter may take the width of empty cells.
  * @returns {Placement}
  */
-export function placeRows(groups, stage, hasChosen, mayBeThin = false) {
+export function placeRows(groups, stage, hasChosen, mayBeThin = false, hasShortLogs = false) {
   const count = groups.reduce((sum, each) => sum + each, 0);
   const walls = groups.length - 1;
   const isWide = stage.width >= CLIENT_COLUMN.from;
@@ -89,7 +96,9 @@ export function placeRows(groups, stage, hasChosen, mayBeThin = false) {
   const spare = stage.width - margin - column;
   const enlarged = mayBeThin ? Math.min(stage.width * GUTTER.enlargedShare, spare - FIELDS_WIDTH) : 0;
   const narrow = Math.max(GUTTER.min, stage.width * GUTTER.share, enlarged);
-  const gutter = Math.min(spare - ROW.minWidth, isWide ? GUTTER.wide : Math.min(GUTTER.wide, narrow));
+  const least = Math.min(spare - ROW.minWidth, isWide ? GUTTER.wide : Math.min(GUTTER.wide, narrow));
+  const kept = hasShortLogs && ROW_STEPS.find((step) => step <= spare - least);
+  const gutter = kept ? Math.min(ROOMY_GUTTER, Math.floor(spare - kept)) : least;
   const width = Math.floor(Math.min(ROW.maxWidth, spare - gutter));
   const x = margin + Math.floor((spare - gutter - width) / 2);
 

@@ -21,7 +21,6 @@ import { inputOf } from '../lib/steps.js';
  * @property {Leg|null} reply
  * @property {number} seq The event at which its last message ended.
  * @property {number} rank Its claim to its pair of nodes, from `RANK`.
- * @property {number} attempt One more than the number of such requests that were rejected just before.
  */
 
 export const RANK = Object.freeze({ idle: 0, heartbeat: 1, plain: 2, decisive: 3, repair: 4, linked: 5 });
@@ -78,7 +77,7 @@ export function exchangeUpTo(model, arrow) {
   const own = legOf(model, arrow);
   const seq = (own.fate === 'flying' ? request : arrow)?.endSeq ?? model.seq;
   const legs = request ? { request: legOf(model, request), reply: own } : { request: own, reply: null };
-  return { ...legs, seq, rank: RANK.plain, attempt: 1 };
+  return { ...legs, seq, rank: RANK.plain };
 }
 
 /** Lists the messages of an exchange. @param {Pick<Exchange, 'request'|'reply'>} exchange @returns {Leg[]} */
@@ -127,16 +126,7 @@ export function exchangesSince(model, from) {
     const asked = exchange && found.get(exchange.request.message.id);
     if (asked) asked.reply ??= exchange.reply;
   }
-  const exchanges = [...found.values()].sort((a, b) => a.seq - b.seq);
-  /** @type {Map<string, Exchange>} */
-  const latest = new Map();
-  for (const each of exchanges) {
-    const { from: sender, to, type, term } = each.request.message;
-    const key = `${sender} ${to} ${type} ${term}`;
-    const before = latest.get(key);
-    if (before && isRejected(model, before)) each.attempt = before.attempt + 1;
-    each.rank = rankOf(model, each, effective);
-    latest.set(key, each);
-  }
-  return exchanges;
+  return [...found.values()]
+    .sort((a, b) => a.seq - b.seq)
+    .map((each) => ({ ...each, rank: rankOf(model, each, effective) }));
 }

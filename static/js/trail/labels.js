@@ -37,19 +37,18 @@ function nameOf(message, { protocol, screen }) {
   return showsTerm ? `${message.type} ${termText(protocol, message.term, true)}` : message.type;
 }
 
-/** @param {Message} reply @param {number} attempt @param {Vocabulary} vocabulary */
-function answerOf(reply, attempt, { protocol, screen }) {
+/** @param {Message} reply @param {Vocabulary} vocabulary */
+function answerOf(reply, { protocol, screen }) {
   const verdict = verdictOf(reply, protocol) ?? 'neutral';
   // A protocol's own label ends with its word for the verdict, as in "vote · denied".
   const own = messageLabel(reply, protocol);
   const needsNoun = screen.hidden.includes('messages') && purposeOf(reply, protocol) === 'asks';
   const words = needsNoun ? own : own.replace(/.* · /, '');
-  const answer = own.includes(reply.type) ? t(`trail.${verdict}`) : words;
-  return attempt > 1 ? t(verdict === 'no' ? 'trail.times' : 'trail.attempt', { answer, attempt }) : answer;
+  return own.includes(reply.type) ? t(`trail.${verdict}`) : words;
 }
 
 /** @param {Exchange} exchange @param {Vocabulary} vocabulary @returns {Wording} */
-export function wordingOf({ request, reply, attempt }, vocabulary) {
+export function wordingOf({ request, reply }, vocabulary) {
   const answer = reply ?? (request.message.reply ? request : null);
   const sent = request === answer ? [] : entriesOf(request.message);
   let fate = '';
@@ -61,7 +60,7 @@ export function wordingOf({ request, reply, attempt }, vocabulary) {
     entries: sent.length > 0 ? sent : entriesOf(answer?.message),
     isReported: sent.length === 0,
     verdict: answer && verdictOf(answer.message, vocabulary.protocol),
-    answer: answer ? answerOf(answer.message, attempt, vocabulary) : '',
+    answer: answer ? answerOf(answer.message, vocabulary) : '',
     fate,
   };
 }

@@ -1,14 +1,17 @@
 /** Lays out a trail's exchanges in a ring, where each message keeps the lane that it flew in. */
 
+import { centerOf } from '../geometry/labels.js';
 import { placeMessages, routeUpTo } from '../geometry/message_placement.js';
 import { distance } from '../geometry/message_path.js';
 import { routePath, routePoints } from '../geometry/routes.js';
 import { stopFraction } from '../geometry/wall.js';
 import { headPath } from '../views/stage/message_arrows.js';
 import { labelForms } from './labels.js';
+import { pairOf } from './selection.js';
 import { HEAD, drawnLegs, isAtWall } from './sketch.js';
 
 /** @import { Route } from '../geometry/routes.js' */
+/** @import { Message, Model } from '../types.js' */
 /** @import { Form } from '../views/stage/envelopes.js' */
 /** @import { Leg } from './exchanges.js' */
 /** @import { Spoke } from './selection.js' */
@@ -82,12 +85,28 @@ function labelRouteOf(exchange, space) {
 }
 
 /**
+ * Returns whether a label is nearer to another pair's arrow than to its own, so that it would be misread.
+ * @param {import('../geometry/labels.js').Box} box
+ * @param {Message} own
+ * @param {Message[]} drawn
+ * @param {Space} space
+ */
+function isAstray(box, own, drawn, { layout }) {
+  const distanceTo = (/** @type {Message} */ { from, to }) =>
+    Math.min(...routePoints(layout.link(from, to)).map((point) => distance(point, centerOf(box))));
+  const others = drawn.filter(
+    (each) => pairOf(each) !== pairOf(own) && layout.boxes[each.from] && layout.boxes[each.to],
+  );
+  return others.some((each) => distanceTo(each) < distanceTo(own));
+}
+
+/**
  * @param {Spoke[]} exchanges
- * @param {import('./labels.js').Vocabulary} vocabulary
+ * @param {Model} model
  * @param {Space} space
  * @returns {Sketch[]}
  */
-export function sketchInRing(exchanges, vocabulary, space) {
+export function sketchInRing(exchanges, model, space) {
   const { layout, scale, obstacles } = space;
   const sketches = exchanges.map((each) => sketchArrows(each, space));
   const envelopes = space.placeEnvelopes();
@@ -96,7 +115,7 @@ export function sketchInRing(exchanges, vocabulary, space) {
     ...labelRouteOf(exchange, space),
     priority: 0,
     offsets: envelopes.length > 0 ? OFFSETS_AMONG_ENVELOPES : undefined,
-    forms: [...labelForms(exchange, vocabulary), NO_LABEL],
+    forms: [...labelForms(exchange, model), NO_LABEL],
   }));
   const margin = 6 * scale;
   const ends = exchanges.flatMap(drawnLegs).flatMap((leg) => {
@@ -111,7 +130,11 @@ export function sketchInRing(exchanges, vocabulary, space) {
   });
   const taken = [...obstacles, ...ends, ...envelopes];
   const stage = { width: layout.width, height: layout.height, obstacles: layout.obstacles, scale };
-  for (const [id, { form, box }] of placeMessages(travelers, stage, taken)) {
+  const requests = exchanges.map(({ request }) => request.message);
+  const flying = Object.values(model.view.messages).filter(({ id }) => !model.trail?.receded.includes(id));
+  for (const [id, { form, box, side }] of placeMessages(travelers, stage, taken)) {
+    const isOffLane = Math.abs(side) > 1;
+    if (isOffLane && isAstray(box, requests[id], [...requests, ...flying], space)) continue;
     if (form !== NO_LABEL) sketches[id].label = { form: /** @type {Form} */ (form), box };
   }
   return sketches;

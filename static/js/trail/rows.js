@@ -112,6 +112,9 @@ export function sketchInRows(exchanges, vocabulary, space) {
     const count = exchanges.filter(({ request }) => request.message.from === from).length;
     return count > 1 ? t('trail.to.several', { count }) : t('trail.to', { to });
   }
+  const docked = space.placeEnvelopes();
+  const right = docked.length > 0 ? Math.max(...docked.map(({ x, width }) => x + width)) : layout.width - 2 * scale;
+  const remaining = { ...space, obstacles: [...space.obstacles, ...docked] };
   return exchanges.map((exchange) => {
     const index = hubs.indexOf(exchange.hub);
     const offset = (index - (hubs.length - 1) / 2) * BRANCH_GAP * scale;
@@ -120,13 +123,15 @@ export function sketchInRows(exchanges, vocabulary, space) {
     const id = rowOf(exchange);
     const mates = labeled.filter((other) => rowOf(other) === id);
     if (!mates.includes(exchange)) return sketch;
-    const height = layout.boxes[id].height / mates.length;
+    const row = layout.boxes[id];
+    const beside = docked.filter(({ y, height }) => y + height / 2 > row.y && y < row.y + row.height);
+    const height = Math.min(row.height, ...beside.map(({ y }) => y - row.y)) / mates.length;
     const place = {
       x: left,
-      y: layout.boxes[id].y + height * mates.indexOf(exchange),
-      width: layout.width - left - 2 * scale,
+      y: row.y + height * mates.indexOf(exchange),
+      width: right - left,
       height,
     };
-    return { ...sketch, label: fitLabel(labelForms(exchange, vocabulary, otherEndOf(exchange)), place, space) };
+    return { ...sketch, label: fitLabel(labelForms(exchange, vocabulary, otherEndOf(exchange)), place, remaining) };
   });
 }

@@ -9,6 +9,7 @@ import { toldMoments } from '../lib/moments.js';
 import { eventsOfPress, findStep, idleLeader } from '../lib/steps.js';
 import { deletedIn } from './deleted.js';
 import { drawDeleted } from './deleted_cells.js';
+import { dockFlights } from './docks.js';
 import { MAX_EVENTS, RANK, exchangeUpTo, exchangesSince, legsOf } from './exchanges.js';
 import { describeExchanges } from './labels.js';
 import { createTrailLayer } from './layer.js';
@@ -27,6 +28,7 @@ import { isMinor, pairOf, selectExchanges } from './selection.js';
  * @property {string} description The exchanges in words, for a screen reader.
  * @property {typeof createTrailLayer} createLayer
  * @property {typeof drawDeleted} drawDeleted
+ * @property {typeof dockFlights} dockFlights
  */
 
 /** With more exchanges and messages in flight than this, one of the two gives way. */
@@ -49,7 +51,7 @@ function assemble(model, selected, unrelated, deleted) {
     return purposeOf(request.message, model.protocol) === 'asks' ? [] : { ...each, reply: null };
   });
   const description = describeExchanges(exchanges, model);
-  return { exchanges, deleted, receded, description, createLayer: createTrailLayer, drawDeleted };
+  return { exchanges, deleted, receded, description, createLayer: createTrailLayer, drawDeleted, dockFlights };
 }
 
 /**

@@ -9,6 +9,19 @@ import { createStoryPlacer } from './parts/story_place.js';
 /** The largest cluster that leaves more than half of a phone's height to the text. */
 const MAX_SMALL_CLUSTER = 3;
 
+/** The largest cluster that fits under a lesson's text on a 4:3 projector. */
+const MAX_NODES_UNDER_TEXT = 5;
+
+/**
+ * Returns what the lesson pane holds, if a projector can show that without a column.
+ * @param {import('../types.js').Model} model
+ */
+function bannerOf({ session, lesson, inspect, compare, screen }) {
+  if (!session.lesson || inspect || compare || screen.beside) return null;
+  if (!lesson) return 'experiment';
+  return session.nodes.length <= MAX_NODES_UNDER_TEXT && !screen.history ? 'step' : null;
+}
+
 /** Returns whether the run has a story, and nothing else needs its column. @param {import('../types.js').Model} model */
 function allowsStoryPanel({ session, lesson, inspect, compare, classroom }) {
   const hasPoll = (classroom.question?.id ?? 0) > classroom.dismissed;
@@ -41,6 +54,7 @@ export function createDesk(root) {
       attr(root, 'data-guided', model.screen.guided);
       if (nodes.length > 0) attr(root, 'data-rules', showsRules(model));
       attr(root, 'data-pane', model.guess !== null || root.hasAttribute('data-rules'));
+      attr(root, 'data-banner', root.hasAttribute('data-pane') ? null : bannerOf(model));
       attr(root, 'data-beside', model.screen.beside !== null);
       attr(root, 'data-tools', lesson ? model.trying : Boolean(challenge) || root.dataset.mode === 'sandbox');
       if (previous?.screen !== model.screen) attr(root, 'data-hidden', model.screen.hidden.join(' '));

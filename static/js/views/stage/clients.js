@@ -1,6 +1,6 @@
 /** Draws the clients, each with its last request, the node that received it, and the response. */
 
-import { clientRoute, placeClients, placeClientLabel } from '../../geometry/client_positions.js';
+import { clientRoute, placeClients, placeClientLabel, plateOf } from '../../geometry/client_positions.js';
 import { routePath } from '../../geometry/routes.js';
 import { attr, keyed, svg, text, toggle } from '../../lib/dom.js';
 import { value as printed } from '../../lib/format.js';
@@ -137,15 +137,18 @@ export function createClients(lines, boxes, onSelect) {
     (/** @type {Item} */ { id }) => id,
     ({ id }) =>
       svg('g', { class: 'client', 'data-client': id, onclick: () => onSelect(id) }, [
+        svg('rect', { class: 'client-plate' }),
         svg('rect', { class: 'client-box' }),
         svg('text', { class: 'client-name', 'text-anchor': 'middle' }),
         ' ',
         svg('text', { class: 'client-word' }),
       ]),
     (group, { id, client, box, status, anchor, label, layout, isIdle }) => {
-      const [pill, name, word] = group.children;
+      const [plate, pill, name, word] = group.children;
       const fontSize = fontSizeOf(layout);
       for (const [key, each] of Object.entries({ ...box, rx: box.height / 2 })) attr(pill, key, each);
+      const around = label && list.length > 1 ? plateOf(box, label.box, layout.scale) : box;
+      for (const [key, each] of Object.entries({ ...around, rx: box.height / 2 })) attr(plate, key, each);
       text(name, id === 'client' ? t('client.name') : truncate(id, 8));
       attr(name, 'x', box.x + box.width / 2);
       attr(name, 'y', box.y + box.height / 2 + fontSize * 0.35);

@@ -4,6 +4,7 @@ import { placeRing } from '../../geometry/ring.js';
 import { loopRoute, ringRoute, rowRoute } from '../../geometry/routes.js';
 import { minRowsHeight, placeRows, rowsFit } from '../../geometry/rows.js';
 import { connectedGroups, ringOrder } from '../../geometry/sides.js';
+import { lastIndex } from '../../lib/log.js';
 import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
 import { hasOnlyTimePassed } from '../parts/between_events.js';
 import { SMALL_CLUSTER } from './card/priority.js';
@@ -41,6 +42,12 @@ import { SMALL_CLUSTER } from './card/priority.js';
 /** The minimum stage width for a ring, px. */
 const MIN_RING_WIDTH = 560;
 
+/** The same for a projected lesson, whose trails need room for their words. */
+const MIN_PROJECTED_RING_WIDTH = 600;
+
+/** A log of up to this many entries leaves cells of its row empty. */
+const SHORT_LOG = 4;
+
 /** A lane's offset from the center line of its link, px. */
 const LANE = 7;
 
@@ -63,6 +70,8 @@ const LARGE_TRIANGLE = Object.freeze({ width: 800, height: 490 });
  * @param {boolean} [options.hasChosen] Whether to reserve space for the chosen value.
  * @param {boolean} [options.hasVacancy] Whether to leave a place for a node that is about to join.
  * @param {boolean} [options.isPoll]
+ * @param {boolean} [options.isLesson]
+ * @param {boolean} [options.hasShortLogs]
  * @param {boolean} [options.isSandbox] A sandbox has no text that selects fields, so its cards keep all that fit.
  * @returns {Layout}
  */
@@ -80,7 +89,7 @@ export function computeLayout(ids, size, options = {}) {
   const counts = groups.map((group, i) => group.length + (i === groups.length - 1 ? vacancies : 0));
   const mayBeThin = baseScale > 1;
   const fit = rowsFit(counts, stage(), hasChosen, mayBeThin);
-  const isWide = stage().width >= MIN_RING_WIDTH;
+  const isWide = stage().width >= (size.isProjected && options.isLesson ? MIN_PROJECTED_RING_WIDTH : MIN_RING_WIDTH);
   // A ring needs no height for walls, but it falls back to rows on a low stage.
   const walls = Math.min(groups.length - 1, isWide && arrangement === 'ring' ? 1 : Infinity);
   const minHeight = minRowsHeight(ids.length + vacancies, walls, width / baseScale, hasChosen);
@@ -91,7 +100,8 @@ export function computeLayout(ids, size, options = {}) {
   const prefersRows = size.isProjected || ids.length <= SMALL_CLUSTER;
   const ring = prefersRows && placed?.card.shape === 'mini' && fit === 1 ? null : placed;
   if (!ring) scale *= fit;
-  const { card, slots, center, clientArea, chosenArea } = ring ?? placeRows(counts, stage(), hasChosen, mayBeThin);
+  const { card, slots, center, clientArea, chosenArea } =
+    ring ?? placeRows(counts, stage(), hasChosen, mayBeThin, options.hasShortLogs);
 
   /** @param {Box} box @returns {Box} */
   const scaled = (box) => ({
@@ -174,12 +184,16 @@ export function createLayoutCache() {
     const arrangement = keepsRows ? 'rows' : model.screen.arrangement;
     const hasChosen = Boolean(model.protocol.oneDecision);
     const isPoll = Boolean(size.isProjected) && (model.classroom?.question?.id ?? 0) > model.classroom?.dismissed;
+    // A class's challenge keeps the look of its lesson.
+    const isLesson = model.session?.kind === 'lesson' || Boolean(size.isProjected && model.session?.challenge);
     const options = {
       arrangement,
       groups,
       hasChosen,
       hasVacancy,
       isPoll,
+      isLesson,
+      hasShortLogs: isLesson && Object.values(model.view.nodes).every((node) => lastIndex(node) <= SHORT_LOG),
       isSandbox: model.session?.kind === 'sandbox',
     };
     const key = JSON.stringify([ids, size, options]);

@@ -118,6 +118,8 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
   const drawings = new Map();
   /** @type {Map<number, Placement>} */
   let placements = new Map();
+  /** @type {Map<number, import('../../trail/docks.js').Dock>} */
+  let docks = new Map();
   /** The routes of the current layout. @type {Map<string, Route>} */
   let routes = new Map();
   /** @type {{model: Model, layout: Layout, obstacles: string, labels: string}|null} */
@@ -188,6 +190,18 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
     Boolean(model.trail?.receded.includes(flight.id) || (flight.fade > 0 && model.trail?.exchanges.length)) &&
     !isSelected(flight, model);
 
+  /**
+   * Returns whether a receded message is left out, because the picture is only being watched.
+   * @param {Flight} flight
+   * @param {Model} model
+   * @param {Layout} layout
+   */
+  const isOmitted = (flight, model, { isProjected }) =>
+    (isProjected || model.lesson) &&
+    (!model.trying || model.hold) &&
+    flight.id !== model.pointed &&
+    isReceded(flight, model);
+
   /** @typedef {{flight: Flight, model: Model, scale: number, route: Route, unloaded: boolean}} Item */
   const draw = keyed(
     layer,
@@ -251,11 +265,12 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
      * @param {boolean} highlighted
      */
     function add(message, end, opacity, highlighted) {
-      const key = `${message.from}>${message.to} ${end?.toFixed(2)}`;
+      const docked = docks.get(message.id)?.route;
+      const key = docked?.path ?? `${message.from}>${message.to} ${end?.toFixed(2)}`;
       const other = arrows.get(key);
       arrows.set(key, {
         key,
-        route: routeOf(layout, message, end),
+        route: docked ?? routeOf(layout, message, end),
         blocked: end !== null,
         quiet: (isQuiet(message, model.protocol) || flights.length > MAX_STRONG_ARROWS) && other?.quiet !== false,
         highlighted: highlighted || other?.highlighted === true,
@@ -285,6 +300,8 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
     }
   }
 
+  const dockedBoxes = () => [...docks.values()].flatMap(({ box, hubLine }) => [box, hubLine]);
+
   return {
     update(model, layout, obstacles, cellAt, labels = []) {
       if (hasOnlyDots && last?.layout === layout && hasOnlyTimePassed(model, last.model)) {
@@ -300,6 +317,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
         model.selection === last.model.selection &&
         model.pointed === last.model.pointed &&
         model.playing === last.model.playing &&
+        model.trying === last.model.trying &&
         model.hold === last.model.hold &&
         model.trail === last.model.trail &&
         model.theme === last.model.theme;
@@ -310,6 +328,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
 
       const flights = model.flights
         .filter(({ message }) => layout.boxes[message.from] && layout.boxes[message.to])
+        .filter((flight) => !isOmitted(flight, model, layout))
         .map(withExpectedEnd);
       const mode = messageCanvas?.draw(flights, model, layout, (message) => routeOf(layout, message, null)) ?? 'alone';
       hasOnlyDots = false;
@@ -322,25 +341,33 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       const scale = Math.max(layout.scale, layout.minFontSize / 11);
       const shown = mode === 'alone' ? flights : flights.filter((flight) => isSelected(flight, model));
       const envelopes = flights.filter(({ message, fade }) => fade === 0 && !isQuiet(message, model.protocol)).length;
-      const travelers = shown.map((flight) => ({
-        id: flight.id,
-        route: routeOf(layout, flight.message, flight.dies),
-        progress: still ? 0.5 : progressOf(flight),
-        priority: isSelected(flight, model) ? Infinity : priorityOf(flight, model),
-        forms: allowedForms(flight, model, layout, moving, envelopes),
-      }));
+      // A message that leaves its dock takes its own place on its arc.
+      for (const id of docks.keys()) placements.delete(id);
+      const isDot = (/** @type {Flight} */ flight) => allowedForms(flight, model, layout, false, 1)[0] === DOT;
+      docks = model.trail?.dockFlights(shown, model, { ...layout, scale }, labels, isDot) ?? new Map();
+      const travelers = shown
+        .filter(({ id }) => !docks.has(id))
+        .map((flight) => ({
+          id: flight.id,
+          route: routeOf(layout, flight.message, flight.dies),
+          progress: still ? 0.5 : progressOf(flight),
+          priority: isSelected(flight, model) ? Infinity : priorityOf(flight, model),
+          forms: allowedForms(flight, model, layout, moving, envelopes),
+        }));
       placements = placeMessages(
         travelers,
         { width: layout.width, height: layout.height, obstacles: [...layout.obstacles, ...labels], scale },
-        obstacles,
+        [...obstacles, ...dockedBoxes()],
         placements,
         moving,
       );
+      for (const [id, dock] of docks) placements.set(id, dock);
       /** @type {import('./entry_transfers.js').Transfer[]} */
       const transfers = [];
       const items = flights.map((flight) => {
         const placement = /** @type {(Placement & {form: Form})|undefined} */ (placements.get(flight.id));
-        const isTransferring = placement && moving && !still && !model.hold && flight.message.entries?.length;
+        const isTransferring =
+          placement && docks.size === 0 && moving && !still && !model.hold && flight.message.entries?.length;
         const own = isTransferring ? transfersOf(flight, placement, model, cellAt) : [];
         transfers.push(...own);
         return { flight, model, scale, route: routeOf(layout, flight.message, flight.dies), unloaded: own.length > 0 };
@@ -348,13 +375,18 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       hasOnlyDots =
         mode === 'alone' &&
         !still &&
+        docks.size === 0 &&
         flights.every(({ fade }) => fade === 0) &&
         travelers.every(({ forms }) => forms[0] === DOT);
       draw(items);
       drawTransfers(transfers);
       drawArrows(arrowsOf(shown, model, layout), scale);
     },
-    envelopes: () => [...placements.values()].flatMap(({ form, box }) => (form === DOT ? [] : box)),
+    // In rows, a message on an arc gives way to the trail's labels.
+    envelopes: () =>
+      last?.layout.arrangement === 'rows'
+        ? dockedBoxes()
+        : [...placements.values()].flatMap(({ form, box }) => (form === DOT ? [] : box)),
     at: (id) => drawings.get(Number(id))?.center ?? null,
   };
 }
