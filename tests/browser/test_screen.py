@@ -174,6 +174,8 @@ def test_phone_hides_nothing_about_a_one_way_partition(open_room: Open) -> None:
     assert label and arrows
     assert label["x"] + label["width"] < arrows["x"] < PHONE["width"] - arrows["width"]
     lines = room.page.get_by_role("group", name="Node state")
+    expect(lines).to_be_hidden()
+    room.page.get_by_role("button", name="Raw state").click()
     assert (
         lines.evaluate("e => e.scrollWidth + e.scrollHeight - e.clientWidth - e.clientHeight") == 0
     )
