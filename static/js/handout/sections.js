@@ -10,6 +10,9 @@ import { findStep, isAction, runOf } from '../lib/steps.js';
 import { createScreenCache } from '../store/lesson_screen.js';
 import { stepWithholdsVerdicts } from '../store/verdicts.js';
 import { violationAt } from '../store/violations.js';
+import { drawDeleted } from '../trail/deleted_cells.js';
+import { dockFlights } from '../trail/docks.js';
+import { createTrailLayer } from '../trail/layer.js';
 import { trailOf } from '../trail/trail.js';
 
 /** @import { LessonInfo, LessonStep, Model, StoryMoment } from '../types.js' */
@@ -37,6 +40,20 @@ const PRIORITY = Object.freeze({ routine: 0, firstRequest: 1, detail: 2, actionO
 const FLOWN = 0.6;
 
 /**
+ * Shows nothing of the past, but keeps the messages in flight beside their nodes, as on the neighboring pages.
+ * @type {import('../trail/trail.js').Trail}
+ */
+const EMPTY_TRAIL = {
+  exchanges: [],
+  deleted: [],
+  receded: [],
+  description: '',
+  createLayer: createTrailLayer,
+  drawDeleted,
+  dockFlights,
+};
+
+/**
  * Adds its trail to a figure's model, whatever the page is doing.
  * @param {Model} model
  * @param {boolean} isQuestionOpen
@@ -46,7 +63,7 @@ function withTrail(model, isQuestionOpen) {
   const atRest = { aside: null, partway: false, ended: false, steppedFrom: null, observer: null, compare: null };
   // A lost message fades out on the screen, and would stay half transparent on paper.
   const flights = model.flights.filter(({ fade }) => fade === 0);
-  return { ...model, flights, trail: trailOf({ ...model, ...atRest, isQuestionOpen }) };
+  return { ...model, flights, trail: trailOf({ ...model, ...atRest, isQuestionOpen }) ?? EMPTY_TRAIL };
 }
 
 /**
