@@ -103,9 +103,11 @@ def test_notes_have_checkboxes_and_numbers_but_no_bare_links(open_room):
     expect(sheet.locator("footer span")).to_have_text(numbers)
     # node2 grants this vote, while the request to node3 is still in flight.
     texts = sheet.locator("figure").nth(17).locator("text")
-    node2, node3 = (texts.filter(has_text=f"node{n}").last.bounding_box()["x"] for n in (2, 3))
-    labels = texts.filter(has_text="granted").all()  # A label without a clear place is omitted.
-    assert all(each.bounding_box()["x"] < (node2 + node3) / 2 for each in labels)
+    granted, node2, node3 = (
+        texts.filter(has_text=word).last.bounding_box()["x"]
+        for word in ("granted", "node2", "node3")
+    )
+    assert abs(granted - node2) < abs(granted - node3)
     sheet.get_by_label("Title").fill("<b>Week 3</b>")
     expect(sheet.locator("h1")).to_have_text("<b>Week 3</b>")
     assert all(width < height for width, height in printed_pages(room.page))

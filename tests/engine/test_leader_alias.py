@@ -142,7 +142,7 @@ def test_lesson_supports_leader_alias() -> None:
     assert run.steps[2].predict.answer == "2"
     made = lessons.recorded(run.simulation, "again", script=lesson)
     titles = [step.title for step in lessons.loads(made, "again.yaml").steps]
-    assert titles[1:] == ["One leads", "It is gone"]
+    assert titles == [step.title for step in lesson.steps]
 
 
 def test_room_supports_leader_alias() -> None:

@@ -64,6 +64,9 @@ function sketchArrows(exchange, space) {
   return sketch;
 }
 
+/** A label seems to belong to another arrow that is within this share of the distance to its own. */
+const CLEARLY_NEARER = 0.8;
+
 /**
  * Returns the route on which an exchange's label lies, and its preferred position there. The route is a new object,
  * because tracks are cached by route, and a label has other obstacles than an envelope.
@@ -97,7 +100,7 @@ function isAstray(box, own, drawn, { layout }) {
   const others = drawn.filter(
     (each) => pairOf(each) !== pairOf(own) && layout.boxes[each.from] && layout.boxes[each.to],
   );
-  return others.some((each) => distanceTo(each) < distanceTo(own));
+  return others.some((each) => distanceTo(each) < CLEARLY_NEARER * distanceTo(own));
 }
 
 /**
