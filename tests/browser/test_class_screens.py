@@ -282,7 +282,7 @@ def test_teacher_experiments_on_the_projector(context: Context, server: Server) 
     stage = page.locator("#stage").bounding_box()
     assert notice
     assert stage
-    assert notice["x"] + notice["width"] <= stage["x"]
+    assert notice["y"] >= stage["y"] + stage["height"]
 
     projector.press("Back to lesson")
     projector.expect_step(3)
