@@ -324,10 +324,11 @@ def test_phone_shows_all_panels_in_a_bottom_sheet(open_room: Open) -> None:
         assert all(min(box["width"], box["height"]) >= 44 for box in boxes), boxes
 
     expect_touch_row(*map(room.button, ("Back", "Replay", "Next step")))
-    half = height(lesson)
+    text_height = height(lesson)
     room.button("Inspect").tap()
     expect(lesson).to_be_hidden()
-    assert height(sheet) == half
+    half = height(sheet)
+    assert 0.4 * size["height"] < half < text_height, "folded state lines leave the text more room"
     for name in ("Events", "State", "Safety", "Branches", "Why?"):
         tab = page.get_by_role("tab", name=name)
         tab.tap()

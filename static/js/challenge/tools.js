@@ -61,7 +61,7 @@ export function createChallengeTools({ allow }, dispatch) {
     : nodeTool('isolate', t('verb.isolate'));
   const write = document.querySelector('.tools [data-tool="write"]');
   write?.before(timeout.button);
-  document.getElementById('choose-write-tool')?.after(network.button);
+  document.querySelector('.tools [data-tool="choose-write"]')?.after(network.button);
 
   return {
     update(model) {
