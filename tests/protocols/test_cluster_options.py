@@ -77,7 +77,7 @@ def test_typed_values_equal_clean_ones(name: str, clean: object, typed: list[obj
         ("raft", {"election_timeouts": "node1:5,node1:6"}, "lists 'node1' twice"),
         *(
             ("zab", {"election_timeouts": {"node1": bad}}, "not a valid election timeout")
-            for bad in (0, 60_001, [300, 200], [1, 2, 3], "2s", True, float("nan"))
+            for bad in (0, 60_001, [300, 200], [1, 2, 3], "2h", True, float("nan"))
         ),
     ],
 )
