@@ -388,6 +388,12 @@ def test_layout_does_not_shift_when_the_overview_appears(
     expect(window).to_be_hidden()
     before = places()
     room.do("advance: 1000")
+    if (handle := page.locator(".sheet-handle")).is_visible():
+        # A phone shows the overview only in a raised sheet.
+        assert places() == before
+        handle.press("ArrowUp")
+        expect(window).to_be_visible()
+        return
     expect(window).to_be_visible()
     assert places() == before
 
