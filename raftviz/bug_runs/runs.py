@@ -74,7 +74,7 @@ class PlayedRun:
     simulation: Simulation
     stops: tuple[int, int]
     """The last events of the steps in which the bug first matters, and in which it does harm."""
-    mistake: int
+    cause: int
     """The event that the first stop tells."""
 
 

@@ -127,7 +127,7 @@
  * The bug that *Show me* replays.
  * @typedef {object} ReplayedBug
  * @property {string} property The name of the property that it breaks.
- * @property {number} mistake The event that the first stop tells, or 0 to tell its whole step.
+ * @property {number} cause The event that the first stop tells, or 0 to tell its whole step.
  */
 
 /**

@@ -68,7 +68,7 @@ def describe_bug_run(run: BugRun) -> dict[str, object]:
     session = describe_session("sandbox", run.bug, played.simulation)
     harness = make_harness(Branch("main", "Main", played.simulation), session, Limits())
     welcome = harness.room.welcome(ClientRole.PRESENTER, None)
-    return {"name": run.bug, "stops": played.stops, "mistake": played.mistake, "welcome": welcome}
+    return {"name": run.bug, "stops": played.stops, "cause": played.cause, "welcome": welcome}
 
 
 def main() -> None:

@@ -14,4 +14,4 @@ def record_bug_runs(protocol: str) -> dict[str, object]:
 def _record(run: BugRun) -> dict[str, object]:
     played = run.play()
     session = save(Session.of(played.simulation))
-    return {"session": session, "stops": list(played.stops), "mistake": played.mistake}
+    return {"session": session, "stops": list(played.stops), "cause": played.cause}

@@ -627,5 +627,5 @@ def _apply_assignment_request(
 def _detour_for_students(detour: ClassDetour) -> ClassDetour:
     """Remove a detour's query, except for the parameters that caption a bug's run."""
     parameters = detour["query"].partition("#")[0].removeprefix("?").split("&")
-    kept = "&".join(each for each in parameters if each.startswith(("bug=", "stops=", "mistake=")))
+    kept = "&".join(each for each in parameters if each.startswith(("bug=", "stops=", "cause=")))
     return {**detour, "query": f"?{kept}" if kept else ""}

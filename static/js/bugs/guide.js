@@ -57,7 +57,7 @@ export function createBugGuide(notes, context) {
     const linked = linkedBug(model);
     shown = null;
     if (!linked) return;
-    const bug = { property: propertyViolatedBy(model.protocol, linked.name), mistake: linked.mistake };
+    const bug = { property: propertyViolatedBy(model.protocol, linked.name), cause: linked.cause };
     const replay = createReplay(context, { stops: linked.stops, target: NO_BUGS, bug }, () => compare.focus());
     shown = { ...linked, replay };
     context.changed(); // The model depends on the stops.

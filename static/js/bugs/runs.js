@@ -11,7 +11,7 @@ import { urlOf } from '../lib/urls.js';
  * @typedef {object} BugRun
  * @property {Record<string, any>} session
  * @property {number[]} stops The event at which the bug first matters, and that of the harm.
- * @property {number} mistake The event that the first stop tells.
+ * @property {number} cause The event that the first stop tells.
  */
 
 /** The runs that have arrived, by protocol and bug. @type {Map<string, Record<string, BugRun>>} */
@@ -41,8 +41,8 @@ async function fetchBugRun(protocol, name) {
  * @param {string} name
  */
 export async function openBugRun({ room, runHistory }, model, name) {
-  const { session, stops, mistake } = await fetchBugRun(model.protocol.name, name);
-  const query = new URLSearchParams({ bug: name, stops: stops.join('-'), mistake: String(mistake) });
+  const { session, stops, cause } = await fetchBugRun(model.protocol.name, name);
+  const query = new URLSearchParams({ bug: name, stops: stops.join('-'), cause: String(cause) });
   const url = urlOf(`/run?${query}#s=${await pack(session)}`);
   await (isTeaching(model) ? startDetour(room.ask, model.classroom, url, session) : runHistory.open(session, url));
 }

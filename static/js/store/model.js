@@ -203,7 +203,7 @@ const replayedBug = (store, player, { stops }) =>
 function stopFields(store, player, uiState, violation) {
   const [bug, seq] = [replayedBug(store, player, uiState), player.seq()];
   if (!bug || !uiState.stops?.events.includes(seq)) return null;
-  const stopEvent = seq === uiState.stops.events[0] ? bug.mistake : violation?.cause;
+  const stopEvent = seq === uiState.stops.events[0] ? bug.cause : violation?.cause;
   return typeof stopEvent === 'number' ? { stopEvent, steppedFrom: seq - 1 } : null;
 }
 

@@ -26,8 +26,8 @@ test('Show me is not offered for a bug without a run', () => {
 
 test('a URL names a bug only if the run has it and the stops are whole', () => {
   const linked = (query) => linkedBug({ session, classroom: { detour: { query } } });
-  assert.deepEqual(linked('?bug=vote-twice&stops=12-40'), { name: 'vote-twice', stops: [12, 40], mistake: 0 });
-  assert.equal(linked('?bug=vote-twice&stops=12-40&mistake=9').mistake, 9);
+  assert.deepEqual(linked('?bug=vote-twice&stops=12-40'), { name: 'vote-twice', stops: [12, 40], cause: 0 });
+  assert.equal(linked('?bug=vote-twice&stops=12-40&cause=9').cause, 9);
   for (const query of ['?bug=forget-vote&stops=12-40', '?bug=vote-twice&stops=12-', '?bug=vote-twice', '?stops=1-2'])
     assert.equal(linked(query), null, query);
   for (const stops of ['x12-40', '12-40-50']) assert.equal(linked(`?bug=vote-twice&stops=${stops}`), null, stops);

@@ -22,12 +22,12 @@ const lastText = (model) => createLastLine()(model).text;
 
 /** Returns a protocol's runs, each with the models at its two stops. */
 async function openRuns(protocol) {
-  return (await request({ bugs: protocol })).map(({ name, stops, mistake, welcome }) => {
+  return (await request({ bugs: protocol })).map(({ name, stops, cause, welcome }) => {
     const store = createStore();
     store.opened(welcome);
     const player = createPlayer(store.journal(), 1);
     const lessonPlayer = createLessonPlayer(player, store.lesson, () => false);
-    const bug = { mistake, property: PROTOCOLS[protocol].mistakes[name] };
+    const bug = { cause, property: PROTOCOLS[protocol].mistakes[name] };
     const uiState = { ...createUiState(), stops: { branch: 'main', events: stops, bug } };
     const [first, harm] = stops.map((seq) => {
       player.seekSeq(seq);
@@ -38,10 +38,10 @@ async function openRuns(protocol) {
 }
 
 for (const protocol of ['raft', 'paxos', 'multipaxos', 'zab']) {
-  test.slow(`each run of ${protocol} tells the mistake, and then its own violation once`, async () => {
+  test.slow(`each run of ${protocol} tells the cause, and then its own violation once`, async () => {
     for (const run of await openRuns(protocol)) {
-      const { name, first, harm, mistake, property } = run;
-      assert.ok(lastText(first).includes(explain(first.event(mistake)).text), name);
+      const { name, first, harm, cause, property } = run;
+      assert.ok(lastText(first).includes(explain(first.event(cause)).text), name);
       if (first.seq < harm.seq) assert.equal(first.violation, null, name);
       if (harm.events.some(({ kind }) => kind === 'invariant_violated')) {
         const { message } = explain(harm.violation).placeholders;
