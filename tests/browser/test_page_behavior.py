@@ -186,6 +186,7 @@ def test_background_page_draws_nothing_and_catches_up_when_shown(open_room: Open
     room.press("Play")
     room.wait_for("model.live")
     room.wait_until_loaded()
+    expect(room.page.locator("#story li").first).to_be_attached()  # The list loads lazily.
     viewer = room.page.context.new_page()  # A shared room keeps playing.
     viewer.goto(urljoin(room.page.url, f"/room/{room.model('room')}"))
     viewer.wait_for_function("() => window.raftviz?.model().last > 0")

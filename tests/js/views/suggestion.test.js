@@ -53,6 +53,20 @@ test.slow('the suggestion waits for a hold, and for the reading time of the late
   assert.match(show(LIVE), /Press Write/);
 });
 
+test.slow('a reading time that ends in a hidden tab draws the suggestion only on return', async ({ mock }) => {
+  const setHidden = (value) => Object.defineProperty(document, 'hidden', { configurable: true, value });
+  const { room, root, show } = await openSuggestion();
+  await room.run(SECOND);
+  mock.timers.enable({ apis: ['setTimeout'] });
+  show({ ...LIVE, reading: 2 });
+  setHidden(true);
+  mock.timers.tick(2000);
+  setHidden(false);
+  assert.equal(root.textContent.trim(), '');
+  document.dispatchEvent(new window.Event('visibilitychange'));
+  assert.match(root.textContent, /Press Write/);
+});
+
 test.slow('an outcome on its way is mentioned only to a user who has paused and is not stepping', async () => {
   const { room, show } = await openSuggestion();
   await room.run(SECOND, WRITE);

@@ -102,7 +102,8 @@ export function createSuggestion(root, dispatch) {
 
   function endReading() {
     readingTimer = undefined;
-    draw(shown);
+    if (document.hidden) document.addEventListener('visibilitychange', () => draw(shown), { once: true });
+    else draw(shown);
   }
 
   /**
