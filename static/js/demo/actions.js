@@ -25,7 +25,7 @@ export function demoCommands(name, model) {
   if (leader === null) return [];
   if (name === 'crash') return [{ crash: leader }];
   if (name === 'write') return [writeCommand(model, requestCount(model)) ?? []].flat();
-  return healCommands(model).length > 0 ? [] : [{ split: splitSizes(model.nodes.length)[0] }];
+  return healCommands(model).length > 0 ? [] : [{ split: splitSizes(model.nodes.length) }];
 }
 
 /**

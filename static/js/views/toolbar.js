@@ -48,7 +48,7 @@ const faultState = (model) =>
 
 /** @param {Model} model @returns {Fault} */
 function partitionFault(model) {
-  const [sizes] = splitSizes(model.nodes.length);
+  const sizes = splitSizes(model.nodes.length);
   return {
     shown: model.may('split') && !model.session.challenge, // A challenge asks for the sides instead.
     label: t('tool.partition'),

@@ -71,8 +71,8 @@ test('a write leaves the clients that are waiting alone, as long as another is f
 });
 
 test('the first partition leaves the leader in a minority', () => {
-  const sizes = [1, 2, 3, 4, 5, 6].map((count) => splitSizes(count).map((each) => each.join('|')));
-  assert.deepEqual(sizes, [[], ['1|1'], ['1|2'], ['1|3', '2|2'], ['2|3', '1|4'], ['2|4', '3|3', '1|5']]);
+  const sizes = [1, 2, 3, 4, 5, 6].map((count) => splitSizes(count)?.join('|'));
+  assert.deepEqual(sizes, [undefined, '1|1', '1|2', '1|3', '2|3', '2|4']);
 });
 
 test('Heal mends cuts, then offers Restart, and resets the links last', () => {

@@ -39,7 +39,7 @@ function initialSides(model, moved) {
   const groups = connectedGroups(nodes, view.links).sort((a, b) => a.length - b.length);
   if (groups.length > 1) return groups;
   const start = nodes.indexOf(leaderOf(model) ?? nodes[0]);
-  const side = moved ? [] : [...nodes, ...nodes].slice(start, start + (splitSizes(nodes.length)[0]?.[0] ?? 0));
+  const side = moved ? [] : [...nodes, ...nodes].slice(start, start + (splitSizes(nodes.length)?.[0] ?? 0));
   return [side, nodes.filter((id) => !side.includes(id))];
 }
 

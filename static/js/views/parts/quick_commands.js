@@ -85,13 +85,13 @@ export const idleClient = ({ view }) =>
   CLIENTS.find((id) => view.clients[id]?.outcome !== 'waiting') ?? CLIENTS[CLIENTS.length - 1];
 
 /**
- * Lists the partition sizes to offer: the largest minority, an even split, and the leader alone.
+ * Returns the sizes of the usual partition, which leaves the leader in the largest minority.
  * @param {number} count The number of nodes.
- * @returns {Array<[here: number, there: number]>} The sizes, with the leader's side first.
+ * @returns {[here: number, there: number]|undefined} The leader's side is first. A single node has no partition.
  */
 export function splitSizes(count) {
-  const sizes = new Set([Math.floor((count - 1) / 2), Math.floor(count / 2), 1]);
-  return [...sizes].filter((size) => size > 0 && size < count).map((size) => [size, count - size]);
+  const minority = Math.max(1, Math.floor((count - 1) / 2));
+  return count > 1 ? [minority, count - minority] : undefined;
 }
 
 /**

@@ -35,7 +35,7 @@ const MAX_WRITES = 2;
  */
 function possibleActions(model, writes) {
   const leader = leaderOf(model);
-  const [sizes] = splitSizes(model.nodes.length);
+  const sizes = splitSizes(model.nodes.length);
   const repair = [healCommands(model), restartCommands(model)].find((commands) => commands.length > 0);
   const faults = [leader && [{ crash: leader }], sizes && [splitCommand(model, sizes)]];
   const write = leader && writes < MAX_WRITES && writeCommands(model, requestCount(model));

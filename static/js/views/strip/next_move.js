@@ -351,7 +351,7 @@ function candidateMoves(model) {
   const leader = leaderOf(model);
   const crashed = nodes.find((id) => view.nodes[id].crashed);
   const lastFault = latestMark(model, ['cut', 'crash'])?.kind;
-  const [sizes] = splitSizes(nodes.length);
+  const sizes = splitSizes(nodes.length);
   const heal = healCommands(model);
   const reset = resetLinkCommands(model);
   const writes = writeCommands(model, count);
