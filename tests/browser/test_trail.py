@@ -51,6 +51,7 @@ def test_small_projector_has_room_for_words_and_for_an_experiment(open_room):
     size = {"width": 1024, "height": 768}
     room = open_room("/lesson/partition?step=7&screen=projector", viewport=size)
     expect(room.page.locator(".trail-label")).to_contain_text(["RequestVote"] * 2)
+    expect(room.page.locator(".lesson-body")).to_have_css("--fit", "1")
     room.do_to_node("node1", "Crash")
     room.wait_for("!model.lesson")
     assert room.page.locator("#stage").bounding_box()["width"] > 0.9 * size["width"]

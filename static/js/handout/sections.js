@@ -10,10 +10,7 @@ import { findStep, isAction, runOf } from '../lib/steps.js';
 import { createScreenCache } from '../store/lesson_screen.js';
 import { stepWithholdsVerdicts } from '../store/verdicts.js';
 import { violationAt } from '../store/violations.js';
-import { drawDeleted } from '../trail/deleted_cells.js';
-import { dockFlights } from '../trail/docks.js';
-import { createTrailLayer } from '../trail/layer.js';
-import { trailOf } from '../trail/trail.js';
+import { EMPTY_TRAIL, trailOf } from '../trail/trail.js';
 
 /** @import { LessonInfo, LessonStep, Model, StoryMoment } from '../types.js' */
 /** @import { FrozenRun } from '../export/whole_run.js' */
@@ -38,20 +35,6 @@ const PRIORITY = Object.freeze({ routine: 0, firstRequest: 1, detail: 2, actionO
 
 /** How far the messages of a moment have flown in its figure, as a fraction of the shortest flight. */
 const FLOWN = 0.6;
-
-/**
- * Shows nothing of the past, but keeps the messages in flight beside their nodes, as on the neighboring pages.
- * @type {import('../trail/trail.js').Trail}
- */
-const EMPTY_TRAIL = {
-  exchanges: [],
-  deleted: [],
-  receded: [],
-  description: '',
-  createLayer: createTrailLayer,
-  drawDeleted,
-  dockFlights,
-};
 
 /**
  * Adds its trail to a figure's model, whatever the page is doing.

@@ -54,7 +54,7 @@ function isRoomy({ card, obstacles, scale, height }) {
 }
 
 /** @param {Model} model @param {Fit['arrangement']} arrangement @returns {Model} */
-export const withArrangement = (model, arrangement) => ({ ...model, screen: { ...model.screen, arrangement } });
+export const onSlide = (model, arrangement) => ({ ...model, screen: { ...model.screen, arrangement, isSlide: true } });
 
 /**
  * Finds the largest scale at which the cards of every model show all their fields. If there is none, it finds the
@@ -68,7 +68,7 @@ function fitArrangement(models, space, arrangement) {
   /** @param {number} scale @param {Array<(layout: Layout) => boolean>} conditions */
   const fits = (scale, ...conditions) =>
     models.every((model) => {
-      const layout = createLayoutCache()(withArrangement(model, arrangement), { ...space, scale });
+      const layout = createLayoutCache()(onSlide(model, arrangement), { ...space, scale });
       return layout.arrangement === arrangement && layout.scale >= scale && conditions.every((holds) => holds(layout));
     });
   const roomy = SCALES.find((each) => fits(each, isReadable, isRoomy));
@@ -122,5 +122,5 @@ export function drawCluster(figure, { model, journal }, space, { scale, arrangem
   const range = { span: { p0: model.p, p1: model.p }, seen: model.seq };
   /** @type {import('../export/figure.js').FigureOptions} */
   const sheet = { what: 'stage', theme: 'light', legend: false, arrangement, inset, ...range };
-  figure.append(toElement(drawFigure({ model, journal, sheet })));
+  figure.append(toElement(drawFigure({ model: onSlide(model, arrangement), journal, sheet })));
 }

@@ -35,6 +35,20 @@ import { isMinor, pairOf, selectExchanges } from './selection.js';
 const MAX_LABELS = 5;
 
 /**
+ * Shows nothing of the past, but keeps the messages in flight beside their nodes, as in the neighboring steps.
+ * @type {Trail}
+ */
+export const EMPTY_TRAIL = {
+  exchanges: [],
+  deleted: [],
+  receded: [],
+  description: '',
+  createLayer: createTrailLayer,
+  drawDeleted,
+  dockFlights,
+};
+
+/**
  * Completes a trail.
  * @param {Model} model
  * @param {Spoke[]} selected
@@ -51,7 +65,7 @@ function assemble(model, selected, unrelated, deleted) {
     return purposeOf(request.message, model.protocol) === 'asks' ? [] : { ...each, reply: null };
   });
   const description = describeExchanges(exchanges, model);
-  return { exchanges, deleted, receded, description, createLayer: createTrailLayer, drawDeleted, dockFlights };
+  return { ...EMPTY_TRAIL, exchanges, deleted, receded, description };
 }
 
 /**
@@ -200,12 +214,16 @@ export function trailOf(model) {
   return trailOfMoment(model, moment, Boolean(hold) || (isWatching && moment.seq === seq));
 }
 
+/** Returns whether only its question keeps a lesson's step from showing a trail. @param {Model} model */
+const restsAtQuestion = (model) =>
+  model.isQuestionOpen && model.step > 0 && !model.partway && mayShowTrail({ ...model, isQuestionOpen: false });
+
 /** @returns {(model: Model) => Trail|null} A function that returns the same trail while its inputs are unchanged. */
 export function createTrailCache() {
   /** @type {{inputs: unknown[], trail: Trail|null}|null} */
   let cached = null;
   return (model) => {
-    if (!mayShowTrail(model)) return null;
+    if (!mayShowTrail(model)) return restsAtQuestion(model) ? EMPTY_TRAIL : null;
     const { view, lesson, step, partway, screen, hold, steppedFrom, live } = model;
     const inputs = [view, lesson, step, partway, screen, hold, steppedFrom, live];
     if (!cached?.inputs.every((each, i) => each === inputs[i])) cached = { inputs, trail: trailOf(model) };

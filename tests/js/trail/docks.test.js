@@ -36,3 +36,10 @@ test('messages keep their arcs in a narrow gutter, in a crowd and at an obstacle
 test('only short logs give their width to the messages', () => {
   assert.ok(rows(580).card.width < rows(580, false).card.width);
 });
+
+test('messages keep their arcs if they need more than three trunks', () => {
+  const layout = computeLayout([...'abcde'], { width: 900, height: 600 }, { arrangement: 'rows' });
+  const messages = ['ab', 'bc', 'cd', 'de'].map(([from, to], id) => ({ id, from, to, forms }));
+  assert.equal(dockMessages(messages.slice(1), layout, [], []).size, 3);
+  assert.equal(dockMessages(messages, layout, [], []).size, 0);
+});

@@ -6,7 +6,7 @@ import { lessonSections, momentSections } from '../../../static/js/handout/secti
 import { MAX_EVENTS, exchangesSince } from '../../../static/js/trail/exchanges.js';
 import { labelForms, wordingOf } from '../../../static/js/trail/labels.js';
 import { selectExchanges } from '../../../static/js/trail/selection.js';
-import { createTrailCache, trailOf } from '../../../static/js/trail/trail.js';
+import { EMPTY_TRAIL, createTrailCache, trailOf } from '../../../static/js/trail/trail.js';
 import { openRoom, request } from '../room_page.js';
 import { frozen, playSplitBrain } from '../split_brain.js';
 import { test } from '../suite.js';
@@ -85,15 +85,19 @@ test.slow('the key trail turns a trail off, or on in a first step', async () => 
   assert.ok(trailOf(await atStep('leader-crash', 1, { trail: true })).exchanges.length > 0);
 });
 
-test.slow('a picture that moves, asks or shows another view has no trail, and reads no event', async () => {
+test.slow('a picture that moves or shows another view has no trail, and reads no event', async () => {
   const model = await atStep('partition', 7);
   const event = () => assert.fail('an event was read');
   const trailIn = createTrailCache();
   const views = [{ observer: 'node1' }, { compare: 'paxos' }, { screen: { ...model.screen, beside: 'paxos' } }];
-  for (const state of [{ playing: true }, { isQuestionOpen: true }, { ended: true }, ...views]) {
+  for (const state of [{ playing: true }, { playing: true, isQuestionOpen: true }, { ended: true }, ...views]) {
     assert.equal(trailIn({ ...model, ...state, event }), null, Object.keys(state).join());
   }
   assert.equal(trailIn(model), trailIn({ ...model, event }));
+});
+
+test.slow("a lesson's open question shows nothing of the past, but docks the messages in flight", async () => {
+  assert.equal(createTrailCache()(await atStep('election', 4)), EMPTY_TRAIL);
 });
 
 test.slow('a poll or a prediction hides the trail of a sandbox', async () => {

@@ -156,6 +156,9 @@ export function isNodeJoining({ p, roles, view }) {
   );
 }
 
+/** @param {Model} model */
+const areLogsShort = ({ view }) => Object.values(view.nodes).every((node) => lastIndex(node) <= SHORT_LOG);
+
 /** @returns {(model: Model, size: Size) => Layout} A function that returns the same layout until its inputs change. */
 export function createLayoutCache() {
   /** @type {Layout|null} */
@@ -193,7 +196,7 @@ export function createLayoutCache() {
       hasVacancy,
       isPoll,
       isLesson,
-      hasShortLogs: isLesson && Object.values(model.view.nodes).every((node) => lastIndex(node) <= SHORT_LOG),
+      hasShortLogs: isLesson && (model.screen.isSlide || areLogsShort(model)),
       isSandbox: model.session?.kind === 'sandbox',
     };
     const key = JSON.stringify([ids, size, options]);
