@@ -42,7 +42,8 @@ function sketchBranches(exchange, x, levelOf, { layout, wall, scale }) {
   sketch.line = `M${edge} ${y0}H${x - bend}Q${x} ${y0} ${x} ${y0 + turn}`;
   sketch.heads = `M${edge} ${y0}a${dot} ${dot} 0 0 0 ${2 * dot} 0a${dot} ${dot} 0 0 0 ${-2 * dot} 0`;
   if (wall && isAtWall(leg, wall)) {
-    const route = layout.route(from, to);
+    // Each route meets the wall at its own height. With the longest for all, their crosses coincide.
+    const route = layout.route(from, layout.order[y1 > y0 ? layout.order.length - 1 : 0]);
     const { y } = routePoint(route, stopFraction(route, wall, layout.scale));
     sketch.line += `V${y}`;
     sketch.crosses.push({ x, y });

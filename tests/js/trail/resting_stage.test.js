@@ -47,3 +47,15 @@ test.slow("in a low ring, node2's vote is never labeled on node3's side", async 
     }
   }
 });
+
+test.slow('the requests that a wall stopped on one trunk share a cross', async () => {
+  const { root } = draw(await atStep('two-sides', 2), 'rows');
+  const crosses = all('.trail-exchange .message-death', root).map((each) => each.getAttribute('d'));
+  assert.deepEqual([crosses.length, new Set(crosses).size], [3, 1]);
+});
+
+test.slow("messages keep their arcs instead of covering a link's delay", async () => {
+  const model = await atStep('course-quiz', 11);
+  const arrows = (trail) => all('.message-arrows', draw({ ...model, trail }, 'rows').root)[0].innerHTML;
+  assert.equal(arrows(model.trail), arrows(null));
+});

@@ -103,7 +103,7 @@ export function composeStage(root, nameOf, interaction) {
     ];
     const { wall } = partition;
     const drawMessages = () =>
-      messages.update(stops(model, wall, layout), layout, obstacles, nodes.cellAt, partition.boxes);
+      messages.update(stops(model, wall, layout), layout, obstacles, nodes.cellAt, partition.boxes, links.boxes());
     function placeEnvelopes() {
       drawMessages();
       return messages.envelopes();

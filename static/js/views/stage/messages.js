@@ -105,11 +105,13 @@ function moveOnTrack(element, { track, at }) {
  *   many. Exported images do not use it.
  * @returns {{
  *   update: (
- *     model: Model, layout: Layout, obstacles: Box[], cellAt: import('./entry_transfers.js').CellAt, labels?: Box[]
+ *     model: Model, layout: Layout, obstacles: Box[], cellAt: import('./entry_transfers.js').CellAt,
+ *     labels?: Box[], marks?: Box[]
  *   ) => void,
  *   envelopes: () => Box[],
  *   at: (id: string) => {x: number, y: number}|null,
- * }} A message does not rest on `obstacles`, and stays clear of `labels` even while it moves.
+ * }} A message does not rest on `obstacles`, and stays clear of `labels` even while it moves. It does not dock on
+ *   the `marks` of links.
  */
 export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
   const drawArrows = createMessageArrows(layer);
@@ -303,7 +305,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
   const dockedBoxes = () => [...docks.values()].flatMap(({ box, hubLine }) => [box, hubLine]);
 
   return {
-    update(model, layout, obstacles, cellAt, labels = []) {
+    update(model, layout, obstacles, cellAt, labels = [], marks = []) {
       if (hasOnlyDots && last?.layout === layout && hasOnlyTimePassed(model, last.model)) {
         last.model = model;
         return moveDots(model.flights);
@@ -344,7 +346,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       // A message that leaves its dock takes its own place on its arc.
       for (const id of docks.keys()) placements.delete(id);
       const isDot = (/** @type {Flight} */ flight) => allowedForms(flight, model, layout, false, 1)[0] === DOT;
-      docks = model.trail?.dockFlights(shown, model, { ...layout, scale }, labels, isDot) ?? new Map();
+      docks = model.trail?.dockFlights(shown, model, { ...layout, scale }, [...labels, ...marks], isDot) ?? new Map();
       const travelers = shown
         .filter(({ id }) => !docks.has(id))
         .map((flight) => ({
