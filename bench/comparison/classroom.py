@@ -6,6 +6,7 @@ import asyncio
 import tempfile
 import time
 from collections.abc import Iterator
+from contextlib import contextmanager
 from itertools import cycle, islice
 from pathlib import Path
 
@@ -46,6 +47,17 @@ HISTORY = 16
 """The least number of actions that a student has already made: a few minutes of work."""
 
 
+@contextmanager
+def _serving(version: Version) -> Iterator[LocalServer]:
+    """Run a version's server with an empty data directory."""
+    with tempfile.TemporaryDirectory() as data:
+        server = LocalServer(data, root=version.root)
+        try:
+            yield server
+        finally:
+            server.stop()
+
+
 def _cpu_seconds(server: LocalServer) -> float:
     """Return the server's CPU time. The clock ticks in `/proc/PID/stat` are too coarse."""
     threads = Path(f"/proc/{server.process.pid}/task").glob("*/schedstat")
@@ -81,12 +93,8 @@ def playing_class(pair: Pair) -> Iterator[Result]:
     """Compare the cost of a class that watches writes, a partition and its repair."""
 
     def sample(version: Version) -> list[float]:
-        with tempfile.TemporaryDirectory() as data:
-            server = LocalServer(data, root=version.root)
-            try:
-                return [asyncio.run(_teach(server, _play_request(version, rate))) for rate in RATES]
-            finally:
-                server.stop()
+        with _serving(version) as server:
+            return [asyncio.run(_teach(server, _play_request(version, rate))) for rate in RATES]
 
     metrics = [
         Metric(
@@ -132,12 +140,8 @@ def self_study(pair: Pair) -> Iterator[Result]:
     """Compare the cost of students who each work in a narrated sandbox of their own."""
 
     def sample(version: Version) -> list[float]:
-        with tempfile.TemporaryDirectory() as data:
-            server = LocalServer(data, root=version.root)
-            try:
-                return [asyncio.run(_study(server, _play_request(version, RATES[0])))]
-            finally:
-                server.stop()
+        with _serving(version) as server:
+            return [asyncio.run(_study(server, _play_request(version, RATES[0])))]
 
     metric = Metric(f"server CPU for {STUDENTS} students in their own sandboxes", "% of a core")
     # The versions take turns, because together they could saturate the core of `compare_cpu`.

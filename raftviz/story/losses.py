@@ -24,6 +24,9 @@ def losses(scene: Scene) -> Iterator[Beat]:
         node = str(event.node)
         if event.kind != ev.SNAPSHOT_TAKEN and not scene.has_entry(node, entry):
             gone.setdefault(node, (event, {}))[1].setdefault(entry["index"], entry)
+    revived = (
+        [entry for each in scene.topics(Revival, ()) for entry in each.entries] if gone else []
+    )
     told: list[ev.Entry] = []
     for event, by_index in gone.values():
         entries = [by_index[index] for index in sorted(by_index)]
@@ -31,7 +34,6 @@ def losses(scene: Scene) -> Iterator[Beat]:
         lost = [entry for entry in unheld if _is_lost(scene, entry)]
         if carried := [entry for entry in unheld if entry not in lost]:
             yield Beat("carried", event.seq, topic=Carried(carried))
-        revived = [entry for each in scene.topics(Revival, ()) for entry in each.entries]
         lost = [entry for entry in lost if not _is_among(scene, entry, revived)]
         if lost and lost == told:
             # One command has repaired several nodes, and the first beat names them all.

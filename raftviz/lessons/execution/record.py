@@ -177,6 +177,10 @@ def _planning(
     return plan
 
 
+def _is_action(item: Command | Wait) -> bool:
+    return not isinstance(item, Wait) and next(iter(item)) not in TIME_COMMANDS
+
+
 def _passes_time(item: Command | Wait) -> bool:
     return isinstance(item, Wait) or next(iter(item)) in _PLAYBACK_COMMANDS
 
@@ -278,12 +282,17 @@ class _Recorder:
         """
         self._steps += kept
         kept_commands = sum(len(step.get("do", ())) for step in kept)
-        if kept:
-            self._skip_step()
-        rewriter = WaitRewriter(plan, self._original)
-        for position, item in enumerate(plan):
+        for command in cast("Sequence[Command]", plan[:kept_commands]):
             yield
-            is_action = not isinstance(item, Wait) and next(iter(item)) not in TIME_COMMANDS
+            self._action_count += _is_action(command)
+            yield from self._run(command)
+        if kept:
+            self._remember_state()
+            self._step = _Step(narrate.text(narrate.sentence("lesson.later"), self._lang))
+        rewriter = WaitRewriter(plan, self._original)
+        for position, item in enumerate(plan[kept_commands:], kept_commands):
+            yield
+            is_action = _is_action(item)
             self._action_count += is_action
             if position in self._titles:
                 if (title := self._titles[position]) is not None:
@@ -299,8 +308,6 @@ class _Recorder:
                     yield from self._execute(command)
             else:
                 yield from self._execute(item)
-            if position < kept_commands:
-                self._skip_step()
         self._start_step("")
         expected = self._steps[-1].setdefault("expect", {})
         expected |= self._expect_full_state()
@@ -309,10 +316,10 @@ class _Recorder:
             expected["linearizable"] = False
         return self._steps
 
-    def _skip_step(self) -> None:
-        """Discard the step being recorded, because a kept step already has its commands."""
-        self._finish_step()
-        self._step = _Step(narrate.text(narrate.sentence("lesson.later"), self._lang))
+    def _remember_state(self) -> None:
+        """Remember the current state, so that the next step expects only what changes."""
+        self._before = self._simulation.view()["nodes"]
+        self._violation_count = len(self._simulation.violations)
 
     def _title_of(self, command: Command) -> str:
         """Return the title of a step that starts with `command`, which is about to run."""
@@ -321,10 +328,14 @@ class _Recorder:
         return _as_title(narrate.text(phrase, self._lang))
 
     def _execute(self, command: Command) -> Generator[None, None, None]:
-        """Add `command` to the current step and run it, within the limits on events and memory."""
+        """Add `command` to the current step and run it."""
         if len(self._step.do) == _MAX_COMMANDS:
             self._start_step(narrate.text(narrate.sentence("lesson.later"), self._lang), True)
         self._step.do.append(command)
+        yield from self._run(command)
+
+    def _run(self, command: Command) -> Generator[None, None, None]:
+        """Run `command` within the limits on events and memory."""
         yield from yielding(None, self._simulation.redoing(command))
         _check_length(self._simulation.event_log, self._max_events)
         yield from self._listening()
@@ -361,10 +372,9 @@ class _Recorder:
         ]
         if len(violated) > self._violation_count:
             expected["violations"] = list(dict.fromkeys(violated))
-            self._violation_count = len(violated)
         if expected:
             written["expect"] = expected
-        self._before = simulation.view()["nodes"]
+        self._remember_state()
         return written
 
     def _narration(self, step: _Step) -> str:

@@ -24,7 +24,7 @@ import { stillStretches } from './still_stretches.js';
 /** The longest fast-forward, ms of wall time. */
 const FAST_FORWARD_TIME = 800;
 
-/** The longest that a lesson's picture stands still within a step, ms of wall time. */
+/** The maximum time without a visible change in a lesson's step, ms of wall time. */
 const MAX_STILL_TIME = 400;
 
 /** How long before the next change a fast-forward ends, µs. That shows the timer or the message that causes it. */
@@ -97,14 +97,14 @@ export function fastForwardLegs(journal, protocol, { p0, p1 }, rate) {
 }
 
 /**
- * Plans a movement that hurries through each stretch in which the picture stands still.
+ * Plans a movement that shortens each stretch in which nothing visible changes.
  * @param {Journal} journal
  * @param {{p0: number, p1: number}} span
  * @param {number} rate
  * @param {(part: {p0: number, p1: number}) => Leg[]} plan Plans the parts between those stretches.
  * @returns {Leg[]}
  */
-export function hurriedLegs(journal, span, rate, plan) {
+export function shortenedLegs(journal, span, rate, plan) {
   const legs = [];
   let at = span.p0;
   for (const { p0, p1 } of stillStretches(journal, span)) {

@@ -9,10 +9,10 @@ import { JITTER, createClock, followHead } from './clock.js';
 import {
   createLegClock,
   fastForwardLegs,
-  hurriedLegs,
   jumpingLegs,
   narratedLegs,
   narratedRate,
+  shortenedLegs,
   steadyLegs,
   totalTime,
 } from './pace.js';
@@ -242,7 +242,7 @@ export function createPlayer(
     if (!(skipsIdle || skipsStill) || prefersReducedMotion()) return null;
     const plan = (/** @type {typeof span} */ part) =>
       skipsIdle ? fastForwardLegs(journal, protocol(), part, rate) : steadyLegs(part, rate);
-    const legs = skipsStill ? hurriedLegs(journal, span, rate, plan) : plan(span);
+    const legs = skipsStill ? shortenedLegs(journal, span, rate, plan) : plan(span);
     const scale = Math.min(1, maxDuration / totalTime(legs));
     return legs.map((leg) => ({ ...leg, ms: leg.ms * scale }));
   }

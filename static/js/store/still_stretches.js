@@ -1,4 +1,4 @@
-/** Finds the stretches of a run in which the stage stands still, such as a wait under manual timers. */
+/** Finds the stretches of a run in which nothing visible changes, such as a wait under manual timers. */
 
 import { isLeading } from '../lib/protocol.js';
 import { LINGER } from './queries.js';
