@@ -44,6 +44,27 @@ def test_laptop_shows_the_question_with_the_explanation_of_a_mistake(context, se
     assert broken_rules(room, [1, 11]) == []  # Neither answer fits the pane as a whole.
 
 
+def test_answer_that_fits_keeps_the_title_and_the_font_size(context, server) -> None:
+    room = open_lesson(context, server, "what-is-consensus", "laptop")
+    measure(room, "visit", 4)
+    body = room.page.locator(".lesson-body")
+    size = body.evaluate("each => getComputedStyle(each).fontSize")
+    room.button(room.model("lesson.steps[4].ask.choices[0]")).click()
+    for selector in (".correction", ".lesson-title"):
+        expect(body.locator(selector)).to_be_in_viewport(ratio=0.99)
+    expect(body).to_have_css("font-size", size)
+
+
+def test_phone_experiment_moves_the_raw_state_to_inspect(context, server) -> None:
+    room = open_lesson(context, server, "partition", "phone")
+    measure(room, "visit", 21)
+    expect(room.page.locator(".state-fold")).to_be_visible()
+    dispatch(room, "command", command={"crash": "node1"})
+    room.wait_for("!model.lesson && !model.playing")
+    expect(room.page.locator(".state-fold")).to_be_hidden()
+    expect(room.inspect("Raw state").locator("[data-node-line]").first).to_be_visible()
+
+
 def test_small_projector_keeps_the_votes_beside_the_gutter(context, server) -> None:
     assert broken_rules(open_lesson(context, server, "figure-8", "small_projector"), [11]) == []
 

@@ -128,16 +128,13 @@ steps:
         - the network delivers them in the same order everywhere
       answer: some nodes may end up with x=1 and others with x=2
       why: |
-        Each message travels separately, so the two changes can reach different nodes in different orders. Each node
-        keeps the last value it received, and nothing brings the replicas back in sync. A log solves this by giving
+        The changes can reach the nodes in different orders, and each node keeps the last value it received. A log gives
         every node the same order.
       wrong:
         every node ends up with the later change: |
-          It is natural to expect the newest value to win. But the nodes do not share a clock, so they cannot tell which
-          change was sent later. Each node knows only which one it received last.
+          The nodes do not share a clock, so they cannot tell which change was sent later.
         the network delivers them in the same order everywhere: |
-          A single connection does keep its messages in order. But the two clients use different connections, and the
-          network does not order messages across connections.
+          Messages stay in order only within one connection, and the two clients use different connections.
     sources: ["Raft §2"]
     notes: |
       Act this out with three students and two slips of paper passed along different routes. It is more convincing than

@@ -8,7 +8,7 @@ import { consequences } from './consequences.js';
 import { fetchAndSeek } from './earlier_events.js';
 import { nextRate } from '../lib/format.js';
 import { jumpKindsOf, markKindsOf } from '../lib/jump_kinds.js';
-import { toldMoments } from '../lib/moments.js';
+import { SEPARATOR, toldMoments } from '../lib/moments.js';
 import {
   canNarrate,
   hasLeaders,
@@ -308,9 +308,12 @@ export function createHandlers({ store, player, lessonPlayer, uiState, room, now
 
   /** Lets an experiment's cluster respond to Play, as one action for Undo. Time alone would fire no manual timer. */
   async function fireTimers() {
-    const branch = store.active();
+    const [number, branch] = [gestures, store.active()];
+    const last = currentModel().events.findLast(({ kind }) => kind === 'command');
+    const separator = last?.data.command.heartbeat && (await sendCommand(SEPARATOR));
     uiState.firesTimers = true;
-    const done = await showConsequences(gestures, branch, true).finally(() => (uiState.firesTimers = false));
+    const done = await showConsequences(number, branch, true).finally(() => (uiState.firesTimers = false));
+    if (separator) done.unshift(separator);
     if (done.length > 0) undoHistory.note(branch, done[0].first, done[done.length - 1].first);
     else if (!hasConsequences()) startClock(); // The server reports why the cluster is idle.
   }

@@ -17,6 +17,9 @@ const isShown = ({ seq, screen }, moment) =>
  */
 export const momentsAt = (model) => model.moments.filter((moment) => isShown(model, moment));
 
+/** A no-op that Play sends after the reader's heartbeat, because one directly before `settle` counts as Play's own. */
+export const SEPARATOR = Object.freeze({ advance: 0 });
+
 /** Returns whether the first command after an event is `settle`. @param {Model['event']} event @param {number} seq */
 function isSettledNext(event, seq) {
   let next = event(seq + 1);

@@ -12,7 +12,7 @@ import { t } from '../lib/i18n.js';
 import { isPresenting } from '../lib/presenting.js';
 import { playFiresTimers } from '../lib/protocol.js';
 import { shownStep } from '../lib/shown_step.js';
-import { answerHeight, scrollToAnswer } from './parts/answer_scroll.js';
+import { answerFits, answerHeight, scrollToAnswer } from './parts/answer_scroll.js';
 import { lacksElectionQuorum } from './parts/election_quorum.js';
 import { createLessonButtons } from './parts/lesson_buttons.js';
 import { createGoal, createInvitation } from './parts/lesson_ends.js';
@@ -119,7 +119,7 @@ export function createLesson(root, dispatch) {
   let followsAnswer = false;
 
   function fitText() {
-    fitLessonText(body);
+    if (!followsAnswer || !answerFits(body)) fitLessonText(body);
     if (followsAnswer) scrollToAnswer(body);
   }
   const resizes = new ResizeObserver(fitText);

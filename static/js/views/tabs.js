@@ -150,8 +150,9 @@ export function createTabs(root, dispatch) {
     latest = model;
     const { inspect, tab, screen, branches } = model;
     const violation = isDeparture(model.violation, model.session) ? null : model.violation;
-    const fits =
-      !short.matches && !(small.matches && inspect) && !(narrow.matches && model.nodes.length > MAX_PINNED_ON_PHONE);
+    // An experiment adds the strip and the tools, which leave a phone no height for the raw state.
+    const isCrowded = model.nodes.length > MAX_PINNED_ON_PHONE || !model.lesson || model.trying;
+    const fits = !short.matches && !(small.matches && inspect) && !(narrow.matches && isCrowded);
     const pinned = screen.pinned && fits && !model.compare && !(inspect && tab === 'state');
     const key = [
       inspect,

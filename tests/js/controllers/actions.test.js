@@ -809,3 +809,24 @@ test('Escape closes Predict', () => {
   dispatch({ type: 'escape' });
   assert.equal(model().guess, null);
 });
+
+test('a gesture keeps its first rejection', async () => {
+  const { answers, asked, dispatch, settle, uiState } = page('sandbox');
+  answers.do = ({ command }) => Promise.reject(new RequestError({ code: 'command', message: command.crash }));
+  dispatch({ type: 'gesture', commands: [{ crash: 'node8' }, { crash: 'node9' }] });
+  await settle();
+  assert.equal(asked.length, 2);
+  assert.match(JSON.stringify(uiState.error), /node8/);
+});
+
+test('Play fires no timer in a challenge', async () => {
+  const { store, player, asked, dispatch, settle } = page('sandbox');
+  Object.assign(store.session(), { lesson: { steps: [] }, timers: 'manual', challenge: {} });
+  player.seekSeq(store.journal().last());
+  dispatch({ type: 'play' });
+  await settle();
+  assert.deepEqual(
+    asked.map(([type]) => type),
+    ['play'],
+  );
+});

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 
+import { toldMoments } from '../../../static/js/lib/moments.js';
 import { test } from '../suite.js';
 import { lastOn, startPages } from './pages.js';
 
@@ -185,4 +186,23 @@ test.slow("a clicker returns to an experiment's last sentence before it resumes 
   assert.deepEqual([lastOn(page), page.model().lesson], [sentence, null]);
   await page.act('forward', { byMoment: true });
   assert.equal(page.model().step, 3);
+});
+
+test.slow("the reader's heartbeat is still told after Play, unlike Play's own commands", async (context) => {
+  const room = await startPages(context);
+  const page = await openLesson(room, 'partition', 2);
+  const command = { heartbeat: 'node1' };
+  await page.act('command', { command });
+  await room.until(() => !page.model().playing);
+  const { seq } = page.model();
+  await page.act('play');
+  await room.until(() => page.model().seq > seq && !page.model().playing);
+  const model = page.model();
+  assert.deepEqual(model.view.messages, {});
+  assert.deepEqual(
+    toldMoments(model).flatMap(({ about }) => model.event(about).data.command ?? []),
+    [command],
+  );
+  await page.act('undo');
+  assert.equal(page.model().seq, seq);
 });

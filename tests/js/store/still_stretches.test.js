@@ -9,6 +9,7 @@ import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { flightsAt } from '../../../static/js/store/queries.js';
+import { stillStretches } from '../../../static/js/store/still_stretches.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { hasTimer } from '../../../static/js/views/stage/card/card.js';
 import { request } from '../room_page.js';
@@ -45,7 +46,7 @@ function longestStill(player, protocol) {
   return longest;
 }
 
-test.slow('no lesson stands still for more than half a second within a step', async () => {
+test.slow('no lesson freezes for more than half a second within a step', async () => {
   assert.ok(LESSONS.length > 40);
   const faults = [];
   for (const lesson of LESSONS) {
@@ -70,4 +71,16 @@ test.slow('no lesson stands still for more than half a second within a step', as
     }
   }
   assert.deepEqual(faults, []);
+});
+
+test('a stretch with a running timer or a message in flight is not skipped', () => {
+  const span = { p0: 0, p1: 1000 };
+  function stretchesOf(view) {
+    const viewAt = () => ({ nodes: {}, messages: {}, ...view });
+    return stillStretches({ seqAt: () => 1, last: () => 1, event: () => null, timeAt: (p) => p, viewAt }, span);
+  }
+  const follower = { state: 'follower', timers: { election: { due: 2000 } } };
+  assert.deepEqual(stretchesOf({ nodes: { node1: { ...follower, paused: true } } }), [span]);
+  assert.deepEqual(stretchesOf({ nodes: { node1: follower } }), []);
+  assert.deepEqual(stretchesOf({ messages: { 1: {} } }), []);
 });

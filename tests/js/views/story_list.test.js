@@ -109,6 +109,25 @@ test('the list is one tab stop, whose keys move between moments and ask why', as
     { type: 'ask', about: JSON.stringify(['event', moments[1].about]) },
   ]);
   assert.equal(all('button:not([tabindex="-1"]), [tabindex="0"]', root).length, 0);
+  assert.equal(root.getAttribute('tabindex'), '0');
+});
+
+test('the list follows the run until the reader scrolls away, and again after a pause', async () => {
+  const { root, show } = await openStory(20);
+  const list = root.querySelector('.story');
+  Object.defineProperty(list, 'clientHeight', { value: 200 });
+  for (const [index, line] of all('li', list).entries())
+    Object.defineProperties(line, { offsetTop: { value: index * 50 }, offsetHeight: { value: 50 } });
+  function showsCurrentLine(fields) {
+    show(fields);
+    const top = list.querySelector('[aria-current]').offsetTop - list.scrollTop;
+    return top >= 0 && top < list.clientHeight;
+  }
+  assert.ok(showsCurrentLine({ seq: 10, playing: true }));
+  list.scrollTop = 0;
+  list.dispatchEvent(new window.Event('scroll'));
+  assert.ok(!showsCurrentLine({ seq: 11, playing: true }));
+  assert.ok(showsCurrentLine({ seq: 12, playing: false }));
 });
 
 test('a step between two moments is the current line', async () => {

@@ -40,6 +40,9 @@ export function answerHeight(body) {
   return essential ? Math.ceil(essential.bottom - essential.top) : 0;
 }
 
+/** Returns whether everything from the title to the end of an answer fits. @param {HTMLElement} body */
+export const answerFits = (body) => (measureAnswer(body)?.whole.bottom ?? Infinity) <= body.clientHeight;
+
 /** Scrolls to the whole answer if it fits, and otherwise to its essential part. @param {HTMLElement} body */
 export function scrollToAnswer(body) {
   const answer = measureAnswer(body);
