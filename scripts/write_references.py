@@ -1,4 +1,4 @@
-"""Generate `docs/events.md` and `docs/properties.md` from the event types and the safety checks.
+"""Generate `docs/events.md`, `docs/properties.md` and the browser's copy of Raft's pseudocode.
 
 Run it as `python scripts/write_references.py`.
 """
@@ -19,6 +19,8 @@ from types import ModuleType, NoneType, UnionType
 from typing import Any, NamedTuple, Union, get_args, get_origin, get_type_hints, is_typeddict
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
+
+import algorithm_page
 
 from raftviz import checks
 from raftviz.protocols import event_data
@@ -263,7 +265,8 @@ def properties_page() -> str:
 def references() -> dict[Path, str]:
     """Return the text of each generated page."""
     pages = {"events.md": events_page(), "properties.md": properties_page()}
-    return {DOCS / name: f"{GENERATED}\n\n{text}" for name, text in pages.items()}
+    manual = {DOCS / name: f"{GENERATED}\n\n{text}" for name, text in pages.items()}
+    return {**manual, DOCS.parent / "static/js/algorithm/page.js": algorithm_page.module()}
 
 
 if __name__ == "__main__":

@@ -1,0 +1,235 @@
+"""Basic Raft as one page of pseudocode, in English and Chinese (Raft, Fig. 2).
+
+`scripts/write_references.py` generates the browser's copy, and `static/js/algorithm/` marks the
+lines that a node ran. A changeable line takes its expression from `raft.rulebook`.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any, Literal
+
+from raftviz.raft.rulebook import RULES
+
+Kind = Literal["do", "persist", "set", "check", "if", "else if", "for"]
+
+
+@dataclass(frozen=True, slots=True)
+class Text:
+    """A text in both languages."""
+
+    en: str
+    zh: str
+
+
+@dataclass(frozen=True, slots=True)
+class Line:
+    """A line of a handler. In `text`, `{test}` is the expression, and `*` surrounds the action.
+
+    A `check` acts and ends the handler if its test fails, and a `set` assigns its test's value.
+    `cites` are places in Figure 2. A line with an `option` exists only while that option is on.
+    """
+
+    id: str
+    kind: Kind
+    cites: tuple[str, ...]
+    text: Text
+    test: str = ""
+    depth: int = 0
+    rule: str = ""
+    option: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Handler:
+    """The lines that a node runs for one kind of input."""
+
+    id: str
+    title: Text
+    lines: tuple[Line, ...]
+
+
+_FORMS: dict[Kind, Text] = {
+    "do": Text("%s", "%s"),
+    "persist": Text("%s", "%s"),
+    "set": Text("%s {test}", "%s {test}"),
+    "check": Text("check {test}, else %s", "检查 {test}，否则%s"),
+    "if": Text("if {test}: %s", "若 {test}：%s"),
+    "else if": Text("else if {test}: %s", "否则若 {test}：%s"),
+    "for": Text("for each {test}, highest first: %s", "从高到低，对每个 {test}：%s"),
+}
+
+
+def _line(name: str, kind: Kind, cites: str, en: str = "", zh: str = "", **rest: Any) -> Line:
+    """Return a line with the action `en` or `zh`. One named after a rule has its expression."""
+    if name in RULES:
+        rest |= {"test": RULES[name].raft, "rule": name}
+    form = _FORMS[kind]
+    text = Text((form.en % (en and f"*{en}*")).strip(), form.zh % (zh and f"*{zh}*"))
+    return Line(name, kind, tuple(cites.split(", ")) if cites else (), text, **rest)
+
+
+# fmt: off
+INTRO = (
+    Text("A node handles one input at a time, from the top of its handler down. Rejecting or "
+         "ignoring an input ends the handler. Every reply carries currentTerm.",
+         "节点一次处理一个输入，自上而下执行对应的处理程序。拒绝或忽略输入后，处理即结束。每个回复都带有 currentTerm。"),
+    Text("Labels refer to Figure 2 of the Raft paper. A line without one is an option, or a detail "
+         "that the figure leaves open. A node without peers is its own majority, so it wins and "
+         "commits at once.",
+         "标注对应 Raft 论文的图 2。没有标注的行是可选功能，或图中未规定的细节。单节点集群自身即为多数派，因此会立即当选、立即提交。"),
+)
+
+STATE = (
+    (Text("Persistent state", "持久状态"),
+     Text("currentTerm (initially 0), votedFor (None) and the log (empty; indexes start at 1). "
+          "Changes are persisted before the node sends anything.",
+          "currentTerm（初始为 0）、votedFor（None）和日志（空，索引从 1 开始）。节点先持久化这些状态，再发送消息。")),
+    (Text("Volatile state", "易失状态"),
+     Text("The role (initially follower), commitIndex (0) and lastApplied (0).",
+          "角色（初始为跟随者）、commitIndex（0）和 lastApplied（0）。")),
+    (Text("Volatile state on a leader", "领导者的易失状态"),
+     Text("For each peer, nextIndex (the next entry to send) and matchIndex (the last entry known "
+          "to be replicated there).",
+          "为其他每个节点记录 nextIndex（下一个要发送的条目）和 matchIndex（已知复制到该节点的最后一个条目）。")),
+    (Text("RequestVote RPC", "RequestVote RPC"),
+     Text("term, candidateId, lastLogIndex, lastLogTerm. Reply: term, voteGranted.",
+          "term、candidateId、lastLogIndex、lastLogTerm。回复：term、voteGranted。")),
+    (Text("AppendEntries RPC", "AppendEntries RPC"),
+     Text("term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit. Reply: term, success.",
+          "term、leaderId、prevLogIndex、prevLogTerm、entries、leaderCommit。回复：term、success。")),
+)
+
+_REJECT = ("reject", "拒绝")
+_IGNORE = ("ignore the reply", "忽略该回复")
+_RESET_TIMER = ("reset the election timer", "重置选举计时器")
+_PERSIST_TERM = ("persist currentTerm and votedFor", "持久化 currentTerm 和 votedFor")
+_PERSIST_LOG = ("persist the log", "持久化日志")
+
+_ADOPT_TERM = (
+    _line("newer", "if", "All Servers 2", "currentTerm = term; votedFor = None; become follower",
+          "currentTerm = term；votedFor = None；成为跟随者", test="term > currentTerm", rule="step_down"),
+    _line("persist_term", "persist", "State", *_PERSIST_TERM, depth=1),
+)
+
+HANDLERS = (
+    Handler("election_timeout", Text("election timeout", "选举超时"), (
+        _line("pre_vote", "do", "", "send PreVote; continue once a majority agrees",
+              "发送 PreVote；多数派同意后才继续", option="pre_vote"),
+        _line("stand", "do", "Followers 2, Candidates 4", "become candidate, starting a new election",
+              "成为候选人，发起新一轮选举"),
+        _line("own_vote", "do", "Candidates 1", "currentTerm += 1; votedFor = self",
+              "currentTerm += 1；votedFor = 自己"),
+        _line("timer", "do", "Candidates 1", *_RESET_TIMER),
+        _line("persist", "persist", "State", *_PERSIST_TERM),
+        _line("ask", "do", "Candidates 1", "send RequestVote to each peer", "向其他每个节点发送 RequestVote"),
+    )),
+    Handler("request_vote", Text("RequestVote", "RequestVote"), (
+        _line("sticky", "check", "", "reject without adopting the term", "拒绝，且不采用该任期",
+              test="not leaderAlive", option="leader_stickiness"),
+        *_ADOPT_TERM,
+        _line("fresh", "check", "RequestVote receiver 1", *_REJECT, test="term >= currentTerm"),
+        _line("may_vote", "check", "RequestVote receiver 2", *_REJECT),
+        _line("up_to_date", "check", "RequestVote receiver 2", *_REJECT),
+        _line("grant", "do", "RequestVote receiver 2", "votedFor = candidateId", "votedFor = candidateId"),
+        _line("timer", "do", "Followers 2", *_RESET_TIMER, rule="vote_resets_timer"),
+        _line("persist", "persist", "State", "persist votedFor", "持久化 votedFor"),
+        _line("accept", "do", "Followers 1", "reply with voteGranted = True", "回复 voteGranted = True"),
+    )),
+    Handler("request_vote_reply", Text("RequestVote reply", "RequestVote 回复"), (
+        *_ADOPT_TERM,
+        _line("role", "check", "", *_IGNORE, test="isCandidate"),
+        _line("count_vote", "check", "", *_IGNORE),
+        _line("count", "if", "", "votes += 1", "votes += 1", test="voteGranted and not counted"),
+        _line("wins", "if", "Candidates 2", "become leader; stop the election timer",
+              "成为领导者；停止选举计时器", depth=1),
+        _line("reset", "do", "nextIndex, matchIndex",
+              "for each peer, nextIndex = myLastIndex + 1; matchIndex = 0",
+              "对其他每个节点，nextIndex = myLastIndex + 1；matchIndex = 0", depth=2),
+        _line("noop", "do", "", "append a no-op entry", "追加一个空操作条目",
+              depth=2, option="noop_on_election"),
+        _line("persist", "persist", "", *_PERSIST_LOG, depth=2, option="noop_on_election"),
+        _line("send", "do", "Leaders 1", "send AppendEntries to each peer",
+              "向其他每个节点发送 AppendEntries", depth=2),
+    )),
+    Handler("client_write", Text("client write", "客户端写入"), (
+        _line("role", "check", "", "reject, naming the leader if known", "拒绝，并告知已知的领导者",
+              test="isLeader"),
+        _line("add", "do", "Leaders 2", "append the command to the log, with currentTerm",
+              "将命令连同 currentTerm 追加到日志"),
+        _line("persist", "persist", "State", *_PERSIST_LOG),
+        _line("send", "do", "Leaders 3", "send each peer AppendEntries, starting at its nextIndex",
+              "向其他每个节点发送 AppendEntries，从其 nextIndex 开始"),
+    )),
+    Handler("heartbeat_timeout", Text("heartbeat timeout", "心跳超时"), (
+        _line("timer", "do", "Leaders 1", "reset the heartbeat timer", "重置心跳计时器"),
+        _line("send", "do", "Leaders 1, Leaders 3", "send each peer AppendEntries, even with no new entries",
+              "向其他每个节点发送 AppendEntries，即使没有新条目"),
+    )),
+    Handler("append_entries", Text("AppendEntries", "AppendEntries"), (
+        *_ADOPT_TERM,
+        _line("accept_term", "check", "AppendEntries receiver 1", *_REJECT),
+        _line("timer", "do", "Followers 2, Candidates 3", "become or stay follower; reset the election timer",
+              "成为或保持为跟随者；重置选举计时器"),
+        _line("has_prev", "check", "AppendEntries receiver 2", *_REJECT, test="prevLogIndex <= myLastIndex"),
+        _line("logs_match", "check", "AppendEntries receiver 2", *_REJECT),
+        _line("truncate", "if", "AppendEntries receiver 3", "truncate the log from that index", "从该索引起截断日志"),
+        _line("store", "if", "AppendEntries receiver 4", "append the missing entries", "追加缺少的条目",
+              test="missing > 0"),
+        _line("persist", "persist", "State", *_PERSIST_LOG, depth=1),
+        _line("behind", "if", "AppendEntries receiver 5", test="leaderCommit > commitIndex"),
+        _line("follower_commit", "set", "AppendEntries receiver 5", "raise commitIndex to",
+              "将 commitIndex 提高到", depth=1),
+        _line("apply", "do", "All Servers 1", "apply the newly committed entries", "应用新提交的条目", depth=1),
+        _line("accept", "do", "Followers 1", "reply with success = True", "回复 success = True"),
+    )),
+    Handler("append_entries_reply", Text("AppendEntries reply", "AppendEntries 回复"), (
+        *_ADOPT_TERM,
+        _line("role", "check", "", *_IGNORE, test="isLeader"),
+        _line("count_reply", "check", "", *_IGNORE),
+        _line("success", "if", "Leaders 3", test="success"),
+        _line("match_index", "set", "Leaders 3", "raise matchIndex to", "将 matchIndex 提高到", depth=1),
+        _line("next", "do", "Leaders 3", "raise nextIndex to matchIndex + 1",
+              "将 nextIndex 提高到 matchIndex + 1", depth=1),
+        _line("open", "for", "Leaders 4", test="N > commitIndex", depth=1),
+        _line("commit", "if", "Leaders 4", "commitIndex = N", "commitIndex = N", depth=2),
+        _line("apply", "do", "All Servers 1, Leaders 2", "apply entries up to N; reply to any waiting clients",
+              "应用直到 N 的条目；回复正在等待的客户端", depth=3),
+        _line("refused", "else if", "", test="matchIndex < prevLogIndex < nextIndex"),
+        _line("next_index", "set", "Leaders 3", "nextIndex =", "nextIndex =", depth=1),
+        _line("retry", "do", "Leaders 3", "retry AppendEntries from nextIndex",
+              "从 nextIndex 起重试 AppendEntries", depth=1),
+    )),
+    Handler("restart", Text("restart", "重启"), (
+        _line("restart_term", "set", "State", "currentTerm =", "currentTerm ="),
+        _line("restart_vote", "set", "State", "votedFor =", "votedFor ="),
+        _line("restart_log", "set", "State", "restore the log up to", "恢复日志，直到索引"),
+        _line("volatile", "do", "State, commitIndex, lastApplied", "become follower; commitIndex = lastApplied = 0",
+              "成为跟随者；commitIndex = lastApplied = 0"),
+        _line("timer", "do", "", "start the election timer", "启动选举计时器"),
+    )),
+)
+
+NAMES = {
+    "nodes": Text("The number of voting nodes.", "有投票权的节点数。"),
+    "votes": Text("The candidate's votes in this term, including its own.", "候选人在本任期的得票数，包括自己的一票。"),
+    "counted": Text("The sender's vote is already counted.", "发送方的选票已经计入。"),
+    "leaderAlive": Text("The node is the leader, or heard from one within the minimum election timeout.",
+                        "本节点是领导者，或在最短选举超时内收到过领导者的消息。"),
+    "myLastIndex": Text("The index of the node's last entry, or 0.", "本节点最后一个条目的索引，没有则为 0。"),
+    "myLastTerm": Text("The term of the node's last entry, or 0.", "本节点最后一个条目的任期，没有则为 0。"),
+    "myPrevTerm": Text("The term of the node's entry at prevLogIndex.", "本节点在 prevLogIndex 处的条目的任期。"),
+    "conflict": Text("An entry in the log has the same index as one in the request, but a different term.",
+                     "日志中的某个条目与请求中的条目索引相同，但任期不同。"),
+    "missing": Text("The number of entries in the request that the log lacks.", "请求中有而日志中没有的条目数。"),
+    "entries": Text("In an expression, the number of entries in the request.", "在表达式中，指请求中的条目数。"),
+    "lastNewIndex": Text("prevLogIndex + entries.", "prevLogIndex + entries。"),
+    "requestTerm": Text("The term of the request that a reply answers.", "该回复所对应请求的任期。"),
+    "replicas": Text("The number of nodes with matchIndex ≥ N, counting the leader.",
+                     "matchIndex ≥ N 的节点数，包括领导者。"),
+    "entryTerm": Text("The term of the leader's entry at index N.", "领导者在索引 N 处的条目的任期。"),
+    "savedTerm": Text("The persisted currentTerm.", "已持久化的 currentTerm。"),
+    "savedVote": Text("The persisted votedFor.", "已持久化的 votedFor。"),
+}
+"""The names in expressions that Figure 2 does not define."""
+# fmt: on

@@ -1,0 +1,3 @@
+/** Raft's pseudocode, and the lines that a node ran. Load this module with `import()` on first use. */
+
+export { PAGE } from './page.js';
