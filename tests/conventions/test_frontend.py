@@ -29,11 +29,12 @@ NODE_MODULES = ROOT / "node_modules"
 # Maps each package to those it may import. Any package may import types.js, which has no code.
 MAY_IMPORT: dict[str, list[str]] = {
     "lib": [],
+    "algorithm": [],
     "geometry": ["lib"],
     "net": ["lib", "npm"],
     "site": ["lib"],
     "store": ["lib"],
-    "views": ["geometry", "lib"],
+    "views": ["algorithm", "geometry", "lib"],
     "ui": ["lib"],
     "opening": ["lib", "views"],
     "bugs": ["compare", "export", "lib", "rules", "views"],
