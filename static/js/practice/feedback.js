@@ -3,6 +3,7 @@
 import { html } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { urlOf } from '../lib/urls.js';
+import { linkedCitations } from '../views/algorithm/citation_links.js';
 import { markedUp, paragraph } from './markup.js';
 
 /** @import { KindInfo } from './choosing.js' */
@@ -105,7 +106,7 @@ function createSources(source, { id, number, title }) {
     href: urlOf(`/lesson/${id}`),
     text: t('practice.lesson', { number: number ?? '', title }),
   });
-  return html('p', { class: 'practice-sources hint' }, [source && `${source} · `, link]);
+  return html('p', { class: 'practice-sources hint' }, [...(source ? [...linkedCitations([source]), ' · '] : []), link]);
 }
 
 /**

@@ -9,6 +9,7 @@ import { revealedStep } from '../lib/class_activity.js';
 import { attr, hide, html, style, text, toggle } from '../lib/dom.js';
 import { fitLessonText } from '../lib/fit_text.js';
 import { t } from '../lib/i18n.js';
+import { createWhenIdle } from '../lib/idle.js';
 import { isPresenting } from '../lib/presenting.js';
 import { playFiresTimers } from '../lib/protocol.js';
 import { shownStep } from '../lib/shown_step.js';
@@ -109,6 +110,10 @@ export function createLesson(root, dispatch) {
 
   const linkedWords = createLinkedWords(lessonText);
   const markTerms = createTermMarker(lessonText);
+  const citations = createWhenIdle(
+    async () => ({ update: (await import('./algorithm/citation_links.js')).drawCitations }),
+    () => false,
+  );
 
   /** @type {Model|null} */
   let latest = null;
@@ -166,7 +171,8 @@ export function createLesson(root, dispatch) {
     textKey = key;
     text(title, content.title);
     richText(lessonText, content.html, { links: true });
-    text(sources, content.sources.join(' · '));
+    sources.textContent = content.sources.join(' · ');
+    citations.update(sources, content.sources, model.protocol.name);
     sources.nextElementSibling?.remove(); // The goal follows the first step only.
     hide(sources, content.sources.length === 0);
     linkedWords.mark(model);

@@ -5,6 +5,7 @@
 
 import { createButton, html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { linkedCitations } from '../algorithm/citation_links.js';
 
 /**
  * A member's status. For a replica: counted by the leader (matchIndex), stored but not yet reported, or missing. For a
@@ -33,7 +34,7 @@ const DOTS = { counted: '●', there: '◐', none: '○', granted: '●', refuse
  * @param {string[]} sources
  */
 export function sourceCitations(sources) {
-  return sources.length > 0 ? html('span', { class: 'source', text: ` ${sources.join(' · ')}` }) : null;
+  return sources.length > 0 ? html('span', { class: 'source' }, [' ', ...linkedCitations(sources)]) : null;
 }
 
 /**

@@ -1,0 +1,67 @@
+/** Shows the whole algorithm, unmarked, in a dialog. Closing it returns the reader to where they were. */
+
+import { createButton, firstClickOnly, html } from '../../lib/dom.js';
+import { messageOf } from '../../lib/error_text.js';
+import { t } from '../../lib/i18n.js';
+import { localized, renderLines } from './lines.js';
+
+/** @param {string} title @param {HTMLElement} content */
+const section = (title, content) => html('section', {}, [html('h3', { text: title }), content]);
+
+/** @param {string[][]} pairs Each name and its meaning. */
+const definitions = (pairs) =>
+  html('dl', {}, pairs.flatMap(([name, meaning]) => [html('dt', { text: name }), html('dd', { text: meaning })]));
+
+/** Loads and renders the page. @param {string[]} sources */
+async function renderPage(sources) {
+  const { PAGE, citedLines } = await import('../../algorithm/index.js');
+  const cited = citedLines(sources);
+  const state = PAGE.state.map(({ label, text }) => [localized(label), localized(text)]);
+  const names = PAGE.names.map(({ name, text }) => [name, localized(text)]);
+  return [
+    ...PAGE.intro.map((each) => html('p', { text: localized(each) })),
+    section(t('algorithm.page.state'), definitions(state)),
+    ...PAGE.handlers.map(({ title, lines }) => {
+      const rows = lines.map((line) => ({ line }));
+      return section(t('algorithm.page.handler', { input: localized(title) }), renderLines(rows, { cited }));
+    }),
+    section(t('algorithm.page.names'), definitions(names)),
+  ];
+}
+
+/** Scrolls to the handler with the most cited lines, and further if its first one is out of view. @param {Element} body */
+function scrollToCited(body) {
+  const groups = [...body.children].map((each) => each.querySelectorAll('[data-cited]'));
+  const [line] = groups.sort((a, b) => b.length - a.length)[0];
+  line?.closest('section')?.scrollIntoView({ block: 'start' });
+  line?.scrollIntoView({ block: 'nearest' });
+}
+
+/** Opens the dialog, scrolled to the lines that `sources` cite. @param {string[]} [sources] */
+export async function openAlgorithm(sources = []) {
+  if (document.querySelector('.algorithm-page[open]')) return;
+  const title = t('algorithm.page.title');
+  const close = () => dialog.close();
+  const body = html('div', { class: 'algorithm-page-body', tabindex: 0, role: 'group', 'aria-label': title });
+  const dialog = html('dialog', { class: 'algorithm-page overlay', 'aria-label': title }, [
+    html('div', { class: 'algorithm-page-head' }, [
+      html('div', {}, [html('h2', { text: title }), html('p', { class: 'hint', text: sources.join(' · ') })]),
+      createButton(t('keys.close'), close),
+    ]),
+    body,
+  ]);
+  // The second click of a double-click on a citation may land on the backdrop.
+  dialog.addEventListener('click', firstClickOnly(({ target }) => target === dialog && close()));
+  // Escape must not also close the panel underneath.
+  dialog.addEventListener('keydown', (event) => event.key === 'Escape' && event.stopPropagation());
+  dialog.addEventListener('close', () => dialog.remove());
+  document.body.append(dialog);
+  dialog.showModal();
+  body.focus();
+  try {
+    body.append(...(await renderPage(sources)));
+    scrollToCited(body);
+  } catch (error) {
+    body.append(html('p', { role: 'alert', text: messageOf(error) }));
+  }
+}
