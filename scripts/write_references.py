@@ -1,4 +1,4 @@
-"""Generate `docs/events.md`, `docs/properties.md` and the browser's copy of Raft's pseudocode.
+"""Generate `events.md`, `properties.md` and `raft.md` in `docs`, and the browser's copy of Raft's pseudocode.
 
 Run it as `python scripts/write_references.py`.
 """
@@ -20,6 +20,7 @@ from typing import Any, NamedTuple, Union, get_args, get_origin, get_type_hints,
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
+import algorithm_manual
 import algorithm_page
 
 from raftviz import checks
@@ -264,7 +265,11 @@ def properties_page() -> str:
 
 def references() -> dict[Path, str]:
     """Return the text of each generated page."""
-    pages = {"events.md": events_page(), "properties.md": properties_page()}
+    pages = {
+        "events.md": events_page(),
+        "properties.md": properties_page(),
+        "raft.md": algorithm_manual.page(),
+    }
     manual = {DOCS / name: f"{GENERATED}\n\n{text}" for name, text in pages.items()}
     return {**manual, DOCS.parent / "static/js/algorithm/page.js": algorithm_page.module()}
 

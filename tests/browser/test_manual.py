@@ -1,4 +1,4 @@
-"""The manual's search and the links that lead to the manual."""
+"""The manual's search, its printing, and the links that lead to the manual."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from urllib.parse import urldefrag
 
 from playwright.sync_api import BrowserContext, expect
 
+from tests.browser.sharing import page_sizes
 from tests.server.process import Server
 
 Contexts = Callable[..., BrowserContext]
@@ -32,3 +33,13 @@ def test_lesson_menu_links_to_the_manual(context: Contexts, server: Server) -> N
     page.locator(".header-actions button").last.click()
     page.locator('a[href="/docs/"]:visible').click()
     expect(page.get_by_role("searchbox")).to_be_visible()
+
+
+def test_pseudocode_prints_on_two_sides(context: Contexts, server: Server) -> None:
+    page = context().new_page()
+    page.goto(f"{server.url}/docs/raft")
+    for paper in ("Letter", "A4"):
+        pdf = page.pdf(
+            format=paper, margin={"top": "15mm", "right": "15mm", "bottom": "15mm", "left": "15mm"}
+        )
+        assert len(page_sizes(pdf)) == 2, paper

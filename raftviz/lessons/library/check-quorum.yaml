@@ -72,6 +72,7 @@ steps:
     seconds: 35
 
   - title: Replicated, but node1 cannot tell
+    hides: verdicts
     say: |
       Ann sets x to 2. (Clients have their own links in raftviz, so her request gets through.) All three logs have [the
       entry](@node1.log.2), so by the paper's definition it is committed. But node1 can learn that only by counting

@@ -141,6 +141,7 @@ steps:
     seconds: 40
 
   - title: On a majority
+    hides: verdicts
     say: |
       The network partitions again, with S4 on the far side, so only S3 receives the [entry](@S3.log.2) from term 2. It
       is now on three of the five nodes: S1, S2 and S3. S1 knows this, yet it does not commit the entry.

@@ -77,7 +77,7 @@ steps:
     seconds: 40
 
   - title: One point in each interval
-    hides: key-value
+    hides: [key-value, verdicts]
     say: |
       Bob gets 1, and then Ann's write of [2](@node1.log.3) completes.
 

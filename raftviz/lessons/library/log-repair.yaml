@@ -274,6 +274,7 @@ steps:
     seconds: 40
 
   - title: Nodes b and f catch up
+    hides: verdicts
     mark: [b, f]
     say: |
       Node b matches L through [index 4](@b.log.4) and appends six entries. Node f matches only through [index

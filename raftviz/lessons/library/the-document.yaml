@@ -232,6 +232,7 @@ steps:
     seconds: 40
 
   - title: An old entry under a new leader
+    hides: verdicts
     say: |
       Claim: *A leader commits any entry as soon as a majority has it.*
 

@@ -1,3 +1,4 @@
 /** Raft's pseudocode, and the lines that a node ran. Load this module with `import()` on first use. */
 
+export { citedLines } from './citations.js';
 export { PAGE } from './page.js';

@@ -106,7 +106,10 @@ function createSources(source, { id, number, title }) {
     href: urlOf(`/lesson/${id}`),
     text: t('practice.lesson', { number: number ?? '', title }),
   });
-  return html('p', { class: 'practice-sources hint' }, [...(source ? [...linkedCitations([source]), ' · '] : []), link]);
+  return html('p', { class: 'practice-sources hint' }, [
+    ...(source ? [...linkedCitations([source]), ' · '] : []),
+    link,
+  ]);
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Shows the whole algorithm, unmarked, in a dialog. Closing it returns the reader to where they were. */
 
-import { createButton, firstClickOnly, html } from '../../lib/dom.js';
+import { createButton, html } from '../../lib/dom.js';
 import { messageOf } from '../../lib/error_text.js';
 import { t } from '../../lib/i18n.js';
 import { localized, renderLines } from './lines.js';
@@ -10,7 +10,11 @@ const section = (title, content) => html('section', {}, [html('h3', { text: titl
 
 /** @param {string[][]} pairs Each name and its meaning. */
 const definitions = (pairs) =>
-  html('dl', {}, pairs.flatMap(([name, meaning]) => [html('dt', { text: name }), html('dd', { text: meaning })]));
+  html(
+    'dl',
+    {},
+    pairs.flatMap(([name, meaning]) => [html('dt', { text: name }), html('dd', { text: meaning })]),
+  );
 
 /** Loads and renders the page. @param {string[]} sources */
 async function renderPage(sources) {
@@ -51,7 +55,7 @@ export async function openAlgorithm(sources = []) {
     body,
   ]);
   // The second click of a double-click on a citation may land on the backdrop.
-  dialog.addEventListener('click', firstClickOnly(({ target }) => target === dialog && close()));
+  dialog.addEventListener('click', ({ target, detail }) => target === dialog && detail <= 1 && close());
   // Escape must not also close the panel underneath.
   dialog.addEventListener('keydown', (event) => event.key === 'Escape' && event.stopPropagation());
   dialog.addEventListener('close', () => dialog.remove());

@@ -122,6 +122,7 @@ export function createMenu(root, dispatch) {
   // The selection outlasts a move of the keyboard's focus, unless the popover would cover it.
   document.addEventListener('focusin', ({ target }) => {
     if (!open || !(target instanceof Element) || box.contains(target) || target.contains(box)) return;
+    if (target.closest('.algorithm-page')) return; // It returns the focus to the citation that opened it.
     const [a, b] = [box, target].map((each) => each.getBoundingClientRect());
     const overlaps = a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
     if (overlaps && target.matches(':focus-visible')) dispatch({ type: 'select', selection: null });

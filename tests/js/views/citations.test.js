@@ -1,0 +1,93 @@
+import assert from 'node:assert/strict';
+import { readFileSync, readdirSync } from 'node:fs';
+import test from 'node:test';
+
+import { citedLines } from '../../../static/js/algorithm/index.js';
+import { drawCitations } from '../../../static/js/views/algorithm/citation_links.js';
+import { openAlgorithm } from '../../../static/js/views/algorithm/dialog.js';
+import { sourceCitations } from '../../../static/js/views/parts/comparison_table.js';
+import { useHappyDom } from '../happy_dom.js';
+import { all, request, texts } from '../room_page.js';
+
+useHappyDom();
+
+const PACKAGE = new URL('../../../raftviz/', import.meta.url);
+const citesFigure = (source) => /(Figure|Fig\.|图) 2\b/.test(source);
+
+/** Draws a citation, and returns the text of its links. */
+function linksIn(source, protocol = 'raft') {
+  drawCitations(document.body, [source], protocol);
+  assert.equal(document.body.textContent, source);
+  return texts('.citation');
+}
+
+/** Asserts that a citation is a link, and that each rule or variable in it has a line. */
+function assertResolves(source, protocol) {
+  const links = linksIn(source, protocol);
+  assert.equal(links.length, 1, source);
+  const named = links[0].replace(/^\D+2/, '');
+  const places = citedLines(links).flatMap(({ cites }) => cites);
+  assert.equal(places.length === 0, named === '' || named.includes('RPC'), source);
+  for (const word of named.match(/\d|\w+Index|lastApplied/g) ?? []) assert.ok(places.join().includes(word), source);
+}
+
+test('a citation names exactly its lines', () => {
+  for (const [source, ids] of [
+    ['Figure 2: AppendEntries receiver 3, Leaders 4', 'truncate open commit'],
+    ['Fig. 2, AppendEntries receiver 1, 3 and 4', 'accept_term truncate store'],
+    ['图 2，Candidates 2、nextIndex', 'wins reset'],
+    ['Figure 2: RequestVote receiver', 'fresh may_vote up_to_date grant'],
+    ['Raft Figure 2, Figure 3: State Machine Safety', ''],
+    ['Figure 20: Leaders 4', ''],
+  ]) {
+    assert.equal(
+      citedLines([source])
+        .map(({ id }) => id)
+        .join(' '),
+      ids,
+      source,
+    );
+  }
+});
+
+test("only the citation of Raft's Figure 2 becomes a link", () => {
+  assert.deepEqual(linksIn('Raft §5.2, Figure 2: State, Figure 3: Election Safety'), ['Figure 2: State']);
+  assert.deepEqual(linksIn('Raft §5.3、图 2', 'paxos'), ['图 2']);
+  assert.deepEqual(linksIn('Figure 2', 'paxos'), []);
+  const others = ['ZAB Figure 2', 'Figure 2.1', 'Figure 21', 'Figure 2 has no such rule', 'Figure 2: <b>Acceptors</b>'];
+  for (const source of others) assert.deepEqual(linksIn(source), [], source);
+  assert.equal(sourceCitations(['Raft §5.3', 'Fig. 2, Leaders 3']).querySelectorAll('.citation').length, 1);
+});
+
+test('the algorithm opens once, with only the cited lines marked', async () => {
+  await Promise.all([openAlgorithm(['Figure 2: Candidates 2']), openAlgorithm()]);
+  assert.equal(all('dialog').length, 1);
+  assert.deepEqual(
+    all('[data-cited], [data-state]').map(({ dataset }) => dataset.line),
+    ['wins'],
+  );
+  all('dialog button')[0].click();
+  assert.equal(all('dialog').length, 0);
+});
+
+test('every citation in the narration and in practice resolves', () => {
+  for (const folder of ['i18n/narration/', 'raft/i18n/narration/', 'i18n/practice/']) {
+    const sources = readdirSync(new URL(folder, PACKAGE))
+      .flatMap((name) => Object.entries(JSON.parse(readFileSync(new URL(folder + name, PACKAGE), 'utf8'))))
+      .flatMap(([key, value]) => value.sources ?? (key.includes('.source') ? value : []))
+      .filter(citesFigure);
+    assert.ok(sources.length > 0, folder);
+    for (const source of new Set(sources)) assertResolves(source);
+  }
+});
+
+test.slow('every citation in a lesson resolves', async () => {
+  let count = 0;
+  for (const lesson of await request('lessons')) {
+    const { session } = await request({ lesson });
+    const sources = session.lesson.steps.flatMap((step) => step.sources).filter(citesFigure);
+    for (const source of sources) assertResolves(source, session.protocol);
+    count += sources.length;
+  }
+  assert.ok(count > 0);
+});
