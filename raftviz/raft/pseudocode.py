@@ -72,12 +72,15 @@ def _line(name: str, kind: Kind, cites: str, en: str = "", zh: str = "", **rest:
 # fmt: off
 INTRO = (
     Text("A node handles one input at a time, from the top of its handler down. Rejecting or "
-         "ignoring an input ends the handler. Every reply carries currentTerm.",
-         "节点一次处理一个输入，自上而下执行对应的处理程序。拒绝或忽略输入后，处理即结束。每个回复都带有 currentTerm。"),
+         "ignoring an input ends the handler. Every reply carries currentTerm. A leader that "
+         "becomes follower starts its election timer.",
+         "节点一次处理一个输入，自上而下执行对应的处理程序。拒绝或忽略输入后，处理即结束。"
+         "每个回复都带有 currentTerm。领导者成为跟随者时会启动选举定时器。"),
     Text("Labels refer to Figure 2 of the Raft paper. A line without one is an option, or a detail "
          "that the figure leaves open. A node without peers is its own majority, so it wins and "
          "commits at once.",
-         "标注对应 Raft 论文的图 2。没有标注的行是可选功能，或图中未规定的细节。单节点集群自身即为多数派，因此会立即当选、立即提交。"),
+         "标注对应 Raft 论文的图 2。没有标注的行是可选功能，或图中未规定的细节。"
+         "单节点集群自身即为多数派，因此会立即当选、立即提交。"),
 )
 
 STATE = (
@@ -102,7 +105,7 @@ STATE = (
 
 _REJECT = ("reject", "拒绝")
 _IGNORE = ("ignore the reply", "忽略该回复")
-_RESET_TIMER = ("reset the election timer", "重置选举计时器")
+_RESET_TIMER = ("reset the election timer", "重置选举定时器")
 _PERSIST_TERM = ("persist currentTerm and votedFor", "持久化 currentTerm 和 votedFor")
 _PERSIST_LOG = ("persist the log", "持久化日志")
 
@@ -114,8 +117,8 @@ _ADOPT_TERM = (
 
 HANDLERS = (
     Handler("election_timeout", Text("election timeout", "选举超时"), (
-        _line("pre_vote", "do", "", "send PreVote; continue once a majority agrees",
-              "发送 PreVote；多数派同意后才继续", option="pre_vote"),
+        _line("pre_vote", "do", "", "reset the election timer; send PreVote; continue once a majority agrees",
+              "重置选举定时器；发送 PreVote；多数派同意后才继续", option="pre_vote"),
         _line("stand", "do", "Followers 2, Candidates 4", "become candidate, starting a new election",
               "成为候选人，发起新一轮选举"),
         _line("own_vote", "do", "Candidates 1", "currentTerm += 1; votedFor = self",
@@ -142,7 +145,7 @@ HANDLERS = (
         _line("count_vote", "check", "", *_IGNORE),
         _line("count", "if", "", "votes += 1", "votes += 1", test="voteGranted and not counted"),
         _line("wins", "if", "Candidates 2", "become leader; stop the election timer",
-              "成为领导者；停止选举计时器", depth=1),
+              "成为领导者；停止选举定时器", depth=1),
         _line("reset", "do", "nextIndex, matchIndex",
               "for each peer, nextIndex = myLastIndex + 1; matchIndex = 0",
               "对其他每个节点，nextIndex = myLastIndex + 1；matchIndex = 0", depth=2),
@@ -162,7 +165,7 @@ HANDLERS = (
               "向其他每个节点发送 AppendEntries，从其 nextIndex 开始"),
     )),
     Handler("heartbeat_timeout", Text("heartbeat timeout", "心跳超时"), (
-        _line("timer", "do", "Leaders 1", "reset the heartbeat timer", "重置心跳计时器"),
+        _line("timer", "do", "Leaders 1", "reset the heartbeat timer", "重置心跳定时器"),
         _line("send", "do", "Leaders 1, Leaders 3", "send each peer AppendEntries, even with no new entries",
               "向其他每个节点发送 AppendEntries，即使没有新条目"),
     )),
@@ -170,7 +173,7 @@ HANDLERS = (
         *_ADOPT_TERM,
         _line("accept_term", "check", "AppendEntries receiver 1", *_REJECT),
         _line("timer", "do", "Followers 2, Candidates 3", "become or stay follower; reset the election timer",
-              "成为或保持为跟随者；重置选举计时器"),
+              "成为或保持为跟随者；重置选举定时器"),
         _line("has_prev", "check", "AppendEntries receiver 2", *_REJECT, test="prevLogIndex <= myLastIndex"),
         _line("logs_match", "check", "AppendEntries receiver 2", *_REJECT),
         _line("truncate", "if", "AppendEntries receiver 3", "truncate the log from that index", "从该索引起截断日志"),
@@ -188,13 +191,15 @@ HANDLERS = (
         _line("role", "check", "", *_IGNORE, test="isLeader"),
         _line("count_reply", "check", "", *_IGNORE),
         _line("success", "if", "Leaders 3", test="success"),
-        _line("match_index", "set", "Leaders 3", "raise matchIndex to", "将 matchIndex 提高到", depth=1),
+        Line("match_index", "set", ("Leaders 3",),
+             Text("*raise matchIndex to* {test}; if it rose:", "*将 matchIndex 提高到* {test}；若有提高："),
+             RULES["match_index"].raft, depth=1, rule="match_index"),
         _line("next", "do", "Leaders 3", "raise nextIndex to matchIndex + 1",
-              "将 nextIndex 提高到 matchIndex + 1", depth=1),
-        _line("open", "for", "Leaders 4", test="N > commitIndex", depth=1),
-        _line("commit", "if", "Leaders 4", "commitIndex = N", "commitIndex = N", depth=2),
+              "将 nextIndex 提高到 matchIndex + 1", depth=2),
+        _line("open", "for", "Leaders 4", test="N > commitIndex", depth=2),
+        _line("commit", "if", "Leaders 4", "commitIndex = N", "commitIndex = N", depth=3),
         _line("apply", "do", "All Servers 1, Leaders 2", "apply entries up to N; reply to any waiting clients",
-              "应用直到 N 的条目；回复正在等待的客户端", depth=3),
+              "应用直到 N 的条目；回复正在等待的客户端", depth=4),
         _line("refused", "else if", "", test="matchIndex < prevLogIndex < nextIndex"),
         _line("next_index", "set", "Leaders 3", "nextIndex =", "nextIndex =", depth=1),
         _line("retry", "do", "Leaders 3", "retry AppendEntries from nextIndex",
@@ -206,7 +211,7 @@ HANDLERS = (
         _line("restart_log", "set", "State", "restore the log up to", "恢复日志，直到索引"),
         _line("volatile", "do", "State, commitIndex, lastApplied", "become follower; commitIndex = lastApplied = 0",
               "成为跟随者；commitIndex = lastApplied = 0"),
-        _line("timer", "do", "", "start the election timer", "启动选举计时器"),
+        _line("timer", "do", "", "start the election timer", "启动选举定时器"),
     )),
 )
 
@@ -225,6 +230,7 @@ NAMES = {
     "entries": Text("In an expression, the number of entries in the request.", "在表达式中，指请求中的条目数。"),
     "lastNewIndex": Text("prevLogIndex + entries.", "prevLogIndex + entries。"),
     "requestTerm": Text("The term of the request that a reply answers.", "该回复所对应请求的任期。"),
+    "prevLogIndex": Text("In a reply's handler, that of the request.", "处理回复时，指对应请求中的值。"),
     "replicas": Text("The number of nodes with matchIndex ≥ N, counting the leader.",
                      "matchIndex ≥ N 的节点数，包括领导者。"),
     "entryTerm": Text("The term of the leader's entry at index N.", "领导者在索引 N 处的条目的任期。"),

@@ -29,6 +29,7 @@ from raftviz.server.wire.requests import (
 from raftviz.server.wire.serialize import Json
 from tests.js.playback.server import Server
 from tests.js.story_runs import record_stories
+from tests.raft.pseudocode_runs import record_faults, record_script
 from tests.server.room_helpers import RoomHarness, lesson, make_harness, sandbox
 
 
@@ -79,6 +80,10 @@ def main() -> None:
         match json.loads(line):
             case "lessons":
                 response = [each.id for each in lessons.library()]
+            case {"raftFaults": settings}:
+                response = record_faults(**settings)
+            case {"raftScript": settings}:
+                response = record_script(**settings)
             case "stories":
                 response = record_stories()
             case {"bugs": protocol}:

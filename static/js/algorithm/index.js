@@ -2,3 +2,5 @@
 
 export { citedLines } from './citations.js';
 export { PAGE } from './page.js';
+export { stepOf, stepsBetween } from './steps.js';
+export { trace } from './trace.js';

@@ -2,7 +2,7 @@
 
 /**
  * @typedef {import('../types.js').WireEvent} WireEvent
- * @typedef {Pick<import('../store/model.js').Model, 'event' | 'viewAt'>} Run
+ * @typedef {Pick<import('../types.js').Model, 'event' | 'viewAt'>} Run
  * @typedef {{en: string, zh: string}} Text
  * @typedef {string | number | boolean | null} Value
  * @typedef {Value | any[]} Tree A constant, a name, or an operator followed by its operands.
@@ -36,7 +36,28 @@
  * @property {WireEvent} input
  * @property {WireEvent[]} events
  * @property {Handler | null} handler Null if the input is not part of basic Raft.
+ * @property {'complete' | 'partial' | 'unsaved' | 'aborted' | 'unknown'} progress A step is `partial` if it continues
+ *   after the limit, `unsaved` until a write reaches the disk, and `aborted` if the node stopped. Its progress is
+ *   `unknown` if no later event is loaded.
  */
+
+/**
+ * @typedef {object} Reading What a step's events say about a line.
+ * @property {boolean} [outcome] Whether its condition held or its action happened; absent if no event tells.
+ * @property {boolean} [isWitnessed] Whether an event proves that the node got this far.
+ * @property {Record<string, Value>} [scope] The values of the names that are specific to the line.
+ * @property {Value} [value] The variable's value after an assignment.
+ * @property {number} [floor] The earlier value of a variable that never decreases.
+ * @property {boolean} [isIdle] Whether there was nothing to do.
+ * @property {boolean} [isPartial] Whether some peer has not been sent its request.
+ * @property {boolean} [isLast] Whether the handler ends here, as the line says.
+ * @property {boolean} [exits] Whether the handler ends here for a reason that is not on the page.
+ * @property {boolean} [differs] Whether the action differs from the printed one.
+ * @property {Record<string, boolean>} [bugs] Whether each bug, if injected, would explain a departure.
+ * @property {Row['conflict']} [conflict]
+ */
+
+/** @typedef {(evidence: import('./evidence.js').Evidence) => Record<string, Reading>} Reader Reads lines by id. */
 
 /**
  * @typedef {object} Row A line with its marks.

@@ -1,0 +1,156 @@
+/**
+ * Marks the lines that a node step ran. The events decide what happened. A printed expression is evaluated to compare
+ * it with them, and decides only where a node leaves no event, as when it ignores a reply.
+ */
+
+import { readElectionTimeout, readRequestVote, readRequestVoteReply, readRestart } from './election.js';
+import { evaluate } from './evaluate.js';
+import { gatherEvidence, readTerm } from './evidence.js';
+import { readAppendEntries, readAppendEntriesReply, readClientWrite, readHeartbeatTimeout } from './replication.js';
+
+/** @import { Evidence } from './evidence.js' */
+/** @import { Line, NodeStep, Reader, Reading, Row, Run, WireEvent } from './types.js' */
+
+/** @typedef {Reading & {line: Line}} ReadLine */
+
+/** @type {Record<string, Reader>} */
+const READERS = {
+  election_timeout: readElectionTimeout,
+  request_vote: readRequestVote,
+  request_vote_reply: readRequestVoteReply,
+  client_write: readClientWrite,
+  heartbeat_timeout: readHeartbeatTimeout,
+  append_entries: readAppendEntries,
+  append_entries_reply: readAppendEntriesReply,
+  restart: readRestart,
+};
+
+/** The events that are not worth listing when no line accounts for them. */
+const BOOKKEEPING = ['persisted', 'timer_set', 'timer_cancelled', 'leader_known', 'rule_used'];
+
+/**
+ * Returns the marked lines of a step's handler, and the events that none of them accounts for.
+ * @param {Run} run
+ * @param {NodeStep} step
+ * @returns {{rows: Row[], also: WireEvent[]}}
+ */
+export function trace(run, step) {
+  if (!step.handler) return { rows: [], also: step.events };
+  const evidence = gatherEvidence(run, step);
+  const term = readTerm(evidence);
+  /** @type {Record<string, Reading>} */
+  const readings = { ...term.lines, ...READERS[step.handler.id](evidence) };
+  const lines = step.handler.lines
+    .filter(({ id, option }) => readings[id] && (!option || evidence.options[option]))
+    .map((line) => ({ ...readings[line.id], line, scope: { ...term.scope, ...readings[line.id].scope } }));
+  const progress = step.progress === 'unknown' ? inferProgress(step, lines, evidence) : step.progress;
+  return {
+    rows: markLines(lines, evidence, progress).map((row, index) => annotate(row, lines[index], evidence)),
+    also: evidence.unclaimed().filter(({ kind }) => !BOOKKEEPING.includes(kind)),
+  };
+}
+
+/**
+ * Returns whether a step that ends with the last loaded event is complete. A branch can start within a step.
+ * @param {NodeStep} step
+ * @param {ReadLine[]} lines
+ * @param {Evidence} evidence
+ */
+function inferProgress({ input }, lines, evidence) {
+  const { id, node, members, options, find, useOf } = evidence;
+  if (input.kind === 'message_delivered' && !input.data.reply)
+    return find('message_sent', { type: input.data.type }).length > 0 ? 'complete' : 'partial';
+  const hasOtherQuorum = options.election_quorum || options.commit_quorum || node.oldMembers?.length;
+  if (hasOtherQuorum || options.max_inflight || node.snapshot || !members.includes(id)) return 'complete';
+  const index = markLines(lines, evidence, 'complete').findIndex(({ departs }) => departs);
+  if (index < 0) return 'complete';
+  const { line, exits, bugs } = lines[index];
+  return exits || useOf(line.rule) || injectedBug(bugs, evidence) ? 'complete' : 'partial';
+}
+
+/**
+ * Follows a handler's control flow. In an unfinished step, nothing is known beyond the last line that left an event.
+ * @param {ReadLine[]} lines
+ * @param {Evidence} evidence
+ * @param {NodeStep['progress']} progress
+ * @returns {Row[]}
+ */
+function markLines(lines, evidence, progress) {
+  const isComplete = progress === 'complete';
+  const failedAt = lines.findIndex(({ line }) => line.rule === evidence.failure?.rule);
+  const lastKnown = isComplete
+    ? Infinity
+    : Math.max(
+        failedAt,
+        lines.findLastIndex(({ isWitnessed }) => isWitnessed),
+      );
+  const unknown = progress === 'aborted' ? 'skipped' : 'pending';
+  const unsaved = progress === 'unsaved' && evidence.node.stalled ? 'waiting' : unknown;
+  /** The depth of the innermost block that the node has entered, or -1 once the handler has ended. */
+  let depth = 0;
+
+  return lines.map((reading, index) => {
+    const { line, outcome } = reading;
+    // A node writes all its changes at once, so this line's event can come after those of later lines.
+    if (line.kind === 'persist' && !reading.isIdle)
+      return outcome === undefined ? unmarked(line, unsaved) : ran(line, outcome, !outcome);
+    if (index > lastKnown) return unmarked(line, unknown);
+    if (index === failedAt) return ran(line, false, true);
+    const isReached = line.kind === 'else if' ? line.depth === depth : line.depth <= depth;
+    const isOutOfTurn = !isReached && reading.isWitnessed && outcome;
+    if (line.kind === 'persist' || !(isReached || isOutOfTurn)) {
+      depth = Math.min(depth, line.depth);
+      return unmarked(line, 'skipped');
+    }
+    const row = markLine(reading, evidence);
+    row.departs ||= Boolean(isOutOfTurn || reading.differs || (isComplete && reading.isPartial));
+    const ends = depth < 0 || reading.exits || reading.isLast || (line.kind === 'check' && row.acted);
+    depth = ends ? -1 : line.depth + Number(row.acted);
+    return row;
+  });
+}
+
+/** @type {(line: Line, state: Row['state']) => Row} */
+const unmarked = (line, state) => ({ line, state, acted: false });
+
+/** @type {(line: Line, acted: boolean, departs: boolean) => Row} */
+const ran = (line, acted, departs) => ({ line, state: 'ran', acted, departs });
+
+/**
+ * Compares a line that the node reached with what the node did.
+ * @param {ReadLine} reading
+ * @param {Evidence} evidence
+ * @returns {Row}
+ */
+function markLine({ line, outcome, value, floor, scope = {}, conflict, exits, isIdle }, { useOf }) {
+  if (exits) return ran(line, false, true);
+  if (!line.test) return ran(line, Boolean(outcome), !outcome && !isIdle);
+  const { result, values } = evaluate(line.tree, scope);
+  if (line.kind === 'set') {
+    const departs = value !== (floor === undefined ? result : Math.max(floor, Number(result)));
+    return { ...ran(line, Boolean(outcome), departs), result, values, ...(departs && { actual: value }) };
+  }
+  const holds = Boolean(outcome ?? useOf(line.rule)?.value ?? result);
+  const acted = line.kind === 'check' ? !holds : holds;
+  return { ...ran(line, acted, holds !== result), result, values, ...(conflict && { conflict }) };
+}
+
+/** @type {(bugs: Reading['bugs'], evidence: Evidence) => string|undefined} */
+const injectedBug = (bugs = {}, { options }) =>
+  Object.keys(bugs).find((name) => bugs[name] && options.bugs?.includes(name));
+
+/**
+ * Adds the bug that explains a row's departure, and the rule that replaces its expression.
+ * @param {Row} row
+ * @param {Reading} reading
+ * @param {Evidence} evidence
+ * @returns {Row}
+ */
+function annotate(row, { bugs }, evidence) {
+  const { options, failure, useOf } = evidence;
+  const { rule } = row.line;
+  const bug = row.departs && injectedBug(bugs, evidence);
+  const text = options.rules?.[rule];
+  const use = text && row.state === 'ran' && (failure?.rule === rule ? failure : useOf(rule));
+  return { ...row, ...(bug && { bug }), ...(text && { changed: use ? { text, filled: use.filled } : { text } }) };
+}
