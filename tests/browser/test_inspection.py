@@ -41,8 +41,8 @@ def test_focused_element_can_be_explained(open_room: Open) -> None:
     rejected = "raftviz.model().events.find(e => e.data.why === 'refused_leader_stickiness').seq"
     page.evaluate(f"document.activeElement.blur(); raftviz.seekSeq({rejected})")
     page.keyboard.press("w")
-    votes = why(room).get_by_role("table", name="Why node1 denied the vote")
-    expect(votes.get_by_role("row", name="recently active leader")).to_contain_text("node1")
+    expect(why(room)).to_contain_text("Why node1 denied the vote")
+    expect(why(room).locator(".code-lines > [data-acted]")).to_contain_text("leader_stickiness")
     room.inspect("Key-value")
     expect(page.get_by_text("Nothing has been applied yet")).to_be_in_viewport(ratio=1)
     page.evaluate("raftviz.dispatch({type: 'lessonStep', index: 8})")

@@ -69,6 +69,14 @@ const COMMANDS = [
     action: { type: 'settings' },
     when: ({ lesson, session, may }) => lesson === null && !session.challenge && may('network'),
   },
+  {
+    key: 'y',
+    shown: 'Y',
+    label: 'algorithm.show',
+    action: { type: 'algorithm' },
+    when: ({ protocol, session, isQuestionOpen, classroom }) =>
+      Boolean(protocol.rulebook) && !(session.challenge || session.program || classroom.challenge || isQuestionOpen),
+  },
   RANDOM,
   { key: 'f', shown: 'F', label: 'class.projector.full', action: { type: 'slides' } },
   { key: 'escape', shown: 'Esc', label: 'class.projector.exit', action: { type: 'project', on: false } },

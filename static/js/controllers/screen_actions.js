@@ -54,6 +54,12 @@ export function createScreenActions({ store, player, lessonPlayer, uiState }, ha
         if (!open) override({ closed: true });
       },
       tab: ({ id }) => openTab(id),
+      algorithm() {
+        uiState.showsAlgorithm = !uiState.showsAlgorithm;
+        uiState.question = null;
+        setOpen(uiState.showsAlgorithm);
+        uiState.tab = 'panel-why';
+      },
       tryIt() {
         uiState.trying = !uiState.trying;
       },
@@ -80,6 +86,7 @@ export function createScreenActions({ store, player, lessonPlayer, uiState }, ha
       },
     },
     update() {
+      uiState.showsAlgorithm &&= uiState.inspect && uiState.classroom.projecting;
       const step = lessonPlayer.lastStep();
       if (!uiState.override || uiState.override.step === step) return;
       const { arrangement } = uiState.override;

@@ -40,5 +40,14 @@ export function changeRuleAction(model) {
     : null;
 }
 
+/**
+ * Returns the action that opens one rule, where *Change a rule* is offered.
+ * @param {Model} model
+ * @param {string} rule
+ * @returns {import('../types.js').Action}
+ */
+export const openRuleAction = (model, rule) =>
+  hasRulesPane(model) ? { type: 'editRule', rule } : { type: 'detour', url: urlOf(`/sandbox?edit=${rule}`) };
+
 /** Returns whether the rules pane is visible. @param {Model} model */
 export const showsRules = (model) => model.editing !== null && hasRulesPane(model);

@@ -34,7 +34,7 @@ import { createTimeWindows } from './time_window.js';
  *     | 'selection' | 'question' | 'waits' | 'observer' | 'connection' | 'reason' | 'savedRunKind' | 'room'
  *     | 'error' | 'notice' | 'warning' | 'compare' | 'toOtherModel' | 'answers' | 'theme' | 'pointed' | 'jumpKinds'
  *     | 'classroom' | 'tab' | 'parallelRun' | 'inspect' | 'trying' | 'editing' | 'marksMove' | 'steppedFrom' | 'stops'
- *     | 'randomFaults'
+ *     | 'randomFaults' | 'showsAlgorithm'
  *   )
  * > & import('./lesson_screen.js').Reader & {
  *   timeWindows: import('./time_window.js').TimeWindows,
@@ -91,6 +91,7 @@ export function createUiState() {
     pointed: null,
     marksMove: false,
     randomFaults: false,
+    showsAlgorithm: false,
     steppedFrom: null,
     jumpKinds: ALL_JUMP_KINDS,
     classroom: emptyClassroom(),
@@ -238,7 +239,7 @@ export function layoutAt(store, player, lessonPlayer, uiState) {
     isQuestionOpen,
     violation: withholds ? null : violation,
     inspect: uiState.inspect || screen.panel !== null,
-    tab: override?.step === step && override.tab ? chosen : (screen.panel ?? chosen),
+    tab: uiState.showsAlgorithm || (override?.step === step && override.tab) ? chosen : (screen.panel ?? chosen),
     trying: uiState.trying || branched,
   };
 }

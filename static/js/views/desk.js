@@ -51,6 +51,7 @@ export function createDesk(root) {
       }
       attr(root, 'data-empty', nodes.length === 0 ? '' : null);
       attr(root, 'data-inspect', model.inspect);
+      attr(root, 'data-algorithm', model.showsAlgorithm && model.inspect);
       attr(root, 'data-guided', model.screen.guided);
       if (nodes.length > 0) attr(root, 'data-rules', showsRules(model));
       attr(root, 'data-pane', model.guess !== null || root.hasAttribute('data-rules'));

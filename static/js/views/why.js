@@ -6,12 +6,13 @@ import { momentsAt, momentText } from '../lib/moments.js';
 import { diagnosisAt } from '../lib/program.js';
 import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
-import { hasLog, protocolText } from '../lib/protocol.js';
+import { hasLog } from '../lib/protocol.js';
+import { createAlgorithmSection } from './algorithm/section.js';
 import { answerFor, effectsOf, faultsAround, summarizeWait } from './parts/answers.js';
 import { causesOf, inOrder } from './parts/causes.js';
 import { withRuleUses } from './parts/rule_causes.js';
 import { questionText, sourceEvent } from './parts/why_question.js';
-import { comparisonTable, sourceCitations } from './parts/comparison_table.js';
+import { sourceCitations } from './parts/comparison_table.js';
 import { createWaitsFollower } from './parts/following_waits.js';
 import { programOutput } from './parts/program_output.js';
 import { explainRejection } from './parts/rejections.js';
@@ -44,6 +45,13 @@ function describeEffect(model, event) {
   return model.explain(effectsOf(model, event, limit).at(-1) ?? event)?.text ?? '';
 }
 
+/** @param {import('./parts/rejections.js').Rejection} rejection */
+const rejectionNote = ({ title, conclusion, sources }) =>
+  html('div', { class: 'why-rejection' }, [
+    html('p', {}, [html('b', { text: title })]),
+    html('p', {}, [conclusion, sourceCitations(sources)]),
+  ]);
+
 /**
  * Creates the "why?" panel, which explains an event, a value or a wait.
  * @param {HTMLElement} root
@@ -60,7 +68,11 @@ export function createWhy(root, dispatch) {
   let lastQuestion;
   /** The other values on which the content depends. @type {unknown[]} */
   let lastInputs = [];
-  const followWaits = createWaitsFollower(dispatch, () => root.dispatchEvent(new window.Event(SHOWN_EVENT)));
+  const redraw = () => root.dispatchEvent(new window.Event(SHOWN_EVENT));
+  const followWaits = createWaitsFollower(dispatch, redraw);
+  const code = createAlgorithmSection(dispatch, redraw);
+  /** The events whose handlers belong to the answer. @type {WireEvent[]} */
+  let discussed = [];
   /** The event at the cursor. */
   let seq = 0;
   /** Whether the answer is about a moment that the cursor is neither at nor approaching. */
@@ -74,6 +86,7 @@ export function createWhy(root, dispatch) {
   /** The topic that the button at the end asks about. */
   let suggested = whyTopic('all');
   const suggestion = createButton('', () => dispatch({ type: 'ask', about: suggested }), { class: 'quiet why-all' });
+  const footer = html('div', { class: 'why-links' }, [suggestion, code.link]);
 
   /** The control from which the keyboard's focus came to the answer. @type {HTMLElement|SVGElement|null} */
   let asker = null;
@@ -165,6 +178,10 @@ export function createWhy(root, dispatch) {
     let heading = questionText(model, question);
     if (wait && hasNoPast) heading = t('why.node.waiting', { node: question.node });
     else if (isAction || (isAboutEvent && wait)) heading = t('why.action');
+    // Only a built-in protocol's reasons are known.
+    const hasKnownReasons = !model.session.program && model.protocol.matching;
+    const rejection = origin && hasKnownReasons ? explainRejection(model, causesOf(model, origin)) : null;
+    discussed = [origin, rejection?.event].flatMap((event) => event ?? []);
     const { scrollTop } = body;
     links = new Map();
     setContent(
@@ -173,12 +190,14 @@ export function createWhy(root, dispatch) {
       ...(diagnosis?.consequence ? [html('p', { text: diagnosis.consequence })] : []),
       ...(isAboutCluster ? [] : moment),
       ...(isWaitFirst ? waiting : []),
+      code.root,
+      ...(rejection ? [rejectionNote(rejection)] : []),
       ...(origin && answer?.steps.length && !isUnchanged
         ? history(model, question, origin, answer.steps, faults, intro)
         : []),
       ...(isWaitFirst ? [] : waiting),
       // At the end, the note comes and goes without moving a fix from under the pointer.
-      ...(isAboutCluster ? moment : [suggestion]),
+      ...(isAboutCluster ? moment : [footer]),
     );
     body.scrollTop = lastQuestion === question || (isAboutCluster && lastQuestion?.kind === 'all') ? scrollTop : 0;
   }
@@ -200,9 +219,7 @@ export function createWhy(root, dispatch) {
     const shown = isRoot ? effectsOf(model, origin, revealLimit(model)) : expanded === question ? all : steps;
     const chain = inOrder([...faults, ...shown]);
     const isTruncated = (causes.at(-1)?.cause ?? model.first) < model.first && chain[0] === all[0];
-    // Only a built-in protocol's reasons are known.
     const { program } = model.session;
-    const rejection = program || !model.protocol.matching ? null : explainRejection(model, causes);
     const sources = chain.map((event) => model.explain(event)?.sources ?? []).findLast(({ length }) => length > 0);
     const isByRule = chain.some(({ kind, data }) => kind === 'rule_used' || data.reason === 'rule');
     const items = chain.map((event, index) => {
@@ -216,7 +233,6 @@ export function createWhy(root, dispatch) {
       draw(model, question);
     };
     return [
-      rejection && comparisonTable(rejection),
       html('h4', { text: isRoot && faults.length === 0 ? t('why.followed') : heading }),
       summary && html('p', { text: summary }),
       isTruncated && html('p', { class: 'empty', text: t('why.before') }),
@@ -290,11 +306,12 @@ export function createWhy(root, dispatch) {
         if (lastQuestion !== question) focusAnswer();
       } else {
         links = new Map();
-        setContent(html('p', { class: 'empty', text: protocolText(model.protocol, 'why.ask') }), suggestion);
+        setContent(code.root, footer);
       }
       lastQuestion = question;
       lastInputs = inputs;
     }
+    code.draw(model, discussed);
     for (const [each, item] of links) attr(item, 'aria-current', each === seq ? 'true' : null);
   });
 }

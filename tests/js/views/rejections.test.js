@@ -4,6 +4,7 @@ import { questionOf } from '../../../static/js/store/question.js';
 import { causesOf } from '../../../static/js/views/parts/causes.js';
 import { questionText, sourceEvent } from '../../../static/js/views/parts/why_question.js';
 import { explainRejection } from '../../../static/js/views/parts/rejections.js';
+import { t } from '../../../static/js/lib/i18n.js';
 import { journalOf, recorded } from '../recorded.js';
 import { test } from '../suite.js';
 
@@ -24,19 +25,15 @@ const model = /** @type {any} */ ({
 /** @param {(event: WireEvent) => boolean} wanted @returns {WireEvent} */
 const find = (wanted) => /** @type {WireEvent} */ (answer.events.find(wanted));
 
-/** @param {import('../../../static/js/views/parts/rejections.js').Comparison|null} compared */
-const rows = (compared) => compared?.conditions.map(({ name, asked, own, holds }) => [name, asked, own, holds]);
+/** Asserts that an explanation has one of the catalog's conclusions. */
+const assertConcludes = (explained, name) => assert.equal(explained?.conclusion, t(`refusal.moral.${name}`));
 
-test('a rejected AppendEntries shows the check that failed', () => {
+test('a rejected AppendEntries names the rule that failed', () => {
   const refused = find(({ kind, data }) => kind === 'message_sent' && data.reason === 'prev_missing');
-  const compared = explainRejection(model, causesOf(model, refused));
-  assert.deepEqual(compared?.headings, ['node1', 'node3']);
-  assert.deepEqual(rows(compared), [
-    ['term', '4', '4', true],
-    ['prevLogIndex: entry exists', '1', 'log ends at index 0', false],
-  ]);
+  assertConcludes(explainRejection(model, causesOf(model, refused)), 'missing');
   const stale = find(({ kind, data }) => kind === 'message_sent' && data.reason === 'stale_term');
-  assert.deepEqual(rows(explainRejection(model, causesOf(model, stale))), [['term', '1', '3', false]]);
+  assertConcludes(explainRejection(model, causesOf(model, stale)), 'term');
+  assert.equal(explainRejection(model, [{ ...stale, cause: 1 }]), null, 'a command forged the reply');
   const back = find(
     ({ kind, data }) => kind === 'index_changed' && data.what === 'nextIndex' && data.why === 'refused',
   );
@@ -49,10 +46,9 @@ test('a rejected AppendEntries shows the check that failed', () => {
 
 test('explains a vote denied because of leader stickiness', () => {
   const refused = find(({ kind, data }) => kind === 'voted' && data.why === 'refused_leader_stickiness');
-  assert.deepEqual(rows(explainRejection(model, [refused])), [
-    ['term', '2', '1', true],
-    ['recently active leader', '–', 'node1', false],
-  ]);
+  assertConcludes(explainRejection(model, [refused]), 'leader');
+  const preVote = { ...refused, kind: 'pre_voted', data: { ...refused.data, why: 'refused_leader_alive' } };
+  assertConcludes(explainRejection(model, [preVote]), 'leader');
   const granted = find(({ kind, data }) => kind === 'voted' && data.why === 'granted');
   assert.equal(explainRejection(model, causesOf(model, granted)), null);
 });
@@ -86,49 +82,33 @@ function vote(request, terms, why, fields = {}) {
 
 test('compares logs by last term, and by length only if the terms are equal', () => {
   const later = vote({ term: 5, lastLogIndex: 9, lastLogTerm: 2 }, [1, 4], 'refused_log_behind');
-  assert.deepEqual(rows(later)?.slice(1), [
-    ['last log term', '2', '4', false],
-    ['last log index (length)', '9', '2', null],
-  ]);
   assert.match(later?.conclusion ?? '', /higher last term is more up to date/);
   const longer = vote({ term: 5, lastLogIndex: 1, lastLogTerm: 4 }, [1, 4], 'refused_log_behind');
-  assert.deepEqual(rows(longer)?.slice(1), [
-    ['last log term', '4', '4', true],
-    ['last log index (length)', '1', '2', false],
-  ]);
   assert.match(longer?.conclusion ?? '', /longer log is more up to date/);
   assert.deepEqual(longer?.sources, ['Fig. 2, RequestVote receiver 2', 'Raft §5.4.1']);
   const snapshot = vote({ term: 5, lastLogIndex: 1, lastLogTerm: 4 }, [], 'refused_log_behind', {
     snapshot: { index: 7, term: 4 },
   });
-  assert.deepEqual(rows(snapshot)?.at(-1), ['last log index (length)', '1', '7', false]);
+  assertConcludes(snapshot, 'length');
   const buggy = vote({ term: 5, lastLogIndex: 1, lastLogTerm: 4 }, [1, 2, 3], 'refused_log_behind');
-  assert.deepEqual(
-    rows(buggy)?.at(-1),
-    ['last log index (length)', '1', '3', false],
-    'an injected bug compares by length',
-  );
+  assertConcludes(buggy, 'last');
 });
 
 test('explains a vote denied because the node already voted or the term is stale', () => {
   const spent = vote({ term: 5, lastLogIndex: 9, lastLogTerm: 4 }, [1], 'refused_already_voted', { votedFor: 1 });
-  assert.deepEqual(rows(spent)?.slice(1), [['vote in term 5', 'node3', 'node1', false]]);
+  assertConcludes(spent, 'voted');
   const old = vote({ term: 2, lastLogIndex: 9, lastLogTerm: 4 }, [1], 'refused_stale_term', { term: 3 });
-  assert.deepEqual(rows(old), [['term', '2', '3', false]]);
+  assertConcludes(old, 'term');
 });
 
 test('follows the reported reason if an injected bug skipped an earlier check', () => {
   const twice = vote({ term: 5, lastLogIndex: 1, lastLogTerm: 4 }, [1, 4], 'refused_log_behind', { votedFor: 1 });
-  assert.deepEqual(rows(twice)?.at(-1), ['last log index (length)', '1', '2', false]);
+  assertConcludes(twice, 'length');
 });
 
 test('does not blame the log if the receiver rejected the entries because it is the leader', () => {
   const sent = find(({ kind, data }) => kind === 'message_sent' && data.reason === 'prev_missing');
   const compared = explainRejection(model, [{ ...sent, data: { ...sent.data, reason: 'is_leader' } }]);
-  assert.deepEqual(
-    compared?.conditions.map(({ holds }) => holds),
-    [true, null, null],
-  );
   assert.equal(compared?.conclusion, 'A leader never accepts entries from another node.');
 });
 

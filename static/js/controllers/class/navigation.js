@@ -114,7 +114,8 @@ export function createClassNavigation(context, { press, isPending, mayGoBack }, 
         next({ byMoment: action.byMoment });
         return;
       }
-      if (isPresenting(uiState) && store.session()?.lesson) Object.assign(uiState, { question: null, inspect: false });
+      if (isPresenting(uiState) && store.session()?.lesson)
+        Object.assign(uiState, { question: null, inspect: uiState.showsAlgorithm });
       if (isTeaching()) forwardInClass(activity, action);
       else forwardAlone(action);
     },

@@ -1,5 +1,5 @@
 /**
- * Building blocks of "why?" explanations: tables that compare a request with a node's state, and dots that show
+ * Building blocks of "why?" explanations: tables that compare what a rule needs with a node's state, and dots that show
  * progress toward a quorum.
  */
 
@@ -24,7 +24,12 @@ import { linkedCitations } from '../algorithm/citation_links.js';
  *   old and the new one.
  */
 
-/** @import { Comparison } from './rejections.js' */
+/**
+ * @typedef {object} Comparison
+ * @property {string} title
+ * @property {[string, string]} headings The headings of the needed values (`asked`) and of the node's (`own`).
+ * @property {Array<{name: string, asked: string, own: string, holds: boolean}>} conditions
+ */
 
 /** The symbol for each status. @type {Record<Dot, string>} */
 const DOTS = { counted: '●', there: '◐', none: '○', granted: '●', refused: '×', open: '○' };
@@ -38,14 +43,14 @@ export function sourceCitations(sources) {
 }
 
 /**
- * Renders a table cell that shows whether a condition holds, fails, or was not checked.
- * @param {boolean|null} holds
+ * Renders a table cell that shows whether a condition holds.
+ * @param {boolean} holds
  */
 function verdictCell(holds) {
-  const word = t(holds === null ? 'refusal.unread' : holds ? 'refusal.holds' : 'refusal.fails');
+  const word = t(holds ? 'refusal.holds' : 'refusal.fails');
   return html('td', { class: 'compared-verdict' }, [
-    html('span', { 'aria-hidden': 'true', text: holds === null ? '–' : holds ? '✓' : '✗' }),
-    html('span', { class: holds === null ? '' : 'visually-hidden', text: ` ${word}` }),
+    html('span', { 'aria-hidden': 'true', text: holds ? '✓' : '✗' }),
+    html('span', { class: 'visually-hidden', text: ` ${word}` }),
   ]);
 }
 
@@ -54,7 +59,7 @@ function verdictCell(holds) {
  * @param {Comparison} compared
  * @returns {HTMLElement}
  */
-export function comparisonTable({ title, headings, conditions, conclusion, sources }) {
+export function comparisonTable({ title, headings, conditions }) {
   return html('div', { class: 'compared' }, [
     html('table', {}, [
       html('caption', { text: title }),
@@ -65,7 +70,7 @@ export function comparisonTable({ title, headings, conditions, conclusion, sourc
         'tbody',
         {},
         conditions.map(({ name, asked, own, holds }) =>
-          html('tr', { class: holds === false ? 'fails' : holds === null ? 'unread' : '' }, [
+          html('tr', { class: holds ? '' : 'fails' }, [
             html('th', { scope: 'row', text: name }),
             html('td', { text: asked }),
             html('td', { text: own }),
@@ -74,7 +79,6 @@ export function comparisonTable({ title, headings, conditions, conclusion, sourc
         ),
       ),
     ]),
-    ...(conclusion ? [html('p', {}, [conclusion, sourceCitations(sources)])] : []),
   ]);
 }
 

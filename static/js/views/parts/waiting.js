@@ -74,8 +74,6 @@ function commitRuleTable(counts, [term, leaderTerm], isSafe) {
   return comparisonTable({
     title: isSafe ? t('why.rule.safe') : t('why.rule'),
     headings: [t('why.rule.needed'), t('why.rule.have')],
-    conclusion: '',
-    sources: [],
     conditions: [
       ...counts.map(({ have, needed, half }) => ({
         name: t(`why.rule.copies.${half}`),

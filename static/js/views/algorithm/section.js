@@ -1,0 +1,82 @@
+/** Places Raft's handlers in Why?, and loads the pseudocode on first use. */
+
+import { createButton, hide, html, text } from '../../lib/dom.js';
+import { keepTextFitted } from '../../lib/fit_text.js';
+import { t } from '../../lib/i18n.js';
+import { protocolText } from '../../lib/protocol.js';
+import { openAlgorithm } from './dialog.js';
+import { createHandlerView } from './handler.js';
+import { isMoving, mayMark } from './selection.js';
+
+/** @import { Dispatch, Model, WireEvent } from '../../types.js' */
+
+/** Returns the text that stands in for a handler. @param {Model} model */
+function hintText(model) {
+  const hint = protocolText(model.protocol, 'why.ask');
+  if (!model.protocol.rulebook) return hint;
+  if (!mayMark(model)) return `${t('algorithm.unmarked')} ${hint}`;
+  return `${t(isMoving(model) ? 'algorithm.pause' : 'algorithm.none')} ${hint}`;
+}
+
+/**
+ * Creates the section with the handler or else a hint, and the link to the whole algorithm.
+ * @param {Dispatch} dispatch
+ * @param {() => void} redraw
+ * @returns {{root: HTMLElement, link: HTMLElement, draw: (model: Model, events: WireEvent[]) => void}} `draw` takes
+ *   the events that the answer discusses.
+ */
+export function createAlgorithmSection(dispatch, redraw) {
+  const hint = html('p', { class: 'empty' });
+  const heading = html('h4', { text: t('algorithm.current') });
+  const root = html('div', { class: 'why-code' }, [hint, heading]);
+  const link = createButton(t('algorithm.whole'), () => void openAlgorithm(), { class: 'quiet' });
+  /** @type {ReturnType<typeof createHandlerView>|undefined} */
+  let view;
+  /** The state of the connection at the last attempt to load. A failed one is repeated when that changes. */
+  let triedWhile = '';
+  let isFitted = false;
+  /** The model in which the question was asked. @type {Model|undefined} */
+  let asked;
+
+  /** @param {import('./selection.js').Algorithm} algorithm */
+  function onLoad(algorithm) {
+    view ??= createHandlerView(algorithm, dispatch);
+    root.append(view.root);
+    redraw();
+  }
+
+  /** Scrolls a short panel to the line that decided the step. */
+  function revealOutcome() {
+    const line = root.querySelector('[data-departs]') ?? [...root.querySelectorAll('[data-acted]')].at(-1);
+    line?.scrollIntoView({ block: 'nearest' });
+  }
+  new window.MutationObserver(() => asked?.question || revealOutcome()).observe(root, {
+    childList: true,
+    subtree: true,
+  });
+
+  return {
+    root,
+    link,
+    draw(model, events) {
+      const { question, protocol, connection } = model;
+      if (protocol.rulebook && !view && triedWhile !== connection) {
+        triedWhile = connection;
+        import('../../algorithm/index.js').then(onLoad, () => {}); // The answers work without it.
+      }
+      if (model.showsAlgorithm && !isFitted) {
+        isFitted = true;
+        keepTextFitted(root);
+      }
+      if (!asked || asked.question !== question) asked = model;
+      const hasSteppedOn = model.steppedFrom === null ? model.step > asked.step : model.seq !== asked.seq;
+      if (protocol.rulebook) view?.draw(model, !question || hasSteppedOn ? null : events);
+      else view?.draw(model, []);
+      const hasHandler = view?.root.hidden === false;
+      text(hint, question || hasHandler ? '' : hintText(model));
+      hide(hint, !hint.textContent);
+      hide(heading, !(question && hasHandler && hasSteppedOn));
+      hide(link, !protocol.rulebook);
+    },
+  };
+}

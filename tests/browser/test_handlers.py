@@ -1,0 +1,43 @@
+"""The lines of Raft that just ran, in Why? and on the projector."""
+
+from __future__ import annotations
+
+from playwright.sync_api import expect
+
+from tests.browser.layout import LAPTOP
+
+LOADED_SCRIPTS = (
+    "performance.getEntriesByType('resource').filter(({ name }) => /\\.js\\b/.test(name)).length"
+)
+
+
+def test_handler_loads_on_first_use_and_follows_step_forward(open_room):
+    room = open_room("/sandbox?nodes=3&seed=1&play=no", viewport=LAPTOP)
+    room.wait_until_loaded()
+    loaded = room.evaluate(LOADED_SCRIPTS)
+    title = room.inspect("Why?").locator(".code-head")
+    room.press("Step forward")
+    expect(title).to_contain_text("election timeout")
+    assert room.evaluate(LOADED_SCRIPTS) > loaded
+    expect(room.page.locator(".why-all")).to_be_in_viewport(ratio=1)
+
+    room.wait_until_idle()
+    room.page.keyboard.press("w")
+    expect(room.page.locator(".why-answer ~ * .code-head")).to_contain_text("election timeout")
+    room.press("Step forward")
+    expect(title).to_contain_text("RequestVote")
+
+
+def test_projector_shows_the_handler_in_place_of_the_text(open_room):
+    room = open_room("/lesson/partition?step=3", viewport={"width": 1024, "height": 768})
+    page = room.page
+    page.evaluate("raftviz.dispatch({ type: 'project', on: true })")
+    expect(page.locator(".projector-controls")).to_be_visible()
+    page.keyboard.press("y")
+    page.keyboard.press("PageDown")
+    room.wait_for("model.step === 3 && !model.playing")
+    expect(page.locator(".code-lines > li").last).to_be_in_viewport(ratio=0.9)
+    expect(page.locator(".lesson-body")).to_be_hidden()
+    page.keyboard.press("Escape")
+    expect(page.locator(".lesson-body")).to_be_visible()
+    room.wait_for("!model.showsAlgorithm")

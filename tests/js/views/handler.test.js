@@ -1,0 +1,91 @@
+// Which handler Why? shows, and when it shows none. The tests in ../algorithm audit the marks themselves.
+
+import assert from 'node:assert/strict';
+
+import * as algorithm from '../../../static/js/algorithm/index.js';
+import { createHandlerView } from '../../../static/js/views/algorithm/handler.js';
+import { stepsAtCursor, stepsOfAnswer } from '../../../static/js/views/algorithm/selection.js';
+import { all, openRoom, texts } from '../room_page.js';
+import { test } from '../suite.js';
+
+const ELECT = { run_until: { leader: true } };
+
+/** Opens a room. `draw` returns the number of marked lines, with other values for some fields of the model. */
+async function openHandler(what = { sandbox: { nodes: 3, seed: 1 } }) {
+  const room = await openRoom(what);
+  if (what.sandbox) await room.run(ELECT);
+  const actions = [];
+  const view = createHandlerView(algorithm, (action) => actions.push(action));
+  function draw(fields = {}, events = null) {
+    view.draw({ ...room.model(), ...fields }, events);
+    return view.root.querySelectorAll('[data-state]').length;
+  }
+  return { room, root: view.root, draw, actions };
+}
+
+const inputOf = ({ steps, index }) => steps[index].input;
+
+test.slow('nothing is marked where that would give away an answer or guess at a program', async () => {
+  const { room, draw } = await openHandler();
+  const { session, screen, events } = room.model();
+  const vote = events.find(({ data }) => data.why === 'granted');
+  for (const fields of [
+    { isQuestionOpen: true },
+    { observer: 'node1' },
+    { screen: { ...screen, hidden: ['verdicts'] } },
+    { session: { ...session, challenge: {} } },
+    { session: { ...session, program: {} } },
+  ]) {
+    for (const asked of [null, [vote]]) {
+      assert.ok(draw({}, asked) > 0);
+      assert.equal(draw(fields, asked), 0);
+    }
+  }
+});
+
+test.slow('a playing run is marked only at narrated moments', async () => {
+  const { draw } = await openHandler();
+  assert.equal(draw({ playing: true, narrated: false }), 0);
+  assert.ok(draw({ playing: true, narrated: true }) > 0);
+});
+
+test.slow("an election starts at the deciding vote, and pages back to the voter's handler", async () => {
+  const { room, root, draw } = await openHandler();
+  draw();
+  const { leader } = room.model().situation;
+  const [earlier, later] = all('.code-pager button', root);
+  later.click();
+  assert.match(texts('strong', root)[0], new RegExp(`^${leader} .*RequestVote reply`));
+  assert.deepEqual(texts('[data-line=wins][data-acted] .code-value', root), ['2', '3']);
+  earlier.click();
+  draw();
+  assert.match(texts('strong', root)[0], new RegExp(`RequestVote .*${leader}$`));
+});
+
+test.slow("a request selects its receiver's handler, but only once it has arrived", async () => {
+  const { room } = await openHandler();
+  const model = room.model();
+  const delivered = model.events.find(({ kind }) => kind === 'message_delivered');
+  const sent = model.event(delivered.cause);
+  assert.equal(inputOf(stepsOfAnswer(algorithm, model, [sent])), delivered);
+  assert.equal(inputOf(stepsOfAnswer(algorithm, { ...model, seq: delivered.seq - 1 }, [sent])).node, sent.node);
+});
+
+test.slow('a changed line shows its expression as text, and opens its rule', async () => {
+  const options = { rules: { wins: '1<votes' } };
+  const { root, draw, actions } = await openHandler({ sandbox: { nodes: 3, seed: 1, options } });
+  draw();
+  assert.match(texts('[data-line=wins] small', root).join(), /1 ?< ?votes/);
+  all('[data-line=wins] button', root)[0].click();
+  assert.deepEqual(actions, [{ type: 'editRule', rule: 'wins' }]);
+});
+
+test.slow("a lesson's step starts at the line that it cites, and offers no editor", async () => {
+  const { room, root, draw } = await openHandler({ lesson: 'two-sides' });
+  room.showStep(room.model().lesson.steps.length - 1);
+  draw();
+  const { steps, index } = stepsAtCursor(algorithm, room.model());
+  assert.ok(index < steps.length - 1);
+  assert.equal(all('[data-line=truncate][data-cited][data-acted]', root).length, 1);
+  assert.deepEqual(all('.code-lines button', root), []);
+});
