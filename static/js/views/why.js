@@ -190,8 +190,8 @@ export function createWhy(root, dispatch) {
       ...(diagnosis?.consequence ? [html('p', { text: diagnosis.consequence })] : []),
       ...(isAboutCluster ? [] : moment),
       ...(isWaitFirst ? waiting : []),
-      code.root,
       ...(rejection ? [rejectionNote(rejection)] : []),
+      code.root,
       ...(origin && answer?.steps.length && !isUnchanged
         ? history(model, question, origin, answer.steps, faults, intro)
         : []),

@@ -13,8 +13,14 @@ export const localized = (text) => (language() === 'zh' ? text.zh : text.en);
 
 /** @param {Row['result']} value */
 function formatValue(value) {
-  if (typeof value === 'boolean') return t(value ? 'algorithm.yes' : 'algorithm.no');
+  if (typeof value === 'boolean') return value ? 'True' : 'False';
   return String(value ?? 'None');
+}
+
+/** @param {Row['result']} result */
+function formatResult(result) {
+  if (typeof result === 'boolean') return t(result ? 'algorithm.yes' : 'algorithm.no');
+  return result === undefined ? '' : formatValue(result);
 }
 
 /** Renders an expression, with each name's value after it. @param {ShownRow} row */
@@ -51,7 +57,8 @@ function remarksOf(row) {
   return [
     line.option && t('algorithm.option', { name: line.option }),
     conflict && t('algorithm.conflict', conflict),
-    changed && t('algorithm.changed', { rule: [...new Set([changed.text, changed.filled ?? changed.text])].join(' → ') }),
+    changed &&
+      t('algorithm.changed', { rule: [...new Set([changed.text, changed.filled ?? changed.text])].join(' → ') }),
     state === 'waiting' && t('algorithm.waiting'),
     (departs || bug) && describeDeparture(row),
   ].flatMap((text) => (text ? html('small', { text }) : []));
@@ -80,7 +87,7 @@ export function renderLines(rows, { cited = [], changeRule } = {}) {
     return html('li', marks, [
       html('span', { class: 'code-place', text: places.join('\n') }),
       code,
-      html('b', { class: 'code-result', text: result === undefined ? '' : formatValue(result) }),
+      html('b', { class: 'code-result', text: formatResult(result) }),
       spoken ? html('span', { class: 'visually-hidden', text: spoken }) : null,
       changeRule && line.rule
         ? iconButton(t('algorithm.change'), 'pencil', () => changeRule(line.rule), { class: 'icon plain' })

@@ -47,7 +47,10 @@ export function createAlgorithmSection(dispatch, redraw) {
 
   /** Scrolls a short panel to the line that decided the step. */
   function revealOutcome() {
-    const line = root.querySelector('[data-departs]') ?? [...root.querySelectorAll('[data-acted]')].at(-1);
+    const acted = [...root.querySelectorAll('[data-acted]')];
+    const decisions = acted.filter((each) => each.querySelector('.code-result:not(:empty)'));
+    const line =
+      root.querySelector('[data-departs]') ?? acted.find((each) => each.matches('[data-cited]')) ?? decisions.at(-1);
     line?.scrollIntoView({ block: 'nearest' });
   }
   new window.MutationObserver(() => asked?.question || revealOutcome()).observe(root, {
