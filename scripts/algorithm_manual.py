@@ -10,11 +10,11 @@ from raftviz.raft import pseudocode
 HEAD = """\
 # Raft on one page
 
-This is the algorithm that raftviz runs. It prints on both sides of one sheet. A line that starts with `+` runs only with
-the named [option](options.md#options), and you can [change the rule](rules.md) on a line that starts with `*`.
+This is the algorithm that raftviz runs. It prints on both sides of one sheet. A line that starts with `+` runs only
+with the named [option](options.md#options), and you can [change the rule](rules.md) on a line that starts with `*`.
 """
 
-CODE_WIDTH = 68
+CODE_WIDTH = 77
 """The number of characters before a line's label. Both must fit across a sheet of A4."""
 
 
@@ -29,7 +29,7 @@ def _format_line(line: pseudocode.Line) -> Iterator[str]:
         subsequent_indent=f"        {indent}",
     )
     label = line.option or ", ".join(line.cites)
-    yield f"{first:{CODE_WIDTH}}  # {label}" if label else first
+    yield f"{first:{CODE_WIDTH}}  {label}" if label else first
     yield from rest
 
 

@@ -89,6 +89,13 @@ def test_partition_walkthrough_needs_no_python(room: Room, built_site: HostedSit
     assert room.page.workers == []
 
 
+def test_citation_opens_the_algorithm_without_python(room: Room, built_site: HostedSite) -> None:
+    room.page.goto(f"{built_site.url}/zh/lesson/election/?step=2")
+    room.page.locator(".lesson-sources .citation").click()
+    expect(room.page.locator(".algorithm-page [data-cited]").first).to_be_in_viewport()
+    assert room.page.workers == []
+
+
 def test_presenting_reveals_an_answer_before_it_moves_on(
     room: Room, built_site: HostedSite
 ) -> None:

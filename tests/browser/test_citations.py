@@ -34,6 +34,7 @@ def test_citation_keeps_a_popover_open(open_room):
     page = open_room("/lesson/election?step=2").page
     Room(page).press("Show everything")
     page.locator("#stage .node[data-node=node1]").press("Enter")
+    page.locator(".menu-more").press("Enter")
     page.locator(".menu-why summary").press("Enter")
     follow_and_return(page, ".menu-why")
 

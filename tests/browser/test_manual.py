@@ -38,6 +38,8 @@ def test_lesson_menu_links_to_the_manual(context: Contexts, server: Server) -> N
 def test_pseudocode_prints_on_two_sides(context: Contexts, server: Server) -> None:
     page = context().new_page()
     page.goto(f"{server.url}/docs/raft")
+    page.emulate_media(media="print")
+    expect(page.locator(".skip")).to_be_hidden()
     for paper in ("Letter", "A4"):
         pdf = page.pdf(
             format=paper, margin={"top": "15mm", "right": "15mm", "bottom": "15mm", "left": "15mm"}

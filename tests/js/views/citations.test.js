@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
-import test from 'node:test';
 
 import { citedLines } from '../../../static/js/algorithm/index.js';
 import { drawCitations } from '../../../static/js/views/algorithm/citation_links.js';
@@ -8,6 +7,7 @@ import { openAlgorithm } from '../../../static/js/views/algorithm/dialog.js';
 import { sourceCitations } from '../../../static/js/views/parts/comparison_table.js';
 import { useHappyDom } from '../happy_dom.js';
 import { all, request, texts } from '../room_page.js';
+import { test } from '../suite.js';
 
 useHappyDom();
 

@@ -64,7 +64,8 @@ export async function openAlgorithm(sources = []) {
   body.focus();
   try {
     body.append(...(await renderPage(sources)));
-    scrollToCited(body);
+    // The state is described at the top.
+    if (!sources.every((source) => /state|persistent/i.test(source))) scrollToCited(body);
   } catch (error) {
     body.append(html('p', { role: 'alert', text: messageOf(error) }));
   }
