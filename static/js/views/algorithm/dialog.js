@@ -45,17 +45,17 @@ function scrollToCited(body) {
 export async function openAlgorithm(sources = []) {
   if (document.querySelector('.algorithm-page[open]')) return;
   const title = t('algorithm.page.title');
-  const close = () => dialog.close();
   const body = html('div', { class: 'algorithm-page-body', tabindex: 0, role: 'group', 'aria-label': title });
+  /** @type {HTMLDialogElement} */
   const dialog = html('dialog', { class: 'algorithm-page overlay', 'aria-label': title }, [
     html('div', { class: 'algorithm-page-head' }, [
       html('div', {}, [html('h2', { text: title }), html('p', { class: 'hint', text: sources.join(' · ') })]),
-      createButton(t('keys.close'), close),
+      createButton(t('keys.close'), () => dialog.close()),
     ]),
     body,
   ]);
   // The second click of a double-click on a citation may land on the backdrop.
-  dialog.addEventListener('click', ({ target, detail }) => target === dialog && detail <= 1 && close());
+  dialog.addEventListener('click', ({ target, detail }) => target === dialog && detail <= 1 && dialog.close());
   // Escape must not also close the panel underneath.
   dialog.addEventListener('keydown', (event) => event.key === 'Escape' && event.stopPropagation());
   dialog.addEventListener('close', () => dialog.remove());
