@@ -70,6 +70,19 @@ test('the algorithm opens once, with only the cited lines marked', async () => {
   assert.equal(all('dialog').length, 0);
 });
 
+test('the dialog keeps Escape to itself, and outlasts a double-click', async (context) => {
+  await openAlgorithm();
+  const [dialog] = all('dialog');
+  const onKey = context.mock.fn();
+  document.addEventListener('keydown', onKey);
+  dialog.dispatchEvent(new window.KeyboardEvent('keydown', { key: 'Escape', bubbles: true }));
+  assert.equal(onKey.mock.callCount(), 0);
+  for (const detail of [2, 1]) {
+    dialog.dispatchEvent(new window.MouseEvent('click', { detail }));
+    assert.equal(dialog.open, detail === 2);
+  }
+});
+
 test('every citation in the narration and in practice resolves', () => {
   for (const folder of ['i18n/narration/', 'raft/i18n/narration/', 'i18n/practice/']) {
     const sources = readdirSync(new URL(folder, PACKAGE))
