@@ -5,11 +5,12 @@ import assert from 'node:assert/strict';
 import { stepOf, stepsBetween, trace } from '../../../static/js/algorithm/index.js';
 import { createJournal } from '../../../static/js/store/journal.js';
 
-/** Returns a journal that holds the events. */
+/** Returns a journal that holds the events, with every state computed in advance for speed. */
 export function load(events) {
   const journal = createJournal();
   journal.append(events);
-  return journal;
+  const views = events.map(({ seq }) => journal.viewAt(seq));
+  return { ...journal, viewAt: (seq) => views[seq - 1] };
 }
 
 export const handledSteps = (run) => stepsBetween(run, run.first, run.last()).filter(({ handler }) => handler);
@@ -98,6 +99,7 @@ function mutate(tree) {
 export function auditMutants(recordings) {
   const runs = recordings.map(({ events }) => load(events));
   const cases = runs.flatMap((run) => handledSteps(run).map((step) => ({ run, step })));
+  assert.ok(cases.every(({ run, step }) => !trace(run, step).rows.some(({ departs }) => departs)));
   const isCaught = (handler, lines) =>
     cases.some(
       ({ run, step }) =>
