@@ -66,6 +66,15 @@ LATE_REPLY = [
 ]
 """A reelected leader gets a reply from its earlier term, which random runs rarely produce."""
 
+LONGER_OLDER_LOG = [
+    *({"timeout": "node1"}, WAIT, {"partition": [["node1"], ["node2", "node3"]]}),
+    *({"write": {"key": "x", "value": 1, "to": "node1", "client": name}} for name in "ab"),
+    *({"timeout": "node2"}, WAIT, {"write": {"key": "x", "value": 2, "to": "node2"}}, WAIT),
+    *({"crash": "node1"}, {"restart": "node1"}, {"heal": True}),
+    *({"timeout": "node1"}, {"timeout": "node1"}, WAIT),
+]
+"""A candidate's log is longer than the voters' logs, but ends in an older term."""
+
 
 def run_audit(recordings: Iterable[object], *flags: str) -> Any:
     """Return the results of the JavaScript audit, which fails on an inconsistent mark."""
@@ -122,7 +131,7 @@ def test_departure_shows_the_changed_rule(rule: str) -> None:
 
 def test_mutated_expressions_fail_the_audit() -> None:
     runs = [record_faults(seed, 4) for seed in range(10)]
-    runs.append(record_script(LATE_REPLY, nodes=3))
+    runs += [record_script(script, nodes=3) for script in (LATE_REPLY, LONGER_OLDER_LOG)]
     runs.append(record("log-repair", lessons.run(lessons.find("log-repair")).simulation))
     mutants = run_audit(runs, "--mutants")
     print(f"{len(mutants)} mutants")
