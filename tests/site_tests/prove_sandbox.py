@@ -123,3 +123,14 @@ def test_story_follows_steps_and_a_rewind_after_a_reload(
         room.wait_for("model.room && model.situation?.leader")
         room.page.evaluate("raftviz.seekSeq(1)")
         expect(now).to_have_text(leaderless)
+
+
+def test_why_shows_the_handler_and_the_whole_algorithm(browser, built_site):
+    with browser.new_context(reduced_motion="reduce") as context:
+        room = Room(context.new_page())
+        room.page.goto(f"{built_site.url}/sandbox/?nodes=3&seed=7&play=no")
+        room.wait_for("model.room && model.situation")
+        room.button("Step forward").click()
+        expect(room.inspect("Why?").locator("[data-acted]").first).to_be_visible()
+        room.press("The whole algorithm")
+        expect(room.page.locator("dialog[open] .code-lines").first).to_be_attached()
