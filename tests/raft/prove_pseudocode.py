@@ -1,6 +1,6 @@
 """Audit the marks on Raft's pseudocode against every Raft lesson and many runs with faults.
 
-Run it after changing a Raft handler, `raftviz/raft/pseudocode.py` or `static/js/algorithm/`.
+Run this after you change a Raft handler, `raftviz/raft/pseudocode.py` or `static/js/algorithm/`.
 """
 
 from __future__ import annotations
