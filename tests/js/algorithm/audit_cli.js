@@ -5,4 +5,5 @@ import { json } from 'node:stream/consumers';
 import { audit, auditMutants } from './audit.js';
 
 const recordings = await json(process.stdin);
-console.log(JSON.stringify(process.argv.includes('--mutants') ? auditMutants(recordings) : recordings.map(audit)));
+const results = process.argv.includes('--mutants') ? auditMutants(recordings) : recordings.map(audit);
+process.stdout.write(JSON.stringify(results));
