@@ -3,7 +3,7 @@
 import { html } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { urlOf } from '../lib/urls.js';
-import { linkedCitations } from '../views/algorithm/citation_links.js';
+import { linkedCitations } from '../views/parts/algorithm/citation_links.js';
 import { markedUp, paragraph } from './markup.js';
 
 /** @import { KindInfo } from './choosing.js' */

@@ -111,7 +111,7 @@ export function createLesson(root, dispatch) {
   const linkedWords = createLinkedWords(lessonText);
   const markTerms = createTermMarker(lessonText);
   const citations = createWhenIdle(
-    async () => ({ update: (await import('./algorithm/citation_links.js')).drawCitations }),
+    async () => ({ update: (await import('./parts/algorithm/citation_links.js')).drawCitations }),
     () => false,
   );
 

@@ -7,7 +7,7 @@ import { diagnosisAt } from '../lib/program.js';
 import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
 import { hasLog } from '../lib/protocol.js';
-import { createAlgorithmSection } from './algorithm/section.js';
+import { createAlgorithmSection } from './parts/algorithm/section.js';
 import { answerFor, effectsOf, faultsAround, summarizeWait } from './parts/answers.js';
 import { causesOf, inOrder } from './parts/causes.js';
 import { withRuleUses } from './parts/rule_causes.js';

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 
 import { citedLines } from '../../../static/js/algorithm/index.js';
-import { drawCitations } from '../../../static/js/views/algorithm/citation_links.js';
-import { openAlgorithm } from '../../../static/js/views/algorithm/dialog.js';
+import { drawCitations } from '../../../static/js/views/parts/algorithm/citation_links.js';
+import { openAlgorithm } from '../../../static/js/views/parts/algorithm/dialog.js';
 import { sourceCitations } from '../../../static/js/views/parts/comparison_table.js';
 import { useHappyDom } from '../happy_dom.js';
 import { all, request, texts } from '../room_page.js';

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 
 import * as algorithm from '../../../static/js/algorithm/index.js';
-import { createHandlerView } from '../../../static/js/views/algorithm/handler.js';
-import { stepsAtCursor, stepsOfAnswer } from '../../../static/js/views/algorithm/selection.js';
+import { createHandlerView } from '../../../static/js/views/parts/algorithm/handler.js';
+import { stepsAtCursor, stepsOfAnswer } from '../../../static/js/views/parts/algorithm/selection.js';
 import { all, openRoom, texts } from '../room_page.js';
 import { test } from '../suite.js';
 

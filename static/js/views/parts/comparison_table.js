@@ -5,7 +5,7 @@
 
 import { createButton, html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { linkedCitations } from '../algorithm/citation_links.js';
+import { linkedCitations } from './algorithm/citation_links.js';
 
 /**
  * A member's status. For a replica: counted by the leader (matchIndex), stored but not yet reported, or missing. For a

@@ -1,11 +1,11 @@
 /** Renders lines of Raft's pseudocode, with the marks of a node's step if there is one. */
 
-import { html } from '../../lib/dom.js';
-import { language, t } from '../../lib/i18n.js';
-import { protocolNamed, termColor } from '../../lib/protocol.js';
-import { iconButton } from '../parts/icons.js';
+import { html } from '../../../lib/dom.js';
+import { language, t } from '../../../lib/i18n.js';
+import { protocolNamed, termColor } from '../../../lib/protocol.js';
+import { iconButton } from '../icons.js';
 
-/** @import { Line, Row, Text } from '../../algorithm/types.js' */
+/** @import { Line, Row, Text } from '../../../algorithm/types.js' */
 /** @typedef {{line: Line} & Partial<Row>} ShownRow A line, with or without its marks. */
 
 /** Returns a text of the pseudocode in the page's language. @param {Text} text */

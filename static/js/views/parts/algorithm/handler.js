@@ -1,15 +1,15 @@
 /** The part of Why? that shows which lines of Raft a node ran, with a pager for several steps. */
 
-import { attr, hide, html, text } from '../../lib/dom.js';
-import { milliseconds } from '../../lib/format.js';
-import { t } from '../../lib/i18n.js';
-import { changeRuleAction, openRuleAction } from '../../lib/rule_editing.js';
-import { iconButton } from '../parts/icons.js';
+import { attr, hide, html, text } from '../../../lib/dom.js';
+import { milliseconds } from '../../../lib/format.js';
+import { t } from '../../../lib/i18n.js';
+import { changeRuleAction, openRuleAction } from '../../../lib/rule_editing.js';
+import { iconButton } from '../icons.js';
 import { localized, renderLines } from './lines.js';
 import { isMoving, mayMark, narratedMoment, stepsAtCursor, stepsOfAnswer } from './selection.js';
 
-/** @import { NodeStep } from '../../algorithm/types.js' */
-/** @import { Dispatch, Model, WireEvent } from '../../types.js' */
+/** @import { NodeStep } from '../../../algorithm/types.js' */
+/** @import { Dispatch, Model, WireEvent } from '../../../types.js' */
 /** @import { Algorithm, StepChoice } from './selection.js' */
 
 /** The most sentences about events that no line accounts for. */

@@ -1,6 +1,6 @@
 /** Turns citations of the Raft paper's Figure 2 into links. The algorithm itself loads only when one is followed. */
 
-import { html } from '../../lib/dom.js';
+import { html } from '../../../lib/dom.js';
 import { openAlgorithm } from './dialog.js';
 
 /** Splits a citation into the paper with its sections, the figure, the places in it, and any further references. */

@@ -1,8 +1,8 @@
 /** Shows the whole algorithm, unmarked, in a dialog. Closing it returns the reader to where they were. */
 
-import { createButton, html } from '../../lib/dom.js';
-import { messageOf } from '../../lib/error_text.js';
-import { t } from '../../lib/i18n.js';
+import { createButton, html } from '../../../lib/dom.js';
+import { messageOf } from '../../../lib/error_text.js';
+import { t } from '../../../lib/i18n.js';
 import { localized, renderLines } from './lines.js';
 
 /** @param {string} title @param {HTMLElement} content */
@@ -18,7 +18,7 @@ const definitions = (pairs) =>
 
 /** Loads and renders the page. @param {string[]} sources */
 async function renderPage(sources) {
-  const { PAGE, citedLines } = await import('../../algorithm/index.js');
+  const { PAGE, citedLines } = await import('../../../algorithm/index.js');
   const cited = citedLines(sources);
   const state = PAGE.state.map(({ label, text }) => [localized(label), localized(text)]);
   const names = PAGE.names.map(({ name, text }) => [name, localized(text)]);

@@ -1,11 +1,11 @@
 /** Chooses the node steps whose handlers Why? shows, and the one with which it starts. */
 
-import { toldMoments } from '../../lib/moments.js';
-import { eventsOfPress, findStep } from '../../lib/steps.js';
+import { toldMoments } from '../../../lib/moments.js';
+import { eventsOfPress, findStep } from '../../../lib/steps.js';
 
-/** @import { NodeStep } from '../../algorithm/types.js' */
-/** @import { Model, WireEvent } from '../../types.js' */
-/** @typedef {typeof import('../../algorithm/index.js')} Algorithm */
+/** @import { NodeStep } from '../../../algorithm/types.js' */
+/** @import { Model, WireEvent } from '../../../types.js' */
+/** @typedef {typeof import('../../../algorithm/index.js')} Algorithm */
 /** @typedef {{steps: NodeStep[], index: number}} StepChoice */
 
 /** The most steps that the pager offers. A lesson's step can span minutes of heartbeats. */

@@ -1,14 +1,14 @@
 /** Places Raft's handlers in Why?, and loads the pseudocode on first use. */
 
-import { createButton, hide, html, text } from '../../lib/dom.js';
-import { keepTextFitted } from '../../lib/fit_text.js';
-import { t } from '../../lib/i18n.js';
-import { protocolText } from '../../lib/protocol.js';
+import { createButton, hide, html, text } from '../../../lib/dom.js';
+import { keepTextFitted } from '../../../lib/fit_text.js';
+import { t } from '../../../lib/i18n.js';
+import { protocolText } from '../../../lib/protocol.js';
 import { openAlgorithm } from './dialog.js';
 import { createHandlerView } from './handler.js';
 import { isMoving, mayMark } from './selection.js';
 
-/** @import { Dispatch, Model, WireEvent } from '../../types.js' */
+/** @import { Dispatch, Model, WireEvent } from '../../../types.js' */
 
 /** Returns the text that stands in for a handler. @param {Model} model */
 function hintText(model) {
@@ -65,7 +65,7 @@ export function createAlgorithmSection(dispatch, redraw) {
       const { question, protocol, connection } = model;
       if (protocol.rulebook && !view && triedWhile !== connection) {
         triedWhile = connection;
-        import('../../algorithm/index.js').then(onLoad, () => {}); // The answers work without it.
+        import('../../../algorithm/index.js').then(onLoad, () => {}); // The answers work without it.
       }
       if (model.showsAlgorithm && !isFitted) {
         isFitted = true;
