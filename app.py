@@ -1,10 +1,11 @@
 """Start the raftviz server: `python app.py`.
 
-Configure it with RAFTVIZ_HOST, RAFTVIZ_PORT and RAFTVIZ_OPEN.
+It takes the options of `raftviz serve`, and the settings in docs/operations.md.
 """
 
 from raftviz.server.core import startup
 
+startup.reject_wsgi_launchers()
 startup.prepare_for_eventlet()
 
 import eventlet
@@ -12,6 +13,8 @@ import eventlet
 # All requests and rooms share one thread, so blocking calls must yield. Patch the standard
 # library's sockets, locks and sleep before any other module imports them.
 eventlet.monkey_patch()
+
+import sys
 
 from eventlet import tpool, wsgi
 from eventlet.hubs import selects
@@ -22,4 +25,8 @@ with startup.fast_imports():
     from raftviz.server import run
 
 if __name__ == "__main__":
+    if sys.argv[1:]:
+        from raftviz.cli.serve import apply_app_arguments
+
+        apply_app_arguments()
     run(wsgi.server, tpool.execute)

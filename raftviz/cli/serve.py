@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import argparse
+import os
 import sys
 from pathlib import Path
 
+from raftviz.cli.exit_codes import USAGE
 from raftviz.cli.language import diagnostic_language
 from raftviz.errors import Error, LessonError
 from raftviz.utils import files as text_files
+from raftviz.utils.streams import configure_output
 
 OPTIONS = ("--host", "--port", "--lesson")
 """Options that imply `serve` when no command is given."""
@@ -39,6 +42,26 @@ def _serve(arguments: argparse.Namespace) -> int:
 
     files = check_lessons(arguments) if arguments.lesson else []
     serve(host=arguments.host, port=arguments.port, lesson_files=files)
+
+
+def apply_app_arguments() -> None:
+    """Copy the options of `python app.py` to the environment, and warn about other arguments."""
+    from raftviz.i18n.console import console_text
+    from raftviz.server.process import setting_overrides
+
+    configure_output()
+    parser = argparse.ArgumentParser(prog="python app.py", description="Start the web server.")
+    configure(parser)
+    arguments, unknown = parser.parse_known_args()
+    lang = diagnostic_language(arguments)
+    if unknown:
+        warning = console_text("serve.ignored", lang, arguments=" ".join(unknown))
+        print(f"raftviz: {warning}", file=sys.stderr)
+    try:
+        files = check_lessons(arguments) if arguments.lesson else []
+    except Error as error:
+        parser.exit(USAGE, f"raftviz: {error.localize(lang)}\n")
+    os.environ.update(setting_overrides(arguments.host, arguments.port, files))
 
 
 def check_lessons(arguments: argparse.Namespace) -> list[str]:

@@ -26,16 +26,24 @@ def serve(
     `host`, `port` and `lesson_files` override the environment. If `network_button` is false, the
     Teach dialog cannot open the server to the network. This process exits with the server's exit code.
     """
-    environment = dict(os.environ)
+    environment = {**os.environ, **setting_overrides(host, port, lesson_files)}
+    if not network_button:
+        environment["RAFTVIZ_NETWORK_BUTTON"] = "no"
+    exec_python([str(WEB / "app.py")], environment)
+
+
+def setting_overrides(
+    host: str | None, port: int | None, lesson_files: Sequence[str]
+) -> dict[str, str]:
+    """Return the environment variables for the options that were given."""
+    environment = {}
     if host is not None:
         environment["RAFTVIZ_HOST"] = host
     if port is not None:
         environment["RAFTVIZ_PORT"] = str(port)
     if lesson_files:
         environment["RAFTVIZ_LESSONS"] = json.dumps([*map(os.path.abspath, lesson_files)])
-    if not network_button:
-        environment["RAFTVIZ_NETWORK_BUTTON"] = "no"
-    exec_python([str(WEB / "app.py")], environment)
+    return environment
 
 
 def exec_python(arguments: Sequence[str], environment: Mapping[str, str]) -> NoReturn:

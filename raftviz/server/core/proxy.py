@@ -1,8 +1,8 @@
 """Reverse proxy support: URL prefixes, client IP addresses and origin checks.
 
 Anyone can forge forwarding headers, so the client address used for rate limits is accepted only
-from configured proxies. The prefix and the scheme affect only the links and cookies in the
-response, so any request may set them.
+from configured proxies. The host, the prefix and the scheme affect only the links and cookies in
+the response, so any request may set them.
 """
 
 from __future__ import annotations
@@ -11,13 +11,19 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address, ip_network
+from urllib.parse import unquote
 from wsgiref.types import WSGIEnvironment
 
 from raftviz.errors import Error, format_user_value
 
 IpNetwork = IPv4Network | IPv6Network
 
-_PREFIX = re.compile(r"(?:/(?!\.{1,2}(?:/|$))[A-Za-z0-9._~-]+)+")
+ADDRESS_HEADERS = ("X-Forwarded-Host", "X-Forwarded-Prefix", "X-Forwarded-Proto")
+"""The proxy's headers that change the URLs in a response."""
+
+_PREFIX = re.compile(r"(?:/(?:[A-Za-z0-9._~@-]|%[0-9A-Fa-f]{2})+)+")
+_UNSAFE_PATH = re.compile(r"/\.{0,2}(?:[/\\]|$)|[\x00-\x1f]")
+"""Empty segments, dot segments and control characters, which can lead to another path or host."""
 _MAX_PREFIX_LENGTH = 200
 _ORIGIN = re.compile(r"(https?)://([\w.-]+|\[[0-9a-f:.]+\])(:\d+)?", re.ASCII)
 _DEFAULT_PORTS = {"http": ":80", "https": ":443"}
@@ -48,9 +54,10 @@ class Deployment:
         prefix = normalize_prefix(forwarded_prefix) if forwarded_prefix else self.prefix
         if prefix:
             path = environ.get("PATH_INFO", "")
-            environ["SCRIPT_NAME"] = prefix
-            if f"{path}/".startswith(f"{prefix}/"):
-                environ["PATH_INFO"] = path.removeprefix(prefix) or "/"
+            environ["SCRIPT_NAME"] = prefix  # Links use it verbatim, so it keeps its escapes.
+            decoded = unquote(prefix, "latin-1")  # This is how WSGI decodes the path.
+            if f"{path}/".startswith(f"{decoded}/"):
+                environ["PATH_INFO"] = path.removeprefix(decoded) or "/"
         if self.proxies:
             environ["REMOTE_ADDR"] = self._client_address(
                 environ.get("REMOTE_ADDR", ""), environ.get("HTTP_X_FORWARDED_FOR", "")
@@ -90,6 +97,13 @@ def is_same_origin(origin: str | None, environ: WSGIEnvironment) -> bool:
     return any(each.split(",")[0].strip().lower() in known for each in request_hosts)
 
 
+def public_host(host: str, environ: WSGIEnvironment) -> str:
+    """Return the host that the browser used: a valid X-Forwarded-Host, or else `host`."""
+    forwarded: str = environ.get("HTTP_X_FORWARDED_HOST", "").split(",")[0].strip().lower()
+    lacks_only_port = host.lower().startswith(f"{forwarded}:")  # nginx's $host has no port.
+    return forwarded if _ORIGIN.fullmatch(f"http://{forwarded}") and not lacks_only_port else host
+
+
 def is_proxied(environ: WSGIEnvironment) -> bool:
     """Return whether a request has a header that proxies add. Not every proxy adds one."""
     return any(name.startswith(_FORWARDING_HEADERS) for name in environ)
@@ -120,7 +134,8 @@ def _parse_address(text: str) -> IPv4Address | IPv6Address | None:
 def normalize_prefix(text: str) -> str:
     """Normalize a URL prefix: "/raft/" becomes "/raft". Return "" for the root or an invalid path."""
     path = text.strip().rstrip("/")
-    return path if len(path) <= _MAX_PREFIX_LENGTH and _PREFIX.fullmatch(path) else ""
+    is_path = len(path) <= _MAX_PREFIX_LENGTH and _PREFIX.fullmatch(path)
+    return path if is_path and not _UNSAFE_PATH.search(unquote(path)) else ""
 
 
 def parse_prefix(text: str) -> str:

@@ -14,6 +14,7 @@ import sys
 import warnings
 from collections.abc import Iterator
 from contextlib import contextmanager
+from pathlib import Path
 from typing import Any
 
 from raftviz.server.core.grouped_select import GroupedSelect
@@ -23,6 +24,22 @@ UNUSED_BY_SOCKETIO = ("aiohttp", "redis", "requests", "websocket")
 
 raftviz uses neither, and imports redis itself if it is configured.
 """
+
+APP_LOAD_ERROR = 4
+"""The exit code at which gunicorn stops, instead of restarting its worker forever."""
+
+
+def reject_wsgi_launchers() -> None:
+    """Exit and name the right command if `flask` or `gunicorn` started this process."""
+    script = Path(sys.argv[0])
+    launcher = script.parent.name if script.stem == "__main__" else script.name
+    if (launcher := launcher.removesuffix(".exe")) in ("flask", "gunicorn"):
+        from raftviz.i18n.console import console_text
+        from raftviz.i18n.locale import system_language
+
+        message = console_text("serve.launcher", system_language(), launcher=launcher)
+        print(f"raftviz: {message}", file=sys.stderr)
+        sys.exit(APP_LOAD_ERROR)
 
 
 def prepare_for_eventlet() -> None:

@@ -56,8 +56,8 @@ def translate(key: str, language: str | None = None, **params: object) -> str:
 def url_in_language(language: str) -> str:
     """Return the URL of the current page in another language."""
     query = [(key, value) for key, value in flask.request.args.items(multi=True) if key != "lang"]
-    path = flask.request.script_root + flask.request.path
-    return f"{quote(path)}?{urlencode([*query, ('lang', language)])}"
+    path = flask.request.script_root + quote(flask.request.path)
+    return f"{path}?{urlencode([*query, ('lang', language)])}"
 
 
 def install(app: flask.Flask) -> None:

@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 import flask
 
-from raftviz.server.core.proxy import is_local
+from raftviz.server.core.proxy import ADDRESS_HEADERS, is_local, public_host
 
 QUIET_MODULES = 4
 """Width of the QR code's quiet zone, in modules."""
@@ -19,15 +19,17 @@ def install(app: flask.Flask, network_url: Callable[[], str]) -> None:
     """Register `network_url`, which returns the server's URL on the local network, or ""."""
     app.extensions[_EXTENSION] = network_url
     app.context_processor(lambda: {"shared": _network_origin()})
+    app.add_template_global(share_url)
+    app.after_request(_vary_by_address)
 
 
 def share_url(path: str) -> str:
     """Return the absolute URL at which another device can open `path`."""
     request = flask.request
-    origin = request.host_url.rstrip("/")
-    if request.args.get("https") == "1":  # Proxies may not forward the browser's scheme.
-        origin = origin.replace("http://", "https://", 1)
-    return f"{_network_origin() or origin}{request.script_root}{path}"
+    # Proxies may not forward the browser's scheme.
+    scheme = "https" if request.args.get("https") == "1" else request.scheme
+    origin = _network_origin() or f"{scheme}://{public_host(request.host, request.environ)}"
+    return f"{origin}{request.script_root}{path}"
 
 
 def qr_code_svg(url: str) -> bytes:
@@ -49,6 +51,13 @@ def qr_code_response(url: str) -> flask.Response:
 
 
 def _network_origin() -> str:
-    """Return the server's URL on the local network if the request used a loopback address."""
+    """Return the server's URL on the local network if the browser used a loopback address."""
     network_url: Callable[[], str] = flask.current_app.extensions[_EXTENSION]
-    return network_url() if is_local(flask.request.host) else ""
+    return network_url() if is_local(public_host(flask.request.host, flask.request.environ)) else ""
+
+
+def _vary_by_address(response: flask.Response) -> flask.Response:
+    """Keep a shared cache from serving the URLs of one request's headers to other users."""
+    if flask.request.endpoint != "static":
+        response.vary.update(ADDRESS_HEADERS)
+    return response

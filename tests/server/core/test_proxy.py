@@ -57,6 +57,16 @@ def test_forwarded_address_is_accepted_only_from_trusted_proxies(
         ("/raft", "", "/rafters", ("/raft", "/rafters")),
         ("", "/cs/raft/", "/edit", ("/cs/raft", "/edit")),
         ("/raft", "/cs", "/cs/edit", ("/cs", "/edit")),
+        ("", "/user/ann@uni.example", "/edit", ("/user/ann@uni.example", "/edit")),
+        ("/ann%40uni", "", "/ann@uni/edit", ("/ann%40uni", "/edit")),
+        ("", "/zo%C3%AB", "/zo\xc3\xab/edit", ("/zo%C3%AB", "/edit")),
+        ("", "/uni%5Cann", "/edit", ("/uni%5Cann", "/edit")),
+        ("", "@evil.example", "/edit", ("", "/edit")),
+        ("", "/%2Fevil.example", "/edit", ("", "/edit")),
+        ("", "/%5cevil.example", "/edit", ("", "/edit")),
+        ("", "/%09/evil.example", "/edit", ("", "/edit")),
+        ("", "/a/%2e%2E", "/edit", ("", "/edit")),
+        ("", "/100%", "/edit", ("", "/edit")),
         ("", "//evil.example", "/edit", ("", "/edit")),
         ("", "/a/../b", "/edit", ("", "/edit")),
         ("", '/"><script>', "/edit", ("", "/edit")),
@@ -118,17 +128,18 @@ def test_invalid_proxy_settings_are_rejected() -> None:
 
 
 @pytest.mark.slow
-def test_every_url_on_a_page_includes_the_prefix(server: Server) -> None:
+@pytest.mark.parametrize("prefix", ["/cs/raft", "/user/zo%C3%AB@uni.example"])
+def test_every_url_on_a_page_includes_the_prefix(server: Server, prefix: str) -> None:
     lessons = ("/lesson/partition?lang=zh", "/lesson/possible-logs/sheet", "/embed?lesson=election")
     for path in ("/", *lessons, "/edit", "/nowhere"):
         answer = requests.get(
             server.url + path,
-            headers={"Accept": "text/html", "X-Forwarded-Prefix": "/cs/raft"},
+            headers={"Accept": "text/html", "X-Forwarded-Prefix": prefix},
             timeout=DEADLINE,
         )
         named = re.findall(
             r"""(?:src|href|action|data-picture|data-texts)="([^"#]+)""", answer.text
         )
         assert named
-        assert [each for each in named if not each.startswith("/cs/raft/")] == []
-        assert 'data-base="/cs/raft"' in answer.text
+        assert [each for each in named if not each.startswith(f"{prefix}/")] == []
+        assert f'data-base="{prefix}"' in answer.text
