@@ -13,7 +13,7 @@ from raftviz.errors import ClusterError, Error
 from raftviz.possible.analysis import MAX_VALUE_CHARACTERS
 from raftviz.possible.grid import MAX_CHARACTERS, Row, read_grid
 from raftviz.possible.grid_layout import ROLE, roles_in
-from raftviz.possible.grid_syntax import ANY_LABEL, Line, name_shape
+from raftviz.possible.grid_syntax import ANY_LABEL, name_shape
 from raftviz.utils.pasted import clean_pasted
 
 MAX_NAME = 20
@@ -25,8 +25,6 @@ _NAME = re.compile(r"[A-Za-z][A-Za-z0-9_-]*")
 _NAME_LIST = re.compile(  # "S3,S4,S5:" or "- A, B (down):"
     rf"(?<![^\n;])([-*• \t]*)({_NAME.pattern}(?: *, *{_NAME.pattern})+)(?=(?: *\([^()]*\))? *:)"
 )
-_MARKS = "=^<>←-⇿➔-➾⟵-⟿⬅-⬇"  # The ranges are arrows.
-_DECORATION = re.compile(rf"[-\s]*[{_MARKS}][-\s{_MARKS}]*")
 _INDEXED = re.compile(r"([0-9]+):[tT]?(.*)")
 
 
@@ -53,7 +51,7 @@ def guess_grid(text: str, protocol: str, error: Error) -> Guess | None:
     if len(text) > MAX_CHARACTERS:
         return None
     text, name_lists = _take_name_lists(clean_pasted(text))
-    left_out = _find_decorations(text)
+    left_out: list[str] = []
     try:
         while True:
             grid = read_grid(text, protocol, left_out=left_out, spare=SPARE_ROWS)
@@ -84,19 +82,6 @@ def guess_grid(text: str, protocol: str, error: Error) -> Guess | None:
     left_out += sorted(lines - {"", *left_out, *(row.line for row in grid.rows)})
     guess = Guess(rows, doubted, left_out, bool(name_lists), has_indexes)
     return guess if rows and (doubted or left_out) else None
-
-
-def decoration_error(text: str, protocol: str, quoted: Iterable[object]) -> ClusterError | None:
-    """Return an error if one of the `quoted` lines of `text` has only marks, such as "-->"."""
-    decorations = _find_decorations(clean_pasted(text))
-    line = next((each for each in quoted if each in decorations), None)
-    return ClusterError(kind=f"grid.title.{protocol}", line=line) if line else None
-
-
-def _find_decorations(text: str) -> list[str]:
-    """Return the distinct lines that have only marks, quoted."""
-    decorations = filter(_DECORATION.fullmatch, re.split("[;\r\n]", text))
-    return list(dict.fromkeys(Line(each, "").quoted for each in decorations))
 
 
 def _is_cell_too_long(error: ClusterError) -> bool:

@@ -27,9 +27,16 @@ from raftviz.possible.grid_syntax import (
     SEPARATOR,
     SPELLINGS,
     Line,
+    find_ranges,
     split_name,
 )
-from raftviz.possible.grid_titles import TITLE, is_total, is_zero_header, may_be_title
+from raftviz.possible.grid_titles import (
+    TITLE,
+    is_decoration,
+    is_total,
+    is_zero_header,
+    may_be_title,
+)
 from raftviz.possible.grid_tokens import MARKER, Token, join_tokens, tokenize
 from raftviz.utils.pasted import TABLE_RULE, clean_pasted
 
@@ -54,6 +61,7 @@ _BOX_RULE = re.compile(r"[\u2500-\u257f| ]+")
 _NAMED_COLUMN = re.compile(rf"{NAMED_CELL.pattern}[|\t]?", re.IGNORECASE)  # It leaves no hole.
 _PRIMED_NAME = re.compile(r"[^\w']*[\w-]+(?: \w+)?'(?!\w)")
 _FORMATTED = re.compile(r"([^\s:(]+)( \((?:leader|follower|down|, )+\))?:(.*)")
+_STARTS_WITH_NAME = re.compile(r"\W*[a-z]|[^\s,]*:", re.IGNORECASE | re.ASCII)
 _PREFIXED_TERM = re.compile(r"[tT]\d+")
 _EMPTY = re.compile(rf"[-_–—.∅⊥]*|{EMPTY_WORDS}", re.IGNORECASE)
 _PAIR = re.compile(  # "(2, X)" or "accepted=<2, X>"
@@ -109,15 +117,17 @@ def read_grid(text: str, protocol: str, *, left_out: Collection[str] = (), spare
 
     The lines whose quoted text is in `left_out` are skipped. There may be `spare` rows too many.
     """
-    text = _clean(text)
-    if "\n" in text.strip():  # A semicolon in a remark separates nothing.
-        text = REMARK.sub(lambda remark: remark[0].replace(";", ","), text)
-    parts = text if _is_csv(REMARK.sub("", text)) else text.replace(";", "\n")
-    lines = [line for line in parts.splitlines() if line.strip()]
+    text, lines = _split_text(text)
     pieces = [p for p in lay_out(lines, protocol) if Line(p.original, "").quoted not in left_out]
     if [each.text for each in pieces] != lines:
         text = "\n".join(each.text for each in pieces)
     grid = _read(text, protocol, keep_notes=False, pieces=pieces, spare=spare)
+    ranges = find_ranges([row.name for row in grid.rows])
+    grid.doubts.extend(
+        ClusterError(kind="grid.range", where="logs", line=row.line)
+        for row in grid.rows
+        if row.name in ranges
+    )
     if protocol == "raft" and grid.rows:
         *others, last = grid.rows
         if is_total(last.name, last.log, last.line, {row.name: row.log for row in others}):
@@ -137,6 +147,30 @@ def read_link(text: str, protocol: str, *, keep_notes: bool) -> Grid:
     if grid.errors:
         raise grid.errors[0]
     return grid
+
+
+def paste_into(grid: str, position: int, pasted: str, protocol: str) -> str:
+    """Return the form's `grid` after a paste. One row replaces that at `position`, and several all."""
+    rows = grid.split(";")
+    try:
+        pieces = lay_out(_split_text(pasted)[1], protocol)
+    except ClusterError:  # Reading the text reports that it is too long.
+        return pasted
+    if len(pieces) > 1 or position not in range(len(rows)):
+        return pasted
+    if pieces:
+        line, name = pieces[0].original, re.split("[ :]", rows[position])[0]
+        rows[position] = line if _STARTS_WITH_NAME.match(line) else f"{name}: {line.strip()}"
+    return "\n".join(rows)
+
+
+def _split_text(text: str) -> tuple[str, list[str]]:
+    """Return the cleaned text, and its lines that are not empty."""
+    text = _clean(text)
+    if "\n" in text.strip():  # A semicolon in a remark separates nothing.
+        text = REMARK.sub(lambda remark: remark[0].replace(";", ","), text)
+    parts = text if _is_csv(REMARK.sub("", text)) else text.replace(";", "\n")
+    return text, [line for line in parts.splitlines() if line.strip()]
 
 
 def _clean(text: str) -> str:
@@ -160,9 +194,10 @@ def _read(
         _doubt("note", Line(each.typed, ""), protocol) for each in _find_stray_markers(sources)
     ]
     sources = [each for each in sources if each.tokens]
+    sources, errors = _take_decorations(sources, pieces or (), protocol)
     _check_row_count(len(sources) - spare)
     notes = NoteReader([each.tokens for each in sources], protocol, bool(columns))
-    lines, taken, errors, remaining = [], [], list[ClusterError](), iter(pieces or ())
+    lines, taken, remaining = [], [], iter(pieces or ())
     for typed, _, tokens in sources:
         piece = next((p for p in remaining if p.text.strip() == typed.strip()), Piece(typed, typed))
         taken.append(piece)
@@ -194,6 +229,24 @@ def _read(
     if pieces is not None:
         rows = [_with_notes(row, piece, protocol) for row, piece in zip(rows, taken, strict=True)]
     return Grid(rows, doubts, errors)
+
+
+def _take_decorations(
+    sources: Sequence[_Source], pieces: Sequence[Piece], protocol: str
+) -> tuple[list[_Source], list[ClusterError]]:
+    """Return `sources` without the `pieces` that have only marks, and an error for each of those."""
+    originals = {each.text.strip(): each.original for each in pieces}
+    rows = (each for each in sources if any(map(str.isalnum, each.typed)))
+    names = [split_name(_format_plain(each.tokens))[0] for each in rows]
+    kept, errors = [], []
+    for position, source in enumerate(sources):
+        original = originals.get(source.typed.strip())
+        if original and is_decoration(source.typed, position, names):
+            line = Line(original, "").quoted
+            errors.append(ClusterError(kind=f"grid.title.{protocol}", where="logs", line=line))
+        else:
+            kept.append(source)
+    return kept, errors
 
 
 def _with_notes(row: Row, piece: Piece, protocol: str) -> Row:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from raftviz.errors import format_user_value
@@ -30,6 +31,8 @@ _NAME = re.compile(
     re.IGNORECASE,
 )
 _NUMBERED_NAME = re.compile(r"(?:节点|服务器)?(\d+)")
+_RANGE = re.compile(r"(\D+)\d+-+\1\d+", re.IGNORECASE)
+_SHORT_RANGE = re.compile(r"\D+(\d+)-(\d+)|([a-z])-([a-z])", re.IGNORECASE)
 HEADER = re.compile(r"(?:log )?(?:index(?:es)?|indices|idx)\b|(?:日志)?索引", re.IGNORECASE)
 SEPARATOR = re.compile(r" *[,|\t] *| +")
 
@@ -66,3 +69,15 @@ def name_shape(name: str) -> str:
     """Return what a name has in common with its likes: S1 with S2, A with B, and Ann with Bob."""
     stem = re.sub(r" ?(?:\d+|(?<![A-Z])[A-Z]|^[a-z])$", "#", name)
     return stem.lower() if "#" in stem else "word"
+
+
+def find_ranges(names: Sequence[str]) -> list[str]:
+    """Return the names that may stand for several nodes, such as "S3-S5", "S3-5" or "C-E".
+
+    The short forms are plain names if they share a start or do not ascend, as in "dc1-1" and "dc1-2".
+    """
+    short = [found for found in map(_SHORT_RANGE.fullmatch, names) if found]
+    starts = {each[0].rpartition("-")[0] for each in short}
+    ascend = all(int(each[1]) < int(each[2]) if each[1] else each[3] < each[4] for each in short)
+    ranges = [each[0] for each in short] if ascend and len(starts) == len(short) else []
+    return [*filter(_RANGE.fullmatch, names), *ranges]

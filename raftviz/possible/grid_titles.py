@@ -43,6 +43,7 @@ _ROLE = re.compile(
 _CAPTION = re.compile(  # "Homework 2", "HW 2", "i 1 2" or "Q3"
     r"(?:[a-z]{4,}(?: \d+)?|(?:hw|lab|ex|q) ?\d+\.?|i(?:\W+\d+){2,})[\s,|:]*", re.IGNORECASE
 )
+_DECORATION = re.compile(r"[=^←-⇿➔-➾⟵-⟿⬅-⬇…]|\.{3}|^[-\s]*[<>][-\s<>]*$")  # The ranges are arrows.
 _SHORT_NAME = re.compile(r"[a-z]?|[a-z]+\d+", re.IGNORECASE)
 
 
@@ -63,6 +64,14 @@ def may_be_title(line: Line, position: int, others: Sequence[str]) -> bool:
     if not names or not all(names) or f"S{position + 2}" in names:
         return False  # The other rows lack names too, or leave room for this one.
     return bool(NAMED_CELL.fullmatch(text)) or (position in (0, len(others)) and _counts_up(text))
+
+
+def is_decoration(line: str, position: int, names: Sequence[str]) -> bool:
+    """Return whether a line has only marks. "-" is an empty log if the `names` leave room for one."""
+    if any(each.isalnum() or each in "∅⊥" for each in line):
+        return False
+    fills_gap = f"S{position + 1}" not in names and f"S{position + 2}" in names
+    return bool(_DECORATION.search(line) or (names and all(names) and not fills_gap))
 
 
 def is_unlike(name: str, others: Sequence[str]) -> bool:

@@ -47,7 +47,10 @@ def test_logs_are_typed_checked_and_opened_in_a_sandbox(context, server):
 def test_pasted_rows_and_the_limits_of_the_grid(context, server):
     page = context().new_page()
     page.goto(f"{server.url}/possible?lang=en")
-    cell(page, "S2, index 3").evaluate(PASTE, "a\t1\t2\nb\t1\t\nS4\t1\t\n")
+    cell(page, "S1, index 1").evaluate(PASTE, "A: [1, 2]   B: [1, 2]   C: [1]")
+    expect(page.locator("#election dt")).to_have_text(["A", "B", "C"])
+    page.wait_for_load_state()
+    cell(page, "B, index 3").evaluate(PASTE, "a\t1\t2\nb\t1\t\nS4\t1\t\n")
     expect(page.locator("#election dt")).to_have_text(["a", "b", "S4"])
     expect(page.get_by_role("button", name="Remove node")).to_be_disabled()
     cell(page, "b, index 1").evaluate(PASTE, "1 3 2")

@@ -6,7 +6,7 @@ import pytest
 
 from raftviz import analyze
 from raftviz.errors import ClusterError
-from raftviz.possible.grid import format_grid, parse_grid, parse_rows
+from raftviz.possible.grid import format_grid, parse_grid, parse_rows, paste_into, read_link
 from raftviz.server.content.possible import build_page
 from tests.errors import is_error
 from tests.possible.typed_grids import type_grid
@@ -25,6 +25,8 @@ def page_of(text, protocol="raft", **settings):
         ("Server A:\n[1] [3]\nServer B:\n[1]\nServer C:", "ServerA: 1 3;ServerB: 1;ServerC:"),
         ("S1\n1 1\nS2 (leader):\n1\nS3\n1", "S1: 1 1;S2 (leader): 1;S3: 1"),
         ("S1:;1 1;S3: 1", "S1:;S2: 1 1;S3: 1"),
+        ("S1: 1;-;S3: 1;∅", "S1: 1;S2:;S3: 1;S4:"),
+        ("L: 1;1;-", "L: 1;S2: 1;S3:"),
         ("Logs:\n1 1\n", "S1: 1 1"),
         ("- 1 1 3\n- 1 1\n-", "S1: 1 1 3;S2: 1 1;S3:"),
         ("– 1 1 3\n– 1 1\n— 1", "S1: 1 1 3;S2: 1 1;S3: 1"),
@@ -114,7 +116,7 @@ def test_form_holds_only_the_terms_that_are_understood(row, reading):
     assert form_of(f"{row}\nS2: 1\nS3: 1") == f"{reading};S2: 1;S3: 1"
 
 
-@for_each("line", ["=====", "  ^  ^", "↑", "⬆", "^--", "=>", "-->", "<--", "==\n" * 12])
+@for_each("line", ["=====", "  ^  ^", "↑", "⬆", "^--", "=>", "-->", "<--", "...", "==\n" * 12])
 def test_decoration_is_not_a_row_but_an_empty_log_is(line):
     assert form_of(f"1 2\n{line}\n-\n∅\n1") == "S1: 1 2;S2:;S3:;S4: 1"
 
@@ -130,7 +132,54 @@ def test_decoration_after_named_rows_is_explained_like_a_title(line, protocol):
 
 def test_decoration_does_not_hide_the_error_in_a_row():
     rows = "A: 1 2x\nB: 1\nC: 1"
-    assert page_of(f"{rows}\n^").sentences == page_of(rows).sentences
+    assert page_of(f"{rows}\n^").doubted == page_of(rows).doubted == ["A"]
+
+
+@for_each("line", ["-->", "...", "…", "-", "_"])
+def test_page_and_analyze_both_doubt_a_line_of_marks(line):
+    assert form_of(f"{GRID}\n{line}") == GRID.replace("\n", ";")
+    with pytest.raises(ClusterError, check=is_error("grid.title.raft")):
+        analyze(f"{GRID}\n{line}")
+
+
+@for_each("name", ["S3-S5", "S3-5", "S9-11", "C-E", "node3-node5"])
+def test_page_and_analyze_both_doubt_a_range_of_names(name):
+    text = GRID.replace("S3", name)
+    assert page_of(text).doubted == [name]
+    with pytest.raises(ClusterError, check=is_error("grid.range")):
+        analyze(text)
+
+
+@for_each("names", [("dc1-2", "dc1-3"), ("dc1-2", "dc2-1"), ("n-1", "n-2"), ("dc1-n2", "us-west")])
+def test_other_names_with_hyphens_are_nodes(names):
+    rows = parse_grid(";".join(f"{name}: 1" for name in names), "raft")
+    assert tuple(row.name for row in rows) == names
+
+
+def test_sandbox_link_still_reads_marks_and_ranges_as_nodes():
+    rows, doubts, _ = read_link("S1: 1;S4-S5: 1;...", "raft", keep_notes=False)
+    assert ([row.name for row in rows], doubts) == (["S1", "S4-S5", "S3"], [])
+
+
+@for_each(
+    ("pasted", "position", "meant"),
+    [
+        ("A: [1, 2]   B: [1]", 1, "A: 1 2;B: 1"),
+        ("1 2;1", 1, "S1: 1 2;S2: 1"),
+        ("1\t2", 1, "X: 1;Y: 1 2;Z:"),
+        ("A：1 term: 2", 0, "A: 1 term=2;Y (down):;Z:"),
+        ("A:;1 2", 1, "X: 1;A: 1 2;Z:"),
+        (";", 1, "X: 1;Y (down):;Z:"),
+        ("1 2", 3, "S1: 1 2"),
+    ],
+)
+def test_paste_replaces_one_row_or_the_grid(pasted, position, meant):
+    text = paste_into("X: 1;Y (down):;Z:", position, pasted, "raft")
+    assert format_grid(parse_grid(text, "raft"), ";") == meant
+
+
+def test_paste_over_the_limit_is_reported_on_the_page():
+    assert page_of(paste_into("X: 1", 0, "1" * 4001, "raft")).status == "invalid"
 
 
 @for_each(

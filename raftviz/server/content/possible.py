@@ -17,7 +17,7 @@ from raftviz.possible.analysis import (
     find_doubts,
     pad_rows,
 )
-from raftviz.possible.doubts import Guess, decoration_error, guess_grid
+from raftviz.possible.doubts import Guess, guess_grid
 from raftviz.possible.grid import FIELDS, Row, format_grid, parse_grid, parse_rows
 from raftviz.possible.story import tell_story
 from raftviz.possible.witness import MAX_TERM, reason_not_to_search
@@ -108,8 +108,6 @@ def build_page(
         page.rows = pad_rows(rows, protocol)
         page.text = format_grid(page.rows)
         analysis = analyze_rows(page.rows, protocol, options, is_confirmed=is_confirmed)
-        if not is_confirmed and (arrow := decoration_error(text, protocol, (r.line for r in rows))):
-            raise arrow  # The reader takes "-->" for an empty log, which would add a node.
     except Error as error:
         guess = None if is_confirmed else guess_grid(text, protocol, error)
         if guess:
@@ -160,7 +158,6 @@ def _ask_to_confirm(text: str, protocol: str, guess: Guess, why: Error, language
         "possible.doubt.indexes": guess.has_indexes,
     }
     sentences = [translate(key, language) for key, is_used in notations.items() if is_used]
-    why = decoration_error(text, protocol, [why.params.get("line")]) or why
     page.sentences = sentences or explain_error(why, None, language)[:1]
     return page
 

@@ -34,6 +34,8 @@ def blueprint() -> flask.Blueprint:
         options = {name: query[name] for name in OPTIONS[protocol] if query.get(name, "").strip()}
         is_confirmed, language = "rows" in query, locale.request_language()
         text = query.get("rows", query.get("logs", ""))
+        if "into" in query:
+            text = grid.paste_into(query["into"], query.get("at", -1, type=int), text, protocol)
         found = build_page(text, protocol, options, language, is_confirmed=is_confirmed)
         # A sandbox reads `logs` as its first version did, without roles.
         needs_rows = is_confirmed or any(row.leads or row.is_down for row in found.rows)

@@ -81,9 +81,9 @@ export function setUpGrid(loadAnswer) {
   let confirms = 'confirms' in form.dataset;
   let wasEdited = false;
 
-  /** Returns the URL of the form's current contents. */
-  function formUrl() {
-    const query = new URLSearchParams();
+  /** Returns the URL of the form's current contents. @param {Record<string, string>} [extra] More parameters. */
+  function formUrl(extra) {
+    const query = new URLSearchParams(extra);
     for (const [name, value] of new FormData(form)) {
       const text = String(value);
       if (name === 'logs' && confirms) query.set('rows', nodeRows().map(formatRow).join(';'));
@@ -152,11 +152,11 @@ export function setUpGrid(loadAnswer) {
     if (cell !== input) focusCell(cell);
   }
 
-  /** Checks the form, by loading its URL. */
-  function check() {
+  /** Checks the form, by loading its URL. @param {Record<string, string>} [extra] More parameters. */
+  function check(extra) {
     const isTooLong = !confirms && textField.value.length > Number(textField.dataset.most);
     textField.setCustomValidity(isTooLong ? (textField.dataset.tooLong ?? '') : '');
-    if (!isTooLong) return void loadAnswer(formUrl());
+    if (!isTooLong) return void loadAnswer(formUrl(extra));
     textField.closest('details')?.setAttribute('open', '');
     textField.reportValidity();
   }
@@ -173,12 +173,12 @@ export function setUpGrid(loadAnswer) {
     if (!SEPARATORS.test(pasted.trim())) return;
     event.preventDefault();
     const target = rowOf(/** @type {HTMLInputElement} */ (event.target));
-    const hasName = /^\W*[a-z]|^[^\s,]*[:：]/i.test(pasted);
-    const line = hasName ? pasted : `${inputsOf(target)[0].value}: ${pasted.trim()}`;
-    const lines = nodeRows().map((row) => (row === target ? line : formatRow(row)));
-    textField.value = /[\n\r;；]./s.test(pasted) ? pasted : lines.join('\n');
+    const before = { text: textField.value, confirms };
+    textField.value = pasted;
     confirms = false;
-    check();
+    check({ into: nodeRows().map(formatRow).join(';'), at: String(nodeRows().indexOf(target)) });
+    // If the answer fails to load, the text must still match the grid.
+    if (textField.validity.valid) [textField.value, confirms] = [before.text, before.confirms];
   });
 
   table.addEventListener('keydown', (event) => {
