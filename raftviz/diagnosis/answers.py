@@ -110,6 +110,8 @@ def _diagnose(
         if is_cluster:
             if trouble:
                 passes, (reason, helps) = False, _explain_instability(trouble, wait, helps)
+                if now.excluded and not trials.accepts(helps):
+                    helps = ()
             has_overview = cluster.protocol.has_quorums and not cluster.protocol.single_decree
             is_unstable = trouble is not None and trouble.said in reason.said[:MAX_SENTENCES]
             limit = MAX_SENTENCES + is_unstable - bool(caveat)
@@ -128,7 +130,7 @@ def _diagnose(
             fault_lasts=fault is not None,
             shortcut=helps if passes else (),
             repairs=_repairs(wait, helps, trials)
-            if _has_reliable_timers(now) and not passes
+            if _has_reliable_timers(now) and not passes and not now.excluded
             else (),
             only_repairs=is_cluster and can_commit and _are_repairs(helps),
             proposes=cluster.protocol.single_decree,
@@ -248,12 +250,15 @@ def _diagnose_faults(now: GlobalState, stem: str) -> Iterator[WaitAnswer]:
     for node, reasons in now.stalled.items():
         phrases = tuple(phrase(f"{stem}.{why}", node=node) for why in reasons)
         helps = tuple(revive_command(node, why) for why in reasons)
+        if node in now.excluded:
+            phrases, helps = (*phrases, phrase("waits.excluded", node=node)), ()
         yield WaitAnswer(("node", node), Reason(phrases), False, helps, True, fault_lasts=True)
     for source, target in now.cuts:
         cut = phrase(f"{stem}.cut", **{"from": source, "to": target})
         heal: Command = {"heal": {"from": source, "to": target}}
+        helps = () if source in now.excluded or target in now.excluded else (heal,)
         yield WaitAnswer(
-            ("link", source, target), Reason((cut,)), False, (heal,), False, fault_lasts=True
+            ("link", source, target), Reason((cut,)), False, helps, False, fault_lasts=True
         )
 
 

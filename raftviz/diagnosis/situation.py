@@ -101,7 +101,15 @@ def situation(
             if max(rate, 1 / rate) >= MIN_DRIFT and not cluster.manual
         },
         is_mistimed=not cluster.manual and _is_mistimed(seen),
+        excluded=_excluded_nodes(cluster, seen.forced) if seen.forced else (),
     )
+
+
+def _excluded_nodes(cluster: Cluster, forced: NodeId) -> tuple[NodeId, ...]:
+    """Return the nodes that the cluster forced on a node has left out, and has not added since."""
+    view = cluster.rules.view(cluster.nodes[forced].state)
+    members = {*view["members"], *view["oldMembers"]}
+    return tuple(node_id for node_id in cluster.node_ids if node_id not in members)
 
 
 def _slow_links(cluster: Cluster) -> list[LinkKey]:

@@ -50,6 +50,8 @@ class Summary:
     """The nodes that can commit or elect a leader."""
     stale: tuple[NodeId, ...] = ()
     """The running nodes that act as the leader without a quorum."""
+    excluded: tuple[NodeId, ...] = field(default=(), kw_only=True)
+    """The nodes that a forced cluster left out."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +73,8 @@ def summarize(rules: Rules, situation: GlobalState) -> Summary | None:
         return None
     headline = wait.reason.said[0]  # The protocol may have reworded it for its options.
     if isinstance(wait, ClusterWait):
-        return replace(wait.summary, said=(headline, *wait.summary.said[1:]))
+        said = (headline, *wait.summary.said[1:])
+        return replace(wait.summary, said=said, excluded=situation.excluded)
     return Summary((headline,))
 
 

@@ -87,6 +87,10 @@ class Trials:
         summary = summarize(cluster.rules, later)
         return summary is not None and len({*quorums.voters} & {*summary.side}) >= quorums.election
 
+    def accepts(self, fix: CommandSequence) -> bool:
+        """Return whether a trial runs every command in `fix`."""
+        return self._accepted(fix) == fix
+
     def _minimize(self, wait: Wait, fix: CommandSequence) -> CommandSequence:
         """Return the command sequence `fix` without the commands that the cluster rejects.
 
@@ -114,7 +118,8 @@ class Trials:
         """Run the commands in `fix` on a copy of the cluster, and return (copy, its `GlobalState`).
 
         Messages are delivered after each one. Rejected commands are skipped, because they may no
-        longer be needed. Return None if the event limit is exceeded.
+        longer be needed, and so are those that bring back an excluded node.
+        Return None if the event limit is exceeded.
         """
         key = repr(fix)
         if key not in self._tried:
@@ -133,7 +138,8 @@ class Trials:
             return None
         except CommandError:
             return before
-        return self._settled(cluster)
+        after = self._settled(cluster)
+        return before if after and _brings_back(before[1], after[1]) else after
 
     def _settled(self, cluster: Cluster) -> tuple[Cluster, GlobalState] | None:
         try:
@@ -141,6 +147,15 @@ class Trials:
         except LimitError:
             return None
         return cluster, situation(cluster, self._known)
+
+
+def _brings_back(now: GlobalState, later: GlobalState) -> bool:
+    """Return whether a node that a forced cluster excluded has been revived or reconnected."""
+    return any(
+        set(now.stalled.get(node, ())).difference(later.stalled.get(node, ()))
+        or any(node in link and link not in later.cuts for link in now.cuts)
+        for node in now.excluded
+    )
 
 
 def _trial_copy(cluster: Cluster) -> Cluster:

@@ -200,6 +200,8 @@ class GlobalState(Immutable):
     - `headline_only`: whether only the summary of the cluster is needed.
     - `blamed`: the fault that the answer about the cluster names first, if not the usual one.
     - `is_bare`: whether the initial state gave an entry only as a term.
+    - `excluded`: the nodes that a forced cluster left out. Advice must not restart or reconnect them,
+      because they could form a second cluster.
     """
 
     states: Mapping[NodeId, Any]
@@ -226,3 +228,4 @@ class GlobalState(Immutable):
     headline_only: bool = False
     blamed: WaitPhrase | None = None
     is_bare: Callable[[ev.Entry], bool] = field(default=lambda _: False, compare=False)
+    excluded: tuple[NodeId, ...] = ()

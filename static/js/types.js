@@ -364,6 +364,7 @@
  * @property {NodeId|null} leader The node that can commit.
  * @property {NodeId[]} side The nodes that can commit or elect a leader.
  * @property {NodeId[]} stale The running nodes that act as the leader without a quorum.
+ * @property {NodeId[]} [excluded] The nodes that a forced cluster left out.
  */
 
 /** @typedef {{seq: number} & (Situation|{say: null})} SituationUpdate The situation from an event on, if any. */

@@ -500,6 +500,7 @@ def test_every_diagnosis_phrase_is_used():
         "help.propose",
         "help.crash",
     )
+    others += ("waits.excluded",)  # See test_forced_cluster.py.
     # test_instability.py covers these.
     others += ("waits.unstable.", "timer.retry", "timer.election.quorum")
     others += ("timer.election.only", "timer.election.winner")

@@ -161,6 +161,10 @@ SHARED: dict[str, Claim] = {
             "rules",
         )
     },
+    "waits.excluded": lambda s: (
+        "force_new_cluster" in s.facts.voided
+        and any(s["node"] not in each["members"] for each in s.facts.nodes.values())
+    ),
     "waits.mistaken": lambda s: "bugs" in s.facts.voided,
     "peer.absent": each_peer(lambda s, peer: peer not in s.facts.nodes),
     "peer.down": each_peer(lambda s, peer: s.facts.nodes[peer]["crashed"]),

@@ -121,5 +121,7 @@ def unnamed_disruptors(facts: Facts, answer: WaitAnswer) -> Iterator[str]:
     names = (each.params.get("node") for each in answer.reason.said if "unstable" in each.key)
     if recent[0] not in names:
         yield f"{recent[0]} keeps deposing leaders, but is not named"
+    elif sim.summary().excluded and not answer.advice[1]:
+        return  # The remedy may reconnect a node that a forced cluster excludes.
     elif not answer.advice[1] or _future_challengers(facts, *answer.advice[1]).count(recent[0]) > 2:
         yield f"there is no remedy for {recent[0]}"

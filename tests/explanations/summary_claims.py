@@ -56,7 +56,7 @@ def omissions(facts: Facts, answer: WaitAnswer) -> Iterator[str]:
     is_blocked = facts.sim.summary().outlook == "blocked" and not facts.voided
     if is_blocked and names and not names & {"heal", "restart", "resume"} and has_fault(facts):
         yield "advice repairs nothing"
-    if facts.sim.protocol in LED and _has_usual_timing(facts):
+    if facts.sim.protocol in LED and _has_usual_timing(facts) and not facts.sim.summary().excluded:
         single_links = [each for each in answer.advice[1] if each.get("heal", True) is not True]
         if single_links and not any(key.startswith("waits.unstable.cut") for key in said):
             yield "advice is not the plainest button"

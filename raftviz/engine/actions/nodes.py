@@ -272,6 +272,7 @@ def force_new_cluster(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     known_index = cluster.rules.commit_index(node.state)
     effects = node.administer("force_new_cluster", None)
     cluster.void("force_new_cluster")
+    cluster.forced = node_id
 
     def log_end(other: NodeId) -> tuple[int, int]:
         disk = cluster.disk_views[other]

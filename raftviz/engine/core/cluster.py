@@ -111,6 +111,8 @@ class Cluster:
     alarms: dict[NodeId, Alarm] = field(default_factory=dict)
     lost_commit_indexes: dict[NodeId, int] = field(default_factory=dict)
     """Each crashed node's commit index at the crash. Only a changed rule can see it."""
+    forced: NodeId | None = None
+    """The node that was last forced to form a new cluster."""
 
     events: list[Event] = field(init=False, default_factory=list)
     """The events since the last keyframe. Earlier ones are in the journal."""

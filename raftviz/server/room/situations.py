@@ -46,7 +46,7 @@ def serialize_situation(seq: int, summary: Summary | None) -> SituationUpdate:
     """Serialize the situation that holds from event `seq` on."""
     if summary is None:
         return {"seq": seq, "say": None}
-    return {
+    update: SituationUpdate = {
         "seq": seq,
         "say": wire(describe_wait(summary.said)),
         "headline": wire(describe_wait(summary.said[:1])),
@@ -55,6 +55,9 @@ def serialize_situation(seq: int, summary: Summary | None) -> SituationUpdate:
         "side": list(summary.side),
         "stale": list(summary.stale),
     }
+    if summary.excluded:
+        update["excluded"] = list(summary.excluded)
+    return update
 
 
 def situations_between(branch: Branch, first: int, last: int) -> SituationRange:

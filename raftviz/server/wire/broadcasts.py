@@ -70,6 +70,7 @@ class SituationUpdate(TypedDict):
     leader: NotRequired[str | None]
     side: NotRequired[list[str]]
     stale: NotRequired[list[str]]
+    excluded: NotRequired[list[str]]
 
 
 class SituationRange(TypedDict):

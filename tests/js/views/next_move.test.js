@@ -261,3 +261,16 @@ test.slow('a write that was never committed does not delay the restart, also aft
   room.seek(p);
   assert.equal(shownMove(), 'restart');
 });
+
+for (const fault of [{ crash: ['node1', 'node2'] }, { isolate: 'node3' }, { network: { loss: 1 } }]) {
+  test.slow(`no move undoes ${Object.keys(fault)} for the nodes that a forced cluster excludes`, async () => {
+    const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+    await room.run({ advance: 1000 }, fault, { force_new_cluster: 'node3' }, { advance: 4000 });
+    for (let count = 0; count < 4; count += 1) {
+      const { name, commands } = suggested(room);
+      assert.ok(!['heal', 'reset', 'partition'].includes(name), name);
+      assert.ok(commands.every(({ restart = 'node3' }) => restart === 'node3'));
+      await room.run(...commands, { advance: 4000 });
+    }
+  });
+}

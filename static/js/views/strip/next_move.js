@@ -349,11 +349,16 @@ function candidateMoves(model) {
   const { nodes, view, protocol } = model;
   const count = requestCount(model);
   const leader = leaderOf(model);
-  const crashed = nodes.find((id) => view.nodes[id].crashed);
+  // Restarting or reconnecting these nodes risks a split brain. A new partition would reconnect some too.
+  const excluded = model.situation?.excluded ?? [];
+  const excludedLinks = excluded.flatMap((a) =>
+    nodes.flatMap((b) => [view.links[`${a}>${b}`], view.links[`${b}>${a}`]]),
+  );
+  const crashed = nodes.find((id) => view.nodes[id].crashed && !excluded.includes(id));
   const lastFault = latestMark(model, ['cut', 'crash'])?.kind;
-  const sizes = splitSizes(nodes.length);
-  const heal = healCommands(model);
-  const reset = resetLinkCommands(model);
+  const sizes = excluded.length === 0 && splitSizes(nodes.length);
+  const heal = excludedLinks.some((link) => link?.cut) ? [] : healCommands(model);
+  const reset = excludedLinks.some((link) => link?.loss) ? [] : resetLinkCommands(model);
   const writes = writeCommands(model, count);
   /** @type {Move|false} */
   const write = writes.length > 0 && { name: protocol.oneDecision ? 'propose' : 'write', commands: writes };
