@@ -1,58 +1,80 @@
-"""The address in QR codes, links and worksheets."""
+"""The address that a server shares when it listens on all interfaces."""
 
 from __future__ import annotations
 
-import flask
 import pytest
-import requests
+from ifaddr import IP, Adapter
 
-from raftviz.server.http import share_links
-from tests.server.process import DEADLINE, Server
+from raftviz.server.app import create_http_app
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.core.limits import Limits
+from raftviz.server.core.proxy import Deployment, is_local
+from raftviz.server.listener import addresses, url
+from raftviz.server.manager.registry import RoomRegistry
 
-LAN = "http://192.0.2.7:5000"
+
+def adapter(name: str, *given: str) -> Adapter:
+    ips = [IP((each, 0, 0) if ":" in each else each, 24, name) for each in given]
+    return Adapter(name, name, ips)
+
+
+LO = adapter("lo", "127.0.0.1", "::1")
+WIFI = adapter("wlan0", "192.168.1.20", "fe80::1", "2001:db8::5")
 
 
 @pytest.mark.parametrize(
-    ("host", "forwarded", "origin"),
+    ("host", "adapters", "found"),
     [
-        ("localhost:5000", "class.example", "http://class.example"),
-        ("inner", "Class.example:8080, inner", "http://class.example:8080"),
-        ("inner", "[2001:db8::5]:8080", "http://[2001:db8::5]:8080"),
-        ("class.example:8080", "class.example", "http://class.example:8080"),
-        ("class.example", "", "http://class.example"),
-        ("class.example", "ann@other.example/path", "http://class.example"),
-        ("localhost:5000", "", LAN),
-        ("localhost:5000", "localhost:8888", LAN),
+        ("127.0.0.1", [LO, WIFI], ["127.0.0.1"]),
+        ("10.0.0.7", [LO, WIFI], ["10.0.0.7"]),
+        ("0.0.0.0", [LO, WIFI], ["192.168.1.20"]),
+        ("::", [LO, WIFI], ["192.168.1.20", "2001:db8::5"]),
+        (
+            "0.0.0.0",
+            [LO, adapter("docker0", "172.17.0.1"), adapter("utun3", "10.8.0.2"), WIFI],
+            ["192.168.1.20", "172.17.0.1", "10.8.0.2"],
+        ),
+        ("0.0.0.0", [LO, adapter("eth0", "169.254.3.4")], ["127.0.0.1"]),
+        ("::", [LO], ["::1"]),
     ],
 )
-def test_address_is_the_forwarded_host_then_the_lan_then_the_host(
-    host: str, forwarded: str, origin: str
+def test_most_likely_address_comes_first(
+    host: str, adapters: list[Adapter], found: list[str]
 ) -> None:
-    app = flask.Flask(__name__)
-    share_links.install(app, lambda: LAN)
-    with app.test_request_context(headers={"Host": host, "X-Forwarded-Host": forwarded}):
-        assert share_links.share_url("/join") == f"{origin}/join"
+    assert addresses(host, adapters, in_container=False) == found
 
 
-PROXIED = {
-    "X-Forwarded-Host": "class.example",
-    "X-Forwarded-Prefix": "/ann@class.example",
-    "X-Forwarded-Proto": "https",
-}
+def test_container_reports_an_address_reachable_from_the_host() -> None:
+    inside = adapter("eth0", "172.17.0.2", "fd00::2")
+    assert addresses("0.0.0.0", [LO, inside], in_container=True) == ["127.0.0.1"]
+    assert addresses("::", [LO, inside], in_container=True) == ["::1"]
+    shared = [LO, adapter("docker0", "172.17.0.1"), WIFI]
+    assert addresses("0.0.0.0", shared, in_container=True) == ["192.168.1.20", "172.17.0.1"]
 
 
-@pytest.mark.slow
-def test_worksheet_prints_the_public_address(server: Server) -> None:
-    sheet = requests.get(f"{server.url}/lesson/partition/sheet", headers=PROXIED, timeout=DEADLINE)
-    assert ">https://class.example/ann@class.example/lesson/partition<" in sheet.text
+def test_url_puts_ipv6_addresses_in_brackets() -> None:
+    assert url("192.168.1.20", 5000) == "http://192.168.1.20:5000"
+    assert url("2001:db8::5", 80) == "http://[2001:db8::5]:80"
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("path", ["/", "/sandbox", "/lesson/partition/sheet", "/docs/", "/embed"])
-def test_forwarded_headers_affect_only_their_own_response(server: Server, path: str) -> None:
-    for headers in (PROXIED, {}, PROXIED):
-        page = requests.get(
-            server.url + path, headers={"Accept": "text/html", **headers}, timeout=DEADLINE
-        )
-        assert ("class.example" in page.text) == bool(headers)
-        assert PROXIED.keys() <= set(page.headers["Vary"].split(", "))
+@pytest.mark.parametrize(
+    ("host", "local"),
+    [
+        ("localhost:5000", True),
+        ("127.0.0.1", True),
+        ("[::1]:5000", True),
+        ("192.168.1.20:5000", False),
+        ("raft.example", False),
+        ("[2001:db8::5]", False),
+    ],
+)
+def test_page_opened_on_localhost_shares_the_network_address(host: str, local: bool) -> None:
+    assert is_local(host) is local
+    limits = Limits()
+    server_rooms = RoomRegistry(limits, lambda: 0.0)
+    app = create_http_app(
+        LessonLibrary([]), server_rooms, limits, Deployment(shared="http://192.168.1.20:5000")
+    )
+    page = app.test_client().get("/edit", headers={"Host": host}).text
+    assert ('data-shared="http://192.168.1.20:5000"' in page) is local
