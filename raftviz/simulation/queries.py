@@ -331,6 +331,13 @@ class SimulationQueries:
             else visible.view(self._cluster)
         )
 
+    def display_view(self, at: int | None = None) -> View:
+        """Return the view after event `at` (default: the latest), ready to be drawn.
+
+        An entry that the initial state gave only as a term is marked, so it is not labeled a no-op.
+        """
+        return mark_bare(self.view() if at is None else self.view_at(at), self._events[0])
+
     def view_at(self, seq: int) -> View:
         """Return the state of the whole cluster after event `seq`. Event 0 gives an empty view.
 
@@ -485,7 +492,7 @@ class SimulationQueries:
     def _repr_svg_(self) -> str:
         from raftviz.drawing import svg
 
-        return svg(mark_bare(self.view(), self._events[0]), self.description)
+        return svg(self.display_view(), self.description)
 
     def save_svg(self, file: str | Path, at: int | None = None) -> None:
         """Save an SVG diagram of the cluster after event `at` (default: the latest).
@@ -495,8 +502,7 @@ class SimulationQueries:
         """
         from raftviz.drawing import svg
 
-        view = self.view() if at is None else self.view_at(at)
-        image = svg(mark_bare(view, self._events[0]), self.description)
+        image = svg(self.display_view(at), self.description)
         files.write(str(file), image, force=True)
 
     def document_lines_of(self, view: View, comments: Mapping[str, str] | None = None) -> list[str]:

@@ -5,8 +5,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from raftviz import Simulation, narrate
-from raftviz.engine.bare_entries import mark_bare
+from raftviz import Simulation, drawing, narrate
 from raftviz.server.wire.serialize import wire_event
 from raftviz.simulation.wait_text import explain
 from tests.narrate.stories import narrated_events, run
@@ -17,7 +16,7 @@ NO_OP = {"en": "no-op", "zh": "空操作"}
 
 
 def bare_indexes(sim: Simulation, node: str = "node1") -> list[int]:
-    log = mark_bare(sim.view(), sim.events[0])["nodes"][node]["log"]
+    log = sim.display_view()["nodes"][node]["log"]
     return [entry["index"] for entry in log if "bare" in entry]
 
 
@@ -87,3 +86,10 @@ def test_only_the_wire_format_has_the_mark() -> None:
     assert sent.count('"noop": true') == sent.count('"bare": "term"') > 0
     assert "bare" not in json.dumps([sim.view(), *(event.to_json() for event in events)])
     assert "(no-op)" in sim.state_lines()[0]
+
+
+def test_drawing_of_a_display_view_has_no_no_op_label() -> None:
+    sim = Simulation(given={"node1": {"log": [1]}})
+    at = len(sim.events)
+    assert NO_OP["en"] in drawing.svg(sim.view_at(at), sim.description)
+    assert NO_OP["en"] not in drawing.svg(sim.display_view(at), sim.description)

@@ -8,7 +8,6 @@ from typing import Any
 from raftviz.drawing import Frame, card, pen
 from raftviz.drawing.arrangement import sides
 from raftviz.drawing.scene import is_cut, last_index, node_status, pairs
-from raftviz.engine.bare_entries import mark_bare
 from raftviz.engine.changes import View, copy_view, put
 from raftviz.errors import format_user_value
 from raftviz.lessons import Run
@@ -86,10 +85,7 @@ def draw(run: Run, step: int | None = None, animated: bool = False, theme: str =
     has_long_log = any(last_index(node) >= _MIN_ROW_ENTRIES for node in view["nodes"].values())
     rows = has_long_log and (not _count_cuts(view) or sides(view) is not None)
     steps = _animation_steps(best, still) if animated else [still]
-    first = simulation.event_log[0]
-    frames = [
-        Frame(each, mark_bare(simulation.view_at(best[each - 1][1]), first)) for each in steps
-    ]
+    frames = [Frame(each, simulation.display_view(best[each - 1][1])) for each in steps]
     while True:
         yield_point()
         ordered = sorted(frames, key=lambda frame: frame.step)

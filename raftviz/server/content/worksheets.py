@@ -22,7 +22,6 @@ from raftviz.drawing.scene import (
     snapshot_index,
     term_color,
 )
-from raftviz.engine.bare_entries import mark_bare
 from raftviz.lessons import Lesson, Run
 from raftviz.lessons.format import template
 from raftviz.lessons.translations import translate_run
@@ -309,7 +308,7 @@ def build_worksheet(run: Run, language: str, *, answers: bool = False) -> Worksh
             variant = under(simulation.fork(at=step.end_seq), protocol=beside).simulation
             other = scene(variant.view(), variant.description, step.title, language, verdicts)
         if beside or step.end_seq != drawn:
-            view = mark_bare(simulation.view_at(step.end_seq), simulation.event_log[0])
+            view = simulation.display_view(step.end_seq)
             shown = scene(view, simulation.description, step.title, language, verdicts)
         drawn = step.end_seq
         free = len(choices) - question.pinned

@@ -12,7 +12,6 @@ import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from raftviz.engine.bare_entries import mark_bare
 from raftviz.engine.core.events import Event
 from raftviz.engine.journal import CommandLogItem
 from raftviz.server.core.errors import ErrorCode, RequestError
@@ -234,7 +233,7 @@ class Branch:
 
     def _snapshot(self, seq: int) -> Snapshot:
         moments = recap(self.simulation, self.moments, self.encoded.skipped, seq)
-        view = mark_bare(self.simulation.view_at(seq), self.simulation.event_log[0])
+        view = self.simulation.display_view(seq)
         return {"view": view, "seq": seq, "moments": moments}
 
     def range_before(self, seq: int, limits: Limits) -> tuple[int, int]:
