@@ -2,7 +2,7 @@
 # switch and no stable leader. Timers run automatically, with a fixed seed.
 id: half-dead-switch
 title: A faulty switch
-summary: One link fails in a three-node cluster, and leadership keeps changing hands. Based on a real incident in November 2020.
+summary: One link fails in a three-node cluster, and leadership keeps changing hands. Based on a real outage in November 2020.
 goal: You can explain how a single failed link can leave a cluster without a stable leader, and how to prevent that.
 level: advanced
 layout: ring

@@ -87,6 +87,7 @@ test('finds synonyms, step text, sources, typos and prefixes, in any case, width
     ['选主', ['election']],
     ['my request timed out, is it safe to send it again', ['the-client']],
     ['etcd', ['half-dead-switch']],
+    ['outage', ['half-dead-switch']],
     ['lastApplied', ['own-write']],
     ['§5.4.2', ['figure-8']],
     ['electon', ['election']],
