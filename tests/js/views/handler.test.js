@@ -86,6 +86,16 @@ test.slow("a lesson's step starts at the line that it cites, and offers no edito
   draw();
   const { steps, index } = stepsAtCursor(algorithm, room.model());
   assert.ok(index < steps.length - 1);
+  const afterStepping = stepsAtCursor(algorithm, { ...room.model(), steppedFrom: 1 });
+  assert.equal(inputOf(afterStepping), steps[index].input, 'a press in an earlier step changes nothing');
   assert.equal(all('[data-line=truncate][data-cited][data-acted]', root).length, 1);
   assert.deepEqual(all('.code-lines button', root), []);
+});
+
+test.slow('a step that is still animating does not fall back to an earlier moment', async () => {
+  const { room } = await openHandler();
+  const elected = room.model().seq;
+  await room.run({ advance: 300 });
+  const model = { ...room.model(), playing: true, narrated: true, steppedFrom: elected };
+  assert.ok(inputOf(stepsAtCursor(algorithm, model)).seq > elected);
 });

@@ -45,8 +45,9 @@ function renderText(row) {
 }
 
 /** Says what a node did instead of following a line. @param {ShownRow} row */
-function describeDeparture({ acted, actual, bug }) {
-  const action = t(acted ? 'algorithm.didAnyway' : 'algorithm.didNot');
+function describeDeparture({ line, acted, actual, bug }) {
+  const omission = line.kind === 'persist' ? 'algorithm.didNotPersist' : 'algorithm.didNot';
+  const action = t(acted ? 'algorithm.didAnyway' : omission);
   const outcome = actual === undefined ? action : t('algorithm.actual', { value: formatValue(actual) });
   return `${outcome} ${bug ? t('algorithm.bug', { bug }) : t('algorithm.differs')}`;
 }

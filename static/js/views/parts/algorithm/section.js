@@ -14,6 +14,7 @@ import { isMoving, mayMark } from './selection.js';
 function hintText(model) {
   const hint = protocolText(model.protocol, 'why.ask');
   if (!model.protocol.rulebook) return hint;
+  if (model.isQuestionOpen) return `${t('algorithm.unanswered')} ${hint}`;
   if (!mayMark(model)) return `${t('algorithm.unmarked')} ${hint}`;
   return `${t(isMoving(model) ? 'algorithm.pause' : 'algorithm.none')} ${hint}`;
 }

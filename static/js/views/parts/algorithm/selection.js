@@ -19,7 +19,8 @@ export const mayMark = ({ session, screen, isQuestionOpen, observer }) =>
   !(session.program || session.challenge || isQuestionOpen || observer || screen.hidden.includes('verdicts'));
 
 /** Returns whether the cursor moves too fast for its steps to be read. @param {Model} model */
-export const isMoving = ({ playing, hold, waiting }) => playing && !hold && !waiting;
+export const isMoving = ({ playing, hold, waiting, lesson, steppedFrom }) =>
+  playing && !hold && !waiting && (lesson !== null || steppedFrom === null);
 
 /** Returns the moment that narrated playback last gave time to read. @param {Model} model */
 export const narratedMoment = (model) =>
@@ -103,6 +104,9 @@ export function stepsOfAnswer(algorithm, model, events) {
   return stepsWith(algorithm, model, seqs, model.seq);
 }
 
+/** @param {{start: number, end: number}} step @param {number|null} seq */
+const isWithin = ({ start, end }, seq) => seq !== null && start <= seq && seq < end;
+
 /**
  * Chooses the steps of what the page tells at the cursor: a bug's stop, a lesson's step, a moment or a single step.
  * @param {Algorithm} algorithm
@@ -119,7 +123,7 @@ export function stepsAtCursor(algorithm, model) {
   if (isMoving(model)) return ofMoment(narratedMoment(model));
   if (stopEvent) return stepsWith(algorithm, model, [stopEvent], seq);
   const lessonStep = model.lesson?.steps[model.step];
-  if (lessonStep && !model.aside && !model.partway && steppedFrom === null)
+  if (lessonStep && !model.aside && !model.partway && !isWithin(lessonStep, steppedFrom))
     return since(lessonStep.start, lessonStep.sources);
   const step = findStep(model, seq, -1);
   if (!step) return since(seq);
