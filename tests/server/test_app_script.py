@@ -52,15 +52,14 @@ def test_flask_run_prints_only_the_right_command() -> None:
     assert done.stderr == f"raftviz: {console_text('serve.launcher', 'en', launcher='flask')}\n"
 
 
-@pytest.mark.parametrize("script", ["bin/gunicorn", "gunicorn/__main__.py", "Scripts/flask.exe"])
-def test_launcher_exits_with_the_code_that_stops_gunicorn(
-    script: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(sys, "argv", [script])
-    with pytest.raises(SystemExit, match=r"^4$"):
-        startup.reject_wsgi_launchers()
+def call_through(module, function):
+    """Return a function that calls `function` from a module with the given name."""
+    return eval("lambda: function()", {"__name__": module, "function": function})
 
 
-def test_app_starts_from_a_folder_named_flask(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(sys, "argv", ["flask/app.py"])
-    startup.reject_wsgi_launchers()
+@pytest.mark.parametrize("launcher", ["gunicorn.util", "flask.cli"])
+def test_launcher_exits_unless_the_users_own_module_imports_app(launcher):
+    import_app = call_through("importlib", call_through("app", startup.reject_wsgi_launchers))
+    call_through(launcher, call_through("wsgi", import_app))()
+    with pytest.raises(SystemExit, match=r"^4$"):  # This code stops gunicorn.
+        call_through(launcher, import_app)()

@@ -8,13 +8,14 @@ from __future__ import annotations
 
 import gc
 import importlib
+import inspect
 import logging
 import os
 import sys
+import traceback
 import warnings
 from collections.abc import Iterator
 from contextlib import contextmanager
-from pathlib import Path
 from typing import Any
 
 from raftviz.server.core.grouped_select import GroupedSelect
@@ -30,10 +31,11 @@ APP_LOAD_ERROR = 4
 
 
 def reject_wsgi_launchers() -> None:
-    """Exit and name the right command if `flask` or `gunicorn` started this process."""
-    script = Path(sys.argv[0])
-    launcher = script.parent.name if script.stem == "__main__" else script.name
-    if (launcher := launcher.removesuffix(".exe")) in ("flask", "gunicorn"):
+    """Exit and name the right command if Flask or gunicorn itself is importing `app`."""
+    frames = traceback.walk_stack(inspect.currentframe())
+    packages = (frame.f_globals.get("__name__", "").partition(".")[0] for frame, _ in frames)
+    launcher = next((each for each in packages if each not in ("raftviz", "app", "importlib")), "")
+    if launcher in ("flask", "gunicorn"):
         from raftviz.i18n.console import console_text
         from raftviz.i18n.locale import system_language
 
