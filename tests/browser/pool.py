@@ -56,10 +56,12 @@ class PooledContext:
         self._tab: Page | None = None
         self._tab_is_taken = False
         context.new_page = self._open_page
+        # Any of these installs a fake clock for good, which also replaces a page's `performance`.
+        clock_methods = [name for name in vars(type(context.clock)) if not name.startswith("_")]
         self._changes = [
             *_spy_on(context, *LASTING, "grant_permissions", "new_cdp_session", "set_offline"),
             *_spy_on(context, "close"),
-            *_spy_on(context.clock, "install", "pause_at", "set_fixed_time", "set_system_time"),
+            *_spy_on(context.clock, *clock_methods),
         ]
 
     def _open_page(self) -> Page:

@@ -30,5 +30,5 @@ def test_reset_undoes_or_discards_every_change(browser: Browser, server: Server)
         tab.goto(url)
         assert tab.evaluate(STATE) == clean
 
-        tab.clock.install()
+        tab.clock.fast_forward(1)  # This installs a fake clock implicitly.
         assert not pooled.reset()
