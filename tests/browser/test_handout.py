@@ -89,6 +89,17 @@ def test_deck_has_one_scale_obeys_the_card_layout_and_choices_keep_letters(open_
     expect(sheet.locator(".print-question li").first).to_have_css("list-style-type", "upper-alpha")
 
 
+def test_deck_puts_its_text_where_the_cluster_is_largest(open_room):
+    page = open_room("/lesson/election?screen=handout").page
+    sheet = handout_dialog(page)
+    # Narrow the figure of the template that wins a tie.
+    page.evaluate("""document.styleSheets[0].insertRule(
+      '[data-text=beside] .handout-figures { max-width: 80mm }')""")
+    sheet.get_by_role("radio", name="Slides").check()
+    slides = handout_dialog(page).locator("section[data-text]")
+    expect(slides.first).to_have_attribute("data-text", "above")
+
+
 def test_notes_have_checkboxes_and_numbers_but_no_bare_links(open_room):
     room = open_room("/lesson/partition?screen=handout")
     sheet = handout_dialog(room.page)
