@@ -103,7 +103,9 @@ function markLines(lines, evidence, progress) {
       return unmarked(line, 'skipped');
     }
     const row = markLine(reading, evidence);
-    row.departs ||= Boolean(isOutOfTurn || reading.differs || (isComplete && reading.isPartial));
+    row.departs ||= Boolean(isOutOfTurn);
+    row.isAltered = !row.departs && Boolean(reading.differs || (isComplete && reading.isPartial));
+    row.departs ||= row.isAltered;
     const ends = depth < 0 || reading.exits || reading.isLast || (line.kind === 'check' && row.acted);
     depth = ends ? -1 : line.depth + Number(row.acted);
     return row;

@@ -69,6 +69,7 @@
  * @property {Value} [result] The value of the printed expression.
  * @property {Value} [actual] What an assignment really gave, if it departs.
  * @property {boolean} [departs] Whether the node did something other than the printed line.
+ * @property {boolean} [isAltered] Whether the node was right to run the line, but did more or less than it says.
  * @property {string} [bug] The injected bug that breaks this line.
  * @property {{text: string, filled?: string}} [changed] A changed rule, and its values if it ran.
  * @property {{index: number, own: number, sent: number}} [conflict] The first conflict's terms.

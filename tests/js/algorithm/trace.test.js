@@ -7,17 +7,8 @@ import { createJournal } from '../../../static/js/store/journal.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { request } from '../room_page.js';
 import { test } from '../suite.js';
-import { audit, auditMutants, handledSteps, load } from './audit.js';
-
-const ELECT = [{ timeout: 'node1' }, { advance: 100 }];
-const WRITE = { write: { key: 'x', value: 1, to: 'node1' } };
-const STALL = { pause: { disk: 'node1' } };
-
-const play = async (commands, settings) =>
-  load((await request({ raftScript: { commands, nodes: 3, ...settings } })).events);
-const stepsOf = (run, id) => handledSteps(run).filter(({ handler }) => handler.id === id);
-const rowsOf = (run, step) => Object.fromEntries(trace(run, step).rows.map((row) => [row.line.id, row]));
-const marksOf = (run, step) => trace(run, step).rows.map(({ state, acted }) => (acted ? 'acted' : state));
+import { audit, auditMutants, handledSteps } from './audit.js';
+import { ELECT, STALL, WRITE, marksOf, play, rowsOf, stepsOf } from './scripts.js';
 
 test('a run with faults agrees with the pseudocode', async () => {
   assert.ok(audit(await request({ raftFaults: { seed: 1, nodes: 3, rounds: 20 } })).steps > 50);

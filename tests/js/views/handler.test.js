@@ -3,7 +3,9 @@
 import assert from 'node:assert/strict';
 
 import * as algorithm from '../../../static/js/algorithm/index.js';
+import { t } from '../../../static/js/lib/i18n.js';
 import { createHandlerView } from '../../../static/js/views/parts/algorithm/handler.js';
+import { createAlgorithmSection } from '../../../static/js/views/parts/algorithm/section.js';
 import { stepsAtCursor, stepsOfAnswer } from '../../../static/js/views/parts/algorithm/selection.js';
 import { all, openRoom, texts } from '../room_page.js';
 import { test } from '../suite.js';
@@ -99,3 +101,28 @@ test.slow('a step that is still animating does not fall back to an earlier momen
   const model = { ...room.model(), playing: true, narrated: true, steppedFrom: elected };
   assert.ok(inputOf(stepsAtCursor(algorithm, model)).seq > elected);
 });
+
+test.slow('the hint says nothing about the step until the pseudocode has loaded', async () => {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  let section;
+  const loaded = new Promise((resolve) => (section = createAlgorithmSection(() => {}, resolve)));
+  function deniesHandler() {
+    section.draw(room.model(), []);
+    return section.root.textContent.includes(t('algorithm.none'));
+  }
+  assert.equal(deniesHandler(), false);
+  await loaded;
+  assert.equal(deniesHandler(), true);
+});
+
+for (const [bug, kind, remark] of [
+  ['apply-before-commit', 'log_appended', 'algorithm.didDifferently'],
+  ['majority-minus-one', 'vote_counted', 'algorithm.didAnyway'],
+]) {
+  test.slow(`the line that ${bug} breaks says how the node departed from it`, async () => {
+    const { room, root, draw } = await openHandler({ sandbox: { nodes: 5, seed: 1, options: { bugs: [bug] } } });
+    await room.run({ write: { key: 'x', value: 1 } });
+    draw({}, [room.model().events.findLast((event) => event.kind === kind)]);
+    assert.ok(texts('[data-departs=bug] small', root).join().includes(t(remark)));
+  });
+}

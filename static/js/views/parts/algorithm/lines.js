@@ -45,9 +45,10 @@ function renderText(row) {
 }
 
 /** Says what a node did instead of following a line. @param {ShownRow} row */
-function describeDeparture({ line, acted, actual, bug }) {
+function describeDeparture({ line, acted, actual, isAltered, bug }) {
   const omission = line.kind === 'persist' ? 'algorithm.didNotPersist' : 'algorithm.didNot';
-  const action = t(acted ? 'algorithm.didAnyway' : omission);
+  const deviation = isAltered ? 'algorithm.didDifferently' : 'algorithm.didAnyway';
+  const action = t(acted ? deviation : omission);
   const outcome = actual === undefined ? action : t('algorithm.actual', { value: formatValue(actual) });
   return `${outcome} ${bug ? t('algorithm.bug', { bug }) : t('algorithm.differs')}`;
 }

@@ -10,10 +10,10 @@ import { isMoving, mayMark } from './selection.js';
 
 /** @import { Dispatch, Model, WireEvent } from '../../../types.js' */
 
-/** Returns the text that stands in for a handler. @param {Model} model */
-function hintText(model) {
+/** Returns the text that stands in for a handler. @param {Model} model @param {boolean} isLoaded */
+function hintText(model, isLoaded) {
   const hint = protocolText(model.protocol, 'why.ask');
-  if (!model.protocol.rulebook) return hint;
+  if (!model.protocol.rulebook || !isLoaded) return hint;
   if (model.isQuestionOpen) return `${t('algorithm.unanswered')} ${hint}`;
   if (!mayMark(model)) return `${t('algorithm.unmarked')} ${hint}`;
   return `${t(isMoving(model) ? 'algorithm.pause' : 'algorithm.none')} ${hint}`;
@@ -77,7 +77,7 @@ export function createAlgorithmSection(dispatch, redraw) {
       if (protocol.rulebook) view?.draw(model, !question || hasSteppedOn ? null : events);
       else view?.draw(model, []);
       const hasHandler = view?.root.hidden === false;
-      text(hint, question || hasHandler ? '' : hintText(model));
+      text(hint, question || hasHandler ? '' : hintText(model, Boolean(view)));
       hide(hint, !hint.textContent);
       hide(heading, !(question && hasHandler && hasSteppedOn));
       hide(link, !protocol.rulebook);

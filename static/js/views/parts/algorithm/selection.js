@@ -38,7 +38,7 @@ function byRelevance({ citedLines, trace }, model, all, sources = []) {
   const steps = all.slice(-MAX_STEPS);
   const cited = citedLines(sources);
   const ranks = steps.map((step, index) => {
-    const rows = step.handler ? trace(model, step).rows : [];
+    const { rows } = trace(model, step);
     const reached = rows.filter(({ line, state }) => state === 'ran' && cited.includes(line));
     const criteria = [
       rows.some(({ bug }) => bug),
@@ -60,11 +60,10 @@ function byRelevance({ citedLines, trace }, model, all, sources = []) {
  * @param {Algorithm} algorithm
  * @param {Model} model
  * @param {number[]} seqs
- * @param {number} limit The last event that may be read.
  * @returns {StepChoice}
  */
-function stepsWith({ stepOf }, model, seqs, limit) {
-  const found = seqs.flatMap((seq) => (seq <= limit && stepOf(model, seq, limit)) || []);
+function stepsWith({ stepOf }, model, seqs) {
+  const found = seqs.flatMap((seq) => stepOf(model, seq, model.seq) ?? []);
   const steps = [...new Map(found.map((step) => [step.input.seq, step])).values()];
   const [first] = steps;
   steps.sort((a, b) => a.input.seq - b.input.seq);
@@ -101,7 +100,7 @@ export function stepsOfAnswer(algorithm, model, events) {
     ...(kind === 'message_dropped' ? [model.arrow(data.message)?.sentSeq ?? seq] : []),
     ...(moment ? eventsOfMoment(model, moment) : []),
   ];
-  return stepsWith(algorithm, model, seqs, model.seq);
+  return stepsWith(algorithm, model, seqs);
 }
 
 /** @param {{start: number, end: number}} step @param {number|null} seq */
@@ -116,12 +115,12 @@ const isWithin = ({ start, end }, seq) => seq !== null && start <= seq && seq < 
 export function stepsAtCursor(algorithm, model) {
   const { seq, stopEvent, steppedFrom } = model;
   const ofMoment = (/** @type {Model['moments'][0]|undefined} */ moment) =>
-    stepsWith(algorithm, model, moment ? eventsOfMoment(model, moment) : [], seq);
+    stepsWith(algorithm, model, moment ? eventsOfMoment(model, moment) : []);
   /** @param {number} from @param {string[]} [sources] */
   const since = (from, sources) => byRelevance(algorithm, model, algorithm.stepsBetween(model, from, seq), sources);
 
   if (isMoving(model)) return ofMoment(narratedMoment(model));
-  if (stopEvent) return stepsWith(algorithm, model, [stopEvent], seq);
+  if (stopEvent) return stepsWith(algorithm, model, [stopEvent]);
   const lessonStep = model.lesson?.steps[model.step];
   if (lessonStep && !model.aside && !model.partway && !isWithin(lessonStep, steppedFrom))
     return since(lessonStep.start, lessonStep.sources);
