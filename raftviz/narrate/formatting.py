@@ -101,6 +101,18 @@ def format_write(value: ev.EntryCommand) -> str:
     return clip(f"{key}={format_value(new)}")
 
 
+def format_requested_write(write: ev.Operation) -> str:
+    """Format a client's write as `format_write` formats its entry."""
+    return format_write(_command_of(write))
+
+
+def _command_of(write: ev.Operation) -> ev.EntryCommand:
+    key = write["key"]
+    if write["op"] == "cas":
+        return {"cas": {"key": key, "expected": write.get("expected"), "value": write["value"]}}
+    return {"delete": key} if write["op"] == "delete" else {"set": {key: write["value"]}}
+
+
 def name_bare_entry(entry: Mapping[str, Any]) -> Sentence | None:
     """Name an entry that `mark_bare` has marked, as in "an entry from term 2", or return None."""
     if "bare" not in entry:

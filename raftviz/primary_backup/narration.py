@@ -17,12 +17,20 @@ from raftviz.narrate.context import (
     preceding_events,
     triggering_input,
 )
-from raftviz.narrate.formatting import clip, format_entry, format_stored_value, format_value
+from raftviz.narrate.formatting import (
+    clip,
+    format_entry,
+    format_requested_write,
+    format_stored_value,
+    format_value,
+    format_write,
+)
 from raftviz.narrate.messages import message_params
 from raftviz.primary_backup import events
 from raftviz.protocols import event_data as ev
 
 PREFIX = "primary_backup."
+MAX_NAMED_VALUES = 3
 
 
 def describe(event: Event, lookup: Lookup) -> Sentence | None:
@@ -101,7 +109,15 @@ def _primary_ignored(event: Event, data: events.Followed, lookup: Lookup) -> Sen
 
 
 def _store_copied(event: Event, data: events.StoreCopied, lookup: Lookup) -> Sentence:
-    return _say(event.kind, event, primary=clip(data["primary"]), store=format_value(data["store"]))
+    """Name the values that the copy overwrites or lacks, or else show the new store."""
+    primary, store = clip(data["primary"]), data["store"]
+    before = next((old for path, old, _ in event.changes if path[-1] == "stateMachine"), {})
+    values = [format_write({"set": {k: v}}) for k, v in before.items() if store.get(k) != v]
+    if not values:
+        return _say(event.kind, event, primary=primary, store=format_value(store))
+    if len(values) > MAX_NAMED_VALUES:
+        return _say("store_copied.discards.count", event, primary=primary, count=len(values))
+    return _say("store_copied.discards", event, primary=primary, values=values)
 
 
 def _write(event: Event, data: events.Write, lookup: Lookup) -> Sentence:
@@ -115,11 +131,24 @@ def _backup(event: Event, data: events.Backup, lookup: Lookup) -> Sentence:
 def _client_reply(event: Event, data: ev.ClientReply, lookup: Lookup) -> Sentence:
     if data["outcome"] != "ok":
         return clients.reply(event, data, lookup)
-    key = "client_reply.read" if data["why"] == "local" else "client_reply.write"
+    if data["why"] != "local":
+        return _write_acknowledged(event, data, lookup)
+    key = "client_reply.read"
     asked = triggering_input(event, lookup).data_if(ev.CLIENT_REQUEST)
     if asked and asked["request"].get("mode") == "local":
         key = "client_reply.read.local"
     return _say(key, event, client=clip(data["client"]), value=format_stored_value(data["value"]))
+
+
+def _write_acknowledged(event: Event, data: ev.ClientReply, lookup: Lookup) -> Sentence:
+    """Name the write that a reply answers, unless its request is too long ago to find."""
+    client = clip(data["client"])
+    for earlier in preceding_events(event, lookup):
+        asked = earlier.data_if(ev.CLIENT_REQUEST)
+        if asked and (asked["client"], asked["serial"]) == (data["client"], data["serial"]):
+            write = format_requested_write(asked["request"])
+            return _say("client_reply.write", event, client=client, write=write)
+    return _say("client_reply.write.earlier", event, client=client)
 
 
 _NARRATORS: Narrators = dict(

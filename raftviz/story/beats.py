@@ -61,6 +61,19 @@ def _narration(scene: Scene, event: Event, _: object) -> Beat:
     return narrate(event, scene.lookup)
 
 
+def _own_events(scene: Scene) -> list[Beat]:
+    """Tell the notable events of the kinds that only this protocol has."""
+    protocol = scene.protocol
+    beats = (
+        narrate(each, scene.lookup) for each in scene.step if each.kind in protocol.event_kinds
+    )
+    return [
+        beat
+        for beat in beats
+        if beat.said and beat.said[0].key.startswith(protocol.notable_sentences)
+    ]
+
+
 _ANY_PROTOCOL: Handlers = dict(
     [
         on(ev.INVARIANT_VIOLATED, _violation),
@@ -121,6 +134,9 @@ def find_beats(scene: Scene) -> list[Beat]:
                 beats.append(omit_if_known(scene, beat))
     if has_story and (beat := stranded(scene)):
         beats.append(omit_if_known(scene, beat))
+    # A violation already tells what its event did.
+    if scene.protocol.notable_sentences and not scene.has(ev.INVARIANT_VIOLATED):
+        beats += _own_events(scene)
     rest = [event for event in scene.step if event.seq not in scene.covered]
     if any(beat.said for beat in beats):
         rest = [event for event in rest if event.kind not in MINOR]

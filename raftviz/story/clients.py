@@ -9,7 +9,7 @@ from operator import attrgetter
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence
 from raftviz.narrate.context import triggering_input
-from raftviz.narrate.formatting import format_stored_value, format_write
+from raftviz.narrate.formatting import format_requested_write, format_stored_value
 from raftviz.protocols import event_data as ev
 from raftviz.story.moment import Beat
 from raftviz.story.notable import narrate
@@ -45,17 +45,10 @@ def unknown_outcomes(scene: Scene, node: str) -> tuple[Sentence, ...]:
         if request and request["op"] not in ("read", "sync") and event.seq not in scene.covered:
             scene.covered.add(event.seq)
             scene.told.add(event.seq)
-            writes.append(format_write(_command_of(request)))
+            writes.append(format_requested_write(request))
     if len(writes) > MAX_NAMED_ENTRIES or len({*writes}) < len(writes):
         return (scene.say("unknown.count", count=len(writes)),)
     return (scene.say("unknown", entries=writes),) if writes else ()
-
-
-def _command_of(write: ev.Operation) -> ev.EntryCommand:
-    key = write["key"]
-    if write["op"] == "cas":
-        return {"cas": {"key": key, "expected": write.get("expected"), "value": write["value"]}}
-    return {"delete": key} if write["op"] == "delete" else {"set": {key: write["value"]}}
 
 
 def requested(scene: Scene, event: Event, data: ev.ClientRequest) -> Beat | None:
@@ -90,9 +83,7 @@ def replied(scene: Scene, event: Event, data: ev.ClientReply) -> Beat:
     is_immediate = triggering_input(event, scene.lookup).kind == ev.CLIENT_REQUEST
     if request and request["op"] != "sync" and is_immediate and not scene.find(ev.APPLIED, node):
         # Only a client's session lets a node answer a write that it does not apply.
-        beat.said = (
-            scene.say("duplicate.ok", node=node, entry=format_write(_command_of(request))),
-        )
+        beat.said = (scene.say("duplicate.ok", node=node, entry=format_requested_write(request)),)
     if beat.kind == "redirect":
         # A client that retries may be turned away by one node after another.
         beat.topic = Fact((data["client"], data["serial"]))
