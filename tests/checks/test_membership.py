@@ -147,9 +147,7 @@ def test_joint_commit_needs_new_majority() -> None:
     store(run, ["node2"], 2, configuration=configuration(["node4", "node5", "node6"], THREE))
     (broken,) = run.commit_by_majority("node1", 2)
     assert broken.property == QUORUM
-    assert broken.message == (
-        "node1 committed the entry at index 2, but only 0 of node4, node5, node6 have it on disk"
-    )
+    assert "node4, node5, node6 hold 0 copies" in broken.message
 
 
 def test_joint_commit_needs_old_majority() -> None:
@@ -171,8 +169,7 @@ def test_configuration_takes_effect_when_appended() -> None:
     store(run, ["node2"], 2, configuration=configuration(FIVE[:4]))
     (broken,) = run.commit_by_majority("node1", 2)
     assert (
-        broken.message.endswith("but only 2 of node1, node2, node3, node4 have it on disk")
-        and broken.property == QUORUM
+        "node1, node2, node3, node4 hold 2 copies" in broken.message and broken.property == QUORUM
     )
 
 
@@ -260,7 +257,7 @@ def test_wiped_node_reverts_to_initial_members() -> None:
     run.persist("node1")
     run.persist("node2")
     (broken,) = run.commit_by_majority("node1", 1)
-    assert "2 of node1, node2, node3, node4, node5" in broken.message
+    assert "node1, node2, node3, node4, node5 hold 2 copies" in broken.message
 
 
 def test_new_node_learns_members_from_snapshot() -> None:

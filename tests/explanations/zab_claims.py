@@ -54,6 +54,11 @@ def _no_majority(s: Said) -> bool:
     return all(len(_reachable(s, name)) < _majority(s) for name in healthy)
 
 
+def _peers_are_needed(s: Said) -> bool:
+    healthy = {name for name, node in _voters(s).items() if _is_healthy(node)}
+    return len(healthy - {*s["peers"]}) < _majority(s)
+
+
 def _is_alone(s: Said) -> bool:
     return len(_reachable(s, s["node"]) & set(_supporters(s, s.node))) < _majority(s)
 
@@ -160,6 +165,11 @@ _CLAIMS: dict[str, Claim] = {
     "leader": lambda s: all(node["state"] != "leader" for node in s.facts.nodes.values()),
     "leader.majority": _no_majority,
     "leader.timer": rule,
+    "leader.unheard": all_of(
+        each_peer(lambda s, peer: s.facts.state(peer).search.leader == s["node"]),
+        each_peer(lambda s, peer: s.facts.is_cut(peer, s["node"])),
+        _peers_are_needed,
+    ),
     "leader.paused": all_of(_node_leads, lambda s: s.node["paused"]),
     "leader.disk": all_of(_node_leads, lambda s: s.node["stalled"]),
     "leader.alone": all_of(_node_leads, _is_alone),

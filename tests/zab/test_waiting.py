@@ -64,6 +64,11 @@ SITUATIONS = {
         ZAB, [*elected(), {"crash": "node1"}, {"timeout": "node2"}, SETTLE], ("node", "node2"),
         "is voting for itself. It has counted 1 of the 2 required votes. node1 is down.", [{"timeout": "node3"}],
     ),
+    "the others vote for a node that cannot hear them": (
+        ZAB, [*({"cut": {"from": peer, "to": "node1"}} for peer in ("node2", "node3")), {"timeout": "node1"}, SETTLE],
+        ("cluster",), "node2 and node3 vote for node1.*cannot hear",
+        [{"timeout": "node2"}, {"timeout": "node3"}],
+    ),
     "a follower of a leader that is gone": (
         ZAB, [*elected(), {"crash": "node1"}, {"timeout": "node2"}, SETTLE], ("node", "node3"),
         "node3 is still following node1, which is no longer the leader.", [{"timeout": "node3"}],
@@ -224,3 +229,18 @@ def test_every_diagnosis_phrase_is_used():
     changes = ("phase_changed", "index_changed")
     moments += [(answered, event.seq) for event in answered.events if event.kind in changes]
     assert unused_phrases(moments, "zab.waits.", "peer.zab.") == []
+
+
+@pytest.mark.parametrize(
+    ("start", "cut_off", "then"),
+    [
+        ([], [], [{"timeout": "node1"}, DELIVER]),
+        ([], ["node2"], [{"timeout": "node1"}, DELIVER]),
+        (elected(), ["node2", "node3"], [CHECK_QUORUM, CHECK_QUORUM]),
+    ],
+    ids=["no link is cut", "a majority is still heard", "the followers have not voted again"],
+)
+def test_unheard_votes_are_not_blamed_without_cause(start, cut_off, then):
+    cuts = [{"cut": {"from": peer, "to": "node1"}} for peer in cut_off]
+    sim = run(ZAB, [*start, *cuts, *then])
+    assert "zab.waits.leader.unheard" not in [each.key for each in sim.waiting()[0].reason.said]

@@ -19,7 +19,7 @@ from raftviz.protocols.waits import (
     WaitPhrase,
     phrase,
 )
-from raftviz.zab.electing import weigh_vote
+from raftviz.zab.electing import is_better, weigh_vote
 from raftviz.zab.node import ZabNode
 from raftviz.zab.state import Phase
 from raftviz.zab.waiting.cluster_view import (
@@ -45,6 +45,8 @@ def explain_no_leader(cluster: ClusterView) -> Reason:
     elif reconnect:
         explanation = phrase("zab.waits.leader.majority", members=cluster.nodes[best].members)
         reason = Reason((explanation, *cluster.explain_unreachable(best)), fixes)
+    elif unheard := _explain_unheard_votes(cluster, running):
+        reason = Reason((unheard,), fixes)
     elif agreed := [
         each for node in cluster.nodes.values() for each in cluster.explain_better_vote(node)
     ]:
@@ -53,6 +55,23 @@ def explain_no_leader(cluster: ClusterView) -> Reason:
         timer = _explain_missing_voter(cluster, best) or cluster.explain_next_election()
         reason = Reason((phrase("zab.waits.leader.timer"), *timer), fixes)
     return reason.with_summary(*(explain_superseded(cluster, node) for node in cluster.superseded))
+
+
+def _explain_unheard_votes(cluster: ClusterView, running: list[NodeId]) -> WaitPhrase | None:
+    """Return a phrase if the votes that any other node would need go to one that cannot hear them."""
+    for candidate in running:
+        node = cluster.nodes[candidate]
+        unheard = [each for each in running if (each, candidate) in cluster.situation.cuts]
+        peers = [each for each in unheard if _prefers(cluster.nodes[each], candidate)]
+        if peers and not node.is_majority({*running} - {*peers}):
+            return phrase("zab.waits.leader.unheard", node=candidate, peers=peers)
+    return None
+
+
+def _prefers(voter: ZabNode, candidate: NodeId) -> bool:
+    """Return whether a node votes for a higher-ranked candidate, whose epoch it has yet to enter."""
+    vote = voter.state.search.vote
+    return vote is not None and vote.node == candidate and is_better(voter, vote, voter.own_vote)
 
 
 def _explain_missing_voter(cluster: ClusterView, node_id: NodeId) -> tuple[WaitPhrase, ...]:
