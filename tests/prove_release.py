@@ -44,7 +44,13 @@ PREVIOUS_RELEASE = "3e1687a6"
 RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "0.7.0": "25d3bfde"}
 """The commits of the releases that some checks need, whatever the baseline is."""
 
-INTENDED: dict[str, str] = {}
+INTENDED: dict[str, str] = {
+    r"^\[/api/search/en\.json\].*\[body\] was ": "Lessons are reworded.",
+    r"^\[/api/bugs/raft\.json\]\[1\]\[leader-commit-without-min\]": "The bug has a clearer run.",
+    r"\[moment\]\[(say|nodes)\](\[| had )": "A moment is reworded, and lists the nodes that it names.",
+    r"\[moment\]\[(reading|pace\]\[seconds)\] was ": "The time to read follows the wording.",
+    r"\[moment\]\[(reading|verdict)\] is missing": "Both are optional, and depend on the sentences.",
+}
 """Patterns of differences that break nothing, with the reason. Empty this after a release."""
 
 PROSE = {
@@ -468,6 +474,8 @@ def test_links_with_and_without_a_version_open_alike(release: Release, tmp_path:
         right = opened(old, {"draft": without})
         assert right["error"] is None
         assert opened(old, {"draft": recorded}) == right
+        for event in right["events"]:
+            event.pop("say", None)  # The releases since then have reworded the narration.
         for source in (without, recorded):
             assert_compatible(right, opened(new, {"draft": source}))
 

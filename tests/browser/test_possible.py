@@ -2,15 +2,7 @@
 
 from playwright.sync_api import expect
 
-PASTE = """(cell, text) => {
-  const clipboardData = new DataTransfer();
-  clipboardData.setData('text/plain', text);
-  cell.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
-}"""
-
-
-def cell(page, name):
-    return page.get_by_label(name, exact=True)
+from tests.browser.grids import PASTE, cell
 
 
 def test_logs_are_typed_checked_and_opened_in_a_sandbox(context, server):
@@ -42,6 +34,18 @@ def test_logs_are_typed_checked_and_opened_in_a_sandbox(context, server):
     expect(cell(page, "S4, index 2")).to_have_value("1")
     page.get_by_role("link", name="Open in the sandbox").click()
     expect(page.locator('[data-node="S5"]').first).to_be_visible()
+
+
+def test_paste_without_an_answer_keeps_the_text_of_the_grid(context, server):
+    page = context().new_page()
+    page.goto(f"{server.url}/possible?lang=en&logs=S1:1,2;S2:1;S3:1")
+    text = page.locator("textarea[name=logs]")
+    before = text.input_value()
+    # With this status, the browser stays on the page.
+    page.route("**/possible?*", lambda route: route.fulfill(status=204))
+    with page.expect_request("**/possible?*"):
+        cell(page, "S2, index 1").evaluate(PASTE, "1 3 3")
+    expect(text).to_have_value(before)
 
 
 def test_pasted_rows_and_the_limits_of_the_grid(context, server):

@@ -59,3 +59,22 @@ def test_excluded_node_gets_a_warning_and_a_member_gets_a_restart():
     assert list(sim.summary().excluded) == LOST
     assert answer_about(sim, "node4").helps == ({"restart": "node4"},)
     assert answer_about(sim, "node1").reason.said[-1].key == "waits.excluded"
+
+
+def test_cut_between_members_is_repaired_without_healing_the_others():
+    sim = Simulation(nodes=2, timers="auto")
+    force = (
+        {"crash": "node1"},
+        {"force_new_cluster": "node2"},
+        {"write": {"key": "x", "value": 1}},
+    )
+    grow = ({"add_node": node} for node in ("node3", "node4", "node5"))
+    for command in (*force, *grow, {"isolate": "node1"}):
+        sim.do(command)
+        sim.do({"advance": 500})
+    links = [{"from": "node2", "to": node} for node in ("node3", "node4")]
+    for link in links:
+        sim.do({"cut": link})
+    _, advice = sim.waiting()[0].advice
+    (healed,) = (command["heal"] for command in advice if "heal" in command)
+    assert healed in links

@@ -116,6 +116,7 @@ def flat(event: Event) -> dict[str, Any]:
 @pytest.mark.parametrize("name", SAFETY_BUGS)
 def test_first_major_violation_is_documented_property(name):
     violated = list(dict.fromkeys(event.data["property"] for event in run_of(name).violations))
+    assert name in VIOLATED, f"add {name} to VIOLATED; its run violates {violated}"
     assert violated == VIOLATED[name]
     assert next(each for each in violated if each in MAJOR_PROPERTIES) == BUGS[name][0]
 

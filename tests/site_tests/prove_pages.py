@@ -18,6 +18,7 @@ from playwright.sync_api import Browser, Page, expect
 from raftviz.practice.catalog import KINDS
 from raftviz.site.build import build_site
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
+from tests.browser.grids import PASTE, cell
 from tests.site_tests.hosting import BASE, host
 
 SHORT_CASE = "test_prebuilt_proof_needs_no_python"
@@ -142,6 +143,19 @@ def test_other_seed_and_its_proof_come_from_the_engine(page: Page) -> None:
     answer(page)
     page.locator(".practice-watch > button").click()
     expect(page.locator(".watch .node").first).to_be_visible()
+
+
+@pytest.mark.usefixtures("full")
+def test_pasted_logs_replace_the_grid_or_one_row(page: Page) -> None:
+    page.goto("/full/possible")
+    cell(page, "S1, index 1").fill("1")
+    page.locator("[type=submit]").click()
+    expect(page.locator("#verdict")).to_be_focused()
+    cell(page, "S1, index 1").evaluate(PASTE, "A: [1, 2]   B: [1, 2]   C: [1]")
+    expect(page.locator("#election dt")).to_have_text(["A", "B", "C"])
+    cell(page, "C, index 1").evaluate(PASTE, "1 2 2")
+    expect(cell(page, "C, index 3")).to_have_value("2")
+    expect(cell(page, "A, index 2")).to_have_value("2")
 
 
 @pytest.mark.usefixtures("full")
