@@ -26,8 +26,8 @@ PLAYING, PAUSED = 60.0, 120.0
 """Mean seconds that a class spends watching its cluster run, and then discussing it."""
 
 # Costs in CPU seconds: per visit, and per second while a class's cluster is playing.
-VISIT = 0.04
-ROOM_RECOVERY = 0.12
+VISIT = 0.06
+ROOM_RECOVERY = 0.13
 """Cost of replaying a room after its process died."""
 ROOM = 0.041
 VIEWER = 0.0011
