@@ -28,7 +28,6 @@ LESSON_PICTURES = {
 DOCS = ROOT / "docs"
 THEMES: tuple[Literal["light", "dark"], ...] = ("light", "dark")
 SIZE: ViewportSize = {"width": 1366, "height": 768}
-TUTORIAL_SIZE: ViewportSize = {"width": 1120, "height": 680}
 
 # Decodes a PNG and returns its RGBA pixels. Both are in Base64.
 DECODE = """async (png) => {
@@ -125,7 +124,7 @@ def main() -> None:
             frames = play_split_brain(page)
         with browser.new_page() as page:
             (DOCS / "partition.gif").write_bytes(encode_gif(frames, page))
-        with open_page(browser, f"{url}/sandbox?seed=1", TUTORIAL_SIZE) as page:
+        with open_page(browser, f"{url}/sandbox?seed=1", DEMO_SIZE) as page:
             follow_tutorial(page)
         browser.close()
 

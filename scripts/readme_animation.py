@@ -9,7 +9,8 @@ from typing import NamedTuple
 
 from playwright.sync_api import Page, ViewportSize
 
-DEMO_SIZE: ViewportSize = {"width": 1120, "height": 680}
+DEMO_SIZE: ViewportSize = {"width": 1240, "height": 680}
+"""A small window that still has the story beside the cluster."""
 FRAME_SECONDS = 0.2
 READING_SECONDS = 1.5
 ENDING_SECONDS = 4
