@@ -41,6 +41,8 @@ class Phrase(TypedDict):
     """Whether a routine event, such as a message's arrival, can outdate a sentence of *Why?*."""
     verdict: NotRequired[bool]
     """Whether a sentence of the story states a conclusion that no node has drawn."""
+    notable: NotRequired[bool]
+    """Whether the story tells this narration of a protocol's own kind of event."""
     relies_on: NotRequired[list[str]]
     otherwise: NotRequired[str]
     """The key to use instead, if one of Raft's rules in `relies_on` is changed."""

@@ -39,7 +39,6 @@ PRIMARY_BACKUP = Description(
     disk=state.DISK,
     phrase_prefix="primary_backup.",
     event_kinds=events.KINDS,
-    notable_sentences=("primary_backup.store_copied.discards",),
     heartbeat=Ping.TYPE,
     moments=(JumpKind.ROLE, JumpKind.CLIENT, JumpKind.COMMAND, JumpKind.VIOLATION),
     expected_violations=("No Lost Writes", "Linearizability"),

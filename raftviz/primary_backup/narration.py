@@ -111,7 +111,8 @@ def _primary_ignored(event: Event, data: events.Followed, lookup: Lookup) -> Sen
 def _store_copied(event: Event, data: events.StoreCopied, lookup: Lookup) -> Sentence:
     """Name the values that the copy overwrites or lacks, or else show the new store."""
     primary, store = clip(data["primary"]), data["store"]
-    before = next((old for path, old, _ in event.changes if path[-1] == "stateMachine"), {})
+    old_stores = (old for path, old, _ in event.changes if path[-1] == "stateMachine")
+    before: dict[str, ev.Value] = next(old_stores, {})
     values = [format_write({"set": {k: v}}) for k, v in before.items() if store.get(k) != v]
     if not values:
         return _say(event.kind, event, primary=primary, store=format_value(store))

@@ -244,8 +244,6 @@ class Description:
     """
     event_kinds: Sequence[str] = ()
     """Kinds of event that its nodes emit besides those in `protocols.event_data`."""
-    notable_sentences: tuple[str, ...] = field(default=(), kw_only=True)
-    """Prefixes of the catalog keys that make one of those events a moment of the story."""
     vocabulary: Vocabulary = field(default_factory=Vocabulary)
     questions: Mapping[str, Question] = field(default_factory=dict)
     """The questions that a "be the node" challenge can ask about requests, by name."""

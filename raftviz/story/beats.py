@@ -63,15 +63,9 @@ def _narration(scene: Scene, event: Event, _: object) -> Beat:
 
 def _own_events(scene: Scene) -> list[Beat]:
     """Tell the notable events of the kinds that only this protocol has."""
-    protocol = scene.protocol
-    beats = (
-        narrate(each, scene.lookup) for each in scene.step if each.kind in protocol.event_kinds
-    )
-    return [
-        beat
-        for beat in beats
-        if beat.said and beat.said[0].key.startswith(protocol.notable_sentences)
-    ]
+    events = (each for each in scene.step if each.kind in scene.protocol.event_kinds)
+    beats = (narrate(event, scene.lookup) for event in events)
+    return [beat for beat in beats if any(catalog()[each.key].get("notable") for each in beat.said)]
 
 
 _ANY_PROTOCOL: Handlers = dict(
@@ -135,7 +129,7 @@ def find_beats(scene: Scene) -> list[Beat]:
     if has_story and (beat := stranded(scene)):
         beats.append(omit_if_known(scene, beat))
     # A violation already tells what its event did.
-    if scene.protocol.notable_sentences and not scene.has(ev.INVARIANT_VIOLATED):
+    if scene.protocol.event_kinds and not scene.has(ev.INVARIANT_VIOLATED):
         beats += _own_events(scene)
     rest = [event for event in scene.step if event.seq not in scene.covered]
     if any(beat.said for beat in beats):
