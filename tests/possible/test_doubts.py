@@ -7,7 +7,7 @@ import pytest
 from raftviz import analyze
 from raftviz.errors import ClusterError
 from raftviz.possible.grid import format_grid, parse_grid, parse_rows, paste_into, read_link
-from raftviz.server.content.possible import build_page
+from raftviz.server.content.possible import build_page, explain_error
 from tests.errors import is_error
 from tests.possible.typed_grids import type_grid
 from tests.tables import for_each
@@ -145,9 +145,11 @@ def test_page_and_analyze_both_doubt_a_line_of_marks(line):
 @for_each("name", ["S3-S5", "S3-5", "S9-11", "C-E", "node3-node5"])
 def test_page_and_analyze_both_doubt_a_range_of_names(name):
     text = GRID.replace("S3", name)
-    assert page_of(text).doubted == [name]
-    with pytest.raises(ClusterError, check=is_error("grid.range")):
+    page = page_of(text)
+    assert page.doubted == [name]
+    with pytest.raises(ClusterError, check=is_error("grid.range")) as raised:
         analyze(text)
+    assert page.sentences == explain_error(raised.value, None, "en")
 
 
 @for_each("names", [("dc1-2", "dc1-3"), ("dc1-2", "dc2-1"), ("n-1", "n-2"), ("dc1-n2", "us-west")])

@@ -158,7 +158,9 @@ def _ask_to_confirm(text: str, protocol: str, guess: Guess, why: Error, language
         "possible.doubt.indexes": guess.has_indexes,
     }
     sentences = [translate(key, language) for key, is_used in notations.items() if is_used]
-    page.sentences = sentences or explain_error(why, None, language)[:1]
+    reason, *remedy = explain_error(why, None, language)
+    # Other remedies are about the text, but a range must be corrected in the form too.
+    page.sentences = sentences or [reason, *(remedy if why.kind == "grid.range" else ())]
     return page
 
 
