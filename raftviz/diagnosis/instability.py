@@ -309,9 +309,13 @@ def _fast_clocks(cluster: Cluster, future: _Activity) -> Iterator[Cause]:
 
 
 def _outsiders(cluster: Cluster, known: CommitLookup) -> Iterator[Cause]:
-    """Yield each removed node that may still start elections."""
-    for node in find_outsiders(cluster.rules, situation(cluster, known)):
+    """Yield each removed or excluded node that may still start elections."""
+    now = situation(cluster, known)
+    for node in find_outsiders(cluster.rules, now):
         yield Cause(phrase("waits.unstable.removed", node=node), {"crash": node})
+    for node in _running(cluster):
+        if node in now.excluded:
+            yield Cause(phrase("waits.unstable.excluded", node=node), {"crash": node})
 
 
 def _cuts(cluster: Cluster, known: CommitLookup) -> list[Cause]:

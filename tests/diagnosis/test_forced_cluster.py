@@ -78,3 +78,10 @@ def test_cut_between_members_is_repaired_without_healing_the_others():
     _, advice = sim.waiting()[0].advice
     (healed,) = (command["heal"] for command in advice if "heal" in command)
     assert healed in links
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_advice_stops_the_excluded_survivor_that_deposes_the_leader(seed):
+    sim = force_after(FAULTS["crashed"], seed)
+    sim.do({"advance": 5000})
+    assert sim.waiting()[0].advice == (False, ({"crash": "node4"},))

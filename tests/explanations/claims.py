@@ -189,6 +189,11 @@ SHARED: dict[str, Claim] = {
     "waits.unstable.removed": lambda s: any(
         s["node"] not in node["members"] for node in s.facts.nodes.values()
     ),
+    "waits.unstable.excluded": lambda s: (
+        "force_new_cluster" in s.facts.voided
+        and not (s.node["crashed"] or s.node["paused"])
+        and any(s["node"] not in node["members"] for node in s.facts.nodes.values())
+    ),
     "waits.unstable.cut": lambda s: (
         s.facts.is_cut(s["a"], s["b"]) and s.facts.is_cut(s["b"], s["a"])
     ),
