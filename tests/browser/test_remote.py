@@ -23,6 +23,13 @@ def pairing_link(teacher: Room) -> str:
     return str(response.value.json()["url"])
 
 
+def test_pairing_code_scrolls_into_view_in_a_low_window(context, server) -> None:
+    low = context(viewport={"width": 1366, "height": 450})
+    teacher, _ = start_class(low, server, "/sandbox?nodes=3&play=no")
+    teacher.button("Show pairing code").dispatch_event("click")
+    expect(teacher.page.locator(".teach-pairing:not(:empty)")).to_be_in_viewport(ratio=0.95)
+
+
 def test_remote_is_paired_once_asks_a_question_and_is_revoked(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:

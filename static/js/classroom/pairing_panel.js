@@ -56,6 +56,7 @@ export function createPairingPanel({ model, ask, changed }) {
         createButton(t('teach.remote.copy'), copyLink),
       ]),
     );
+    code.scrollIntoView({ block: 'nearest' });
     expiry = window.setTimeout(() => {
       clear();
       text(status, t('teach.remote.expired'));
