@@ -2,7 +2,7 @@
 
     python -m bench.many_classes
 
-The costs come from `make bench ARGS=sizing`, rounded up. The behavior of classes is an assumption.
+The costs come from `make bench ARGS=sizing`, with a margin. The behavior of classes is an assumption.
 The same seed gives the same result.
 """
 

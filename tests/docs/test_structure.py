@@ -197,7 +197,7 @@ def test_readme_counts_are_up_to_date() -> None:
         f"**{len(PROPERTIES)} safety properties**",
         f"**{len(BUGS)} bugs**",
         f"| Nodes per cluster | {MAX_NODES} |",
-        f"| Connections per server process | {Limits().clients:,}",
+        f"at most {Limits().clients:,} connections",
     ]
     assert_no_violations([f"README.md should say: {each}" for each in wanted if each not in text])
 
