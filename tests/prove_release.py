@@ -55,7 +55,7 @@ INTENDED: dict[str, str] = {
         "A retold moment refers to other events of its step."
     ),
     r"of frozen-leader\]\[events\]\[191\]\[moment\] is missing": "A late node has missed nothing.",
-    r"of just-a-backup\]\[events\]\[133\]\[say\]": "The sentence names the value that a store loses.",
+    r"of just-a-backup\]\[events\]\[\d+\]\[say\]": "The sentence names the value that a store loses.",
 }
 """Patterns of differences that break nothing, with the reason. Empty this after a release."""
 

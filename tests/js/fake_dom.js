@@ -82,6 +82,8 @@ class FakeElement {
     this.parent = null;
   }
 
+  scrollIntoView() {}
+
   /** Clicks the element unless it is disabled. `detail` counts the clicks of a double-click. */
   click(detail = 1) {
     if (!this.hasAttribute('disabled')) this.listeners.get('click')({ detail });
