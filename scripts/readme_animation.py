@@ -11,7 +11,7 @@ from playwright.sync_api import Page, ViewportSize
 
 DEMO_SIZE: ViewportSize = {"width": 1240, "height": 680}
 """A small window that still has the story beside the cluster."""
-FRAME_SECONDS = 0.2
+FRAME_SECONDS = 0.25
 READING_SECONDS = 1.5
 ENDING_SECONDS = 4
 TIMEOUT_SECONDS = 60
