@@ -200,6 +200,9 @@ def test_every_phrase_is_used_by_story_or_lesson() -> None:
     others += ("plain.",)  # See tests/toy/cases.py.
     others += ("harm.",)  # See tests/explore/test_rule_search.py.
     others += ("story.", "rule_used.clause.")  # See test_rule_stories.py, test_rule_reasons.py.
+    # See tests/primary_backup/test_story.py.
+    keys.add("primary_backup.client_reply.write.earlier")
+    keys.add("primary_backup.store_copied.discards.count")
     missing = [key for key in catalog() if key not in keys and not key.startswith(others)]
     assert missing == []
 
