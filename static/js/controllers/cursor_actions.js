@@ -48,6 +48,13 @@ export function createCursorActions(context, commands, playback) {
     lessonPlayer.locate(step);
   }
 
+  function toEnd() {
+    const lesson = store.lesson();
+    if (lesson) lessonPlayer.go(lesson.steps.length - 1);
+    else if (store.playing().on) player.live(now());
+    else jump(() => player.seekSeq(player.journal().last()));
+  }
+
   /** Advances time from the head of the branch until the next election or commit. @param {'election'|'commit'} kind */
   function runUntilNext(kind) {
     jump(() => player.seekSeq(player.journal().last()));
@@ -172,11 +179,7 @@ export function createCursorActions(context, commands, playback) {
       uiState.steppedFrom = isAtStart ? before : from;
     },
     toStart: () => (store.lesson() ? lessonPlayer.go(0) : jump(() => player.seek(0))),
-    toEnd() {
-      if (store.lesson()) lessonPlayer.go(/** @type {any} */ (store.lesson()).steps.length - 1);
-      else if (store.playing().on) player.live(now());
-      else jump(() => player.seekSeq(player.journal().last()));
-    },
+    toEnd,
     nextElection: () => toMark('election'),
     nextCommit: () => toMark('commit'),
     seek({ p, step }) {
@@ -198,6 +201,6 @@ export function createCursorActions(context, commands, playback) {
       uiState.notice = null;
       inLesson(lessonPlayer.back);
     },
-    branch: ({ id }) => toBranch(id),
+    branch: ({ id, atEnd }) => toBranch(id, atEnd ? toEnd : undefined),
   });
 }
