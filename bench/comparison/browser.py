@@ -9,7 +9,7 @@ from typing import Any
 from playwright.sync_api import Browser
 
 from bench import playing
-from bench.comparison.results import Metric, Result
+from bench.comparison.results import SAME_CPU_TIME, SAME_ELAPSED_TIME, SAME_SIZE, Metric, Result
 from bench.comparison.versions import Pair
 from bench.page import MAX_OPENING_KB, SIZE, open_page, running_browser
 from bench.relay import Relay
@@ -106,15 +106,21 @@ def cold_load(pair: Pair) -> Iterator[Result]:
         metric
         for link in ("on loopback", f"with a {ROUND_TRIP_MS} ms round trip")
         for metric in (
-            Metric(f"cold load until the cluster is drawn, {link}", "ms", min_ratio=1.33),
+            Metric(
+                f"cold load until the cluster is drawn, {link}", "ms", min_ratio=SAME_ELAPSED_TIME
+            ),
             Metric("… received by then", "KB", limit=MAX_OPENING_KB),
             Metric("… until Next responds", "ms"),
-            Metric("… from the first picture until Next responds", "ms", min_ratio=1.25),
+            Metric(
+                "… from the first picture until Next responds", "ms", min_ratio=SAME_ELAPSED_TIME
+            ),
         )
     ]
     sandbox = "cold load of a sandbox until the cluster is drawn, on loopback"
-    metrics.append(Metric(sandbox, "ms", min_ratio=1.33))
-    metrics.append(Metric("scripts that a lesson needs before Next responds", "KB", min_ratio=1))
+    metrics.append(Metric(sandbox, "ms", min_ratio=SAME_ELAPSED_TIME))
+    metrics.append(
+        Metric("scripts that a lesson needs before Next responds", "KB", min_ratio=SAME_SIZE)
+    )
     return _compare(pair, metrics, sample, rounds=9)
 
 
@@ -126,7 +132,7 @@ def _play(browser: Browser, url: str, query: str) -> playing.PlaybackStats:
 
 def five_nodes(pair: Pair) -> Iterator[Result]:
     """Compare the load on the page's main thread while five nodes play."""
-    metric = Metric("main thread while five nodes play", "% of a core", min_ratio=1.18)
+    metric = Metric("main thread while five nodes play", "% of a core", min_ratio=SAME_CPU_TIME)
     return _compare(
         pair, [metric], lambda browser, url: [_play(browser, url, playing.FIVE).main], rounds=4
     )

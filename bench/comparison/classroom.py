@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from itertools import cycle, islice
 from pathlib import Path
 
-from bench.comparison.results import Metric, Result
+from bench.comparison.results import SAME_CPU_TIME, Metric, Result
 from bench.comparison.rooms import SANDBOX
 from bench.comparison.versions import Pair, Version
 from bench.crowd import Viewer, connect_viewer, connect_viewers
@@ -98,7 +98,9 @@ def playing_class(pair: Pair) -> Iterator[Result]:
 
     metrics = [
         Metric(
-            f"server CPU for a class of {VIEWERS} at speed {rate}", "% of a core", min_ratio=1.12
+            f"server CPU for a class of {VIEWERS} at speed {rate}",
+            "% of a core",
+            min_ratio=SAME_CPU_TIME,
         )
         for rate in RATES
     ]

@@ -8,7 +8,7 @@ import sys
 import time
 from collections.abc import Iterator
 
-from bench.comparison.results import Metric, Result
+from bench.comparison.results import SAME_ELAPSED_TIME, Metric, Result
 from bench.comparison.versions import Pair, Version
 
 STAGES = [f"--stage={stage}" for stage in range(6)]
@@ -25,5 +25,7 @@ def lab_test(pair: Pair) -> Iterator[Result]:
         assert json.loads(output)["passed"]
         return [seconds]
 
-    metric = Metric(f"`lab test` for a Python node on {os.cpu_count()} cores", "s", min_ratio=2)
+    metric = Metric(
+        f"`lab test` for a Python node on {os.cpu_count()} cores", "s", min_ratio=SAME_ELAPSED_TIME
+    )
     return pair.compare([metric], sample, rounds=3)

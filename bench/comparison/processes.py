@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from functools import partial
 
-from bench.comparison.results import Metric, Result
+from bench.comparison.results import SAME_CPU_TIME, SAME_ELAPSED_TIME, SAME_SIZE, Metric, Result
 from bench.comparison.versions import Pair, Version
 from bench.report import Better
 from bench.server import ROOT, LocalServer
@@ -31,7 +31,9 @@ def cli_help(pair: Pair) -> Iterator[Result]:
         assert "explore" in version.python("-m", "raftviz", "--help")
         return [1000 * (time.perf_counter() - start)]
 
-    return pair.compare([Metric("`raftviz --help`", "ms", min_ratio=3)], sample, rounds=7)
+    return pair.compare(
+        [Metric("`raftviz --help`", "ms", min_ratio=SAME_ELAPSED_TIME)], sample, rounds=7
+    )
 
 
 def _time_to_page(version: Version, path: str, command: tuple[str, ...]) -> float:
@@ -52,8 +54,14 @@ def _time_to_page(version: Version, path: str, command: tuple[str, ...]) -> floa
 def server_start(pair: Pair) -> Iterator[Result]:
     """Compare the time from starting a server until its first page has arrived."""
     cases = {
-        Metric("`python app.py` until the home page", "ms", min_ratio=2): ("/", ("app.py",)),
-        Metric("`raftviz` until the home page", "ms", min_ratio=2): ("/", ("-m", "raftviz")),
+        Metric("`python app.py` until the home page", "ms", min_ratio=SAME_ELAPSED_TIME): (
+            "/",
+            ("app.py",),
+        ),
+        Metric("`raftviz` until the home page", "ms", min_ratio=SAME_ELAPSED_TIME): (
+            "/",
+            ("-m", "raftviz"),
+        ),
     }
     return pair.compare(
         list(cases), lambda version: [_time_to_page(version, *case) for case in cases.values()], 15
@@ -67,7 +75,7 @@ def messages(pair: Pair) -> Iterator[Result]:
         return run_workload(version, "messages", protocol)[:1]
 
     raft = [
-        Metric("messages per second, Raft", better=Better.HIGHER, min_ratio=2),
+        Metric("messages per second, Raft", better=Better.HIGHER, min_ratio=SAME_CPU_TIME),
         Metric("… including reading every event afterward", better=Better.HIGHER),
     ]
     yield from pair.compare_cpu(
@@ -82,13 +90,15 @@ def messages(pair: Pair) -> Iterator[Result]:
 def memory(pair: Pair) -> Iterator[Result]:
     """Compare the memory per event. It hardly varies, so one sample is enough."""
     metrics = [
-        Metric("memory per event", "bytes", min_ratio=1),
-        Metric("… after reading every event", "bytes", min_ratio=1),
+        Metric("memory per event", "bytes", min_ratio=SAME_SIZE),
+        Metric("… after reading every event", "bytes", min_ratio=SAME_SIZE),
     ]
     return pair.compare(metrics, partial(run_workload, name="memory"), rounds=1)
 
 
 def explore(pair: Pair) -> Iterator[Result]:
     """Compare the speed of the search for violations."""
-    metric = Metric("schedules per second in `explore`", better=Better.HIGHER, min_ratio=3)
+    metric = Metric(
+        "schedules per second in `explore`", better=Better.HIGHER, min_ratio=SAME_CPU_TIME
+    )
     return pair.compare_cpu([metric], partial(run_workload, name="explore"), rounds=3)

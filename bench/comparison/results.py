@@ -8,6 +8,11 @@ from dataclasses import dataclass
 
 from bench.report import Better, format_number
 
+# A change must be no worse than its baseline. These minimum ratios allow for noise, or a little growth.
+SAME_CPU_TIME = 0.9
+SAME_ELAPSED_TIME = 0.8
+SAME_SIZE = 0.97
+
 
 @dataclass(frozen=True, slots=True)
 class Metric:

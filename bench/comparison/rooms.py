@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import TypeVar
 
 from bench.comparison.processes import run_workload
-from bench.comparison.results import Metric, Result
+from bench.comparison.results import SAME_CPU_TIME, SAME_ELAPSED_TIME, Metric, Result
 from bench.comparison.versions import Pair, Version
 from bench.crowd import Viewer, connect_viewers
 from bench.server import LocalServer, free_port
@@ -92,7 +92,11 @@ def _reopen_after(pair: Pair, minutes: int, metric: Metric, rounds: int) -> Resu
 
 def reopen(pair: Pair) -> Iterator[Result]:
     """Compare reopening a stored room after a restart, with a long and a short history."""
-    metric = Metric(f"reopening a room with {LONG_MINUTES} minutes of history", "ms", min_ratio=10)
+    metric = Metric(
+        f"reopening a room with {LONG_MINUTES} minutes of history",
+        "ms",
+        min_ratio=SAME_ELAPSED_TIME,
+    )
     long = _reopen_after(pair, LONG_MINUTES, metric, rounds=3)
     short = _reopen_after(pair, SHORT_MINUTES, Metric(f"… with {SHORT_MINUTES} minutes", "ms"), 3)
     growth = Metric("… the long history relative to the short one", "times", limit=1.5)
@@ -108,8 +112,8 @@ def _save_session(version: Version, file: Path) -> str:
 
 def saved_session(pair: Pair) -> Iterator[Result]:
     """Compare opening a session file that the baseline saved, on a server and in Python."""
-    on_server = Metric("opening a saved session on the server", "ms", min_ratio=3)
-    in_python = Metric("… with `session.loads`", "ms", min_ratio=3)
+    on_server = Metric("opening a saved session on the server", "ms", min_ratio=SAME_ELAPSED_TIME)
+    in_python = Metric("… with `session.loads`", "ms", min_ratio=SAME_CPU_TIME)
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder, "session.json")
         deflated = _save_session(pair.baseline, file)
@@ -146,4 +150,6 @@ def rewind(pair: Pair) -> Iterator[Result]:
         with tempfile.TemporaryDirectory() as data:
             return [_with_server(version, Path(data), ask)]
 
-    return pair.compare([Metric("*Now* after a rewind among writes", "ms", min_ratio=5)], sample, 5)
+    return pair.compare(
+        [Metric("*Now* after a rewind among writes", "ms", min_ratio=SAME_ELAPSED_TIME)], sample, 5
+    )

@@ -8,7 +8,7 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
-from bench.comparison.results import Metric, Result
+from bench.comparison.results import SAME_CPU_TIME, Metric, Result
 from bench.comparison.versions import Pair, Version
 from raftviz.site import tools
 
@@ -48,7 +48,7 @@ def first_command(pair: Pair) -> Iterator[Result]:
     A user waits only for the main thread. Except on Linux, its figure includes the other threads.
     """
     metrics = [
-        Metric("a website's first command, without downloads", "ms", min_ratio=1.25),
+        Metric("a website's first command, without downloads", "ms", min_ratio=SAME_CPU_TIME),
         Metric("… with the threads that optimize WebAssembly", "ms"),
         Metric("… modules of raftviz imported"),
     ]
