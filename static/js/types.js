@@ -563,6 +563,7 @@
  * @property {boolean} isFastForward Whether playback is crossing an idle stretch.
  * @property {number|null} reached The server's actual playback rate, if it cannot keep up with the selected one.
  * @property {boolean} live Whether the cursor follows the server's live playback.
+ * @property {boolean} rewound Whether a free run is shown in its past, by the user or by the teacher whom they follow.
  * @property {boolean} past Whether the user has rewound a free run, so that a command would start a new branch.
  * @property {number} behind The number of events by which the cursor trails a room that is continuing without it;
  *   otherwise 0.
@@ -656,7 +657,7 @@
  *   | {type: 'observe', id: NodeId|null}
  *   | {type: 'undo'}
  *   | {type: 'copyState'}
- *   | {type: 'branch', id: string, until?: number}
+ *   | {type: 'branch', id: string, until?: number, atEnd?: boolean}
  *   | {type: 'theme'}
  *   | {type: 'help'}
  *   | {type: 'share'}

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 
+import { findForks } from '../../../static/js/views/parts/story_forks.js';
 import { createStoryList } from '../../../static/js/views/parts/story_list.js';
 import { test } from '../suite.js';
 import { startPages } from './pages.js';
@@ -57,6 +58,37 @@ test.slow('a fork names the other side and switches to it, and several open Bran
   await crash(page, 4);
   await take(page, /^2 /);
   assert.deepEqual([page.model().inspect, page.model().tab], [true, 'branches']);
+});
+
+for (const playback of ['pause', 'play']) {
+  test.slow(`Switch shows the other ending rather than the fork, after ${playback}`, async (context) => {
+    const { page, take, rewind } = await start(context);
+    await rewind();
+    await crash(page, 3);
+    await page.act(playback);
+    await take(page, /node2/);
+    const { view, past, running } = page.model();
+    assert.deepEqual([view.nodes.node2.crashed, past, running], [true, false, playback === 'play']);
+  });
+}
+
+test.slow("only a presenter's free run offers a fork, and only to another continuation", async (context) => {
+  const { page, rewind } = await start(context);
+  await rewind();
+  await crash(page, 3);
+  const model = page.model();
+  const [{ seq }] = findForks(model);
+  const { session, branches } = model;
+  for (const [name, fields] of Object.entries({
+    viewer: { role: 'viewer' },
+    lesson: { lesson: {} },
+    challenge: { session: { ...session, challenge: {} } },
+    'start of an experiment': { session: { ...session, lesson: {} }, origin: { seq } },
+    'no action': { branches: branches.map((branch) => ({ ...branch, did: null })) },
+    'no later event': { branches: branches.map((branch) => ({ ...branch, last: seq })) },
+  })) {
+    assert.deepEqual(findForks({ ...model, ...fields }), [], name);
+  }
 });
 
 test.slow('Undo and a timer switch leave no fork', async (context) => {

@@ -75,7 +75,7 @@ export function findForks(model) {
   const alternatives = findRemovedOriginals(model, path, kept);
   for (const other of kept) {
     const departure = findDeparture(model, path, other);
-    if (departure) alternatives.push({ ...departure, action: { type: 'branch', id: other.id } });
+    if (departure) alternatives.push({ ...departure, action: { type: 'branch', id: other.id, atEnd: true } });
   }
 
   // An experiment's story starts after it has left the lesson.

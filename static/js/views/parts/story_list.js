@@ -74,7 +74,7 @@ function createFollower(root) {
     isFollowing ||= resumes;
     const line = currentLine();
     if (!isFollowing || !line) return;
-    // After a switch, the way back is right below the current line.
+    // A fork right below the current line stays in view too.
     const fork = /** @type {HTMLElement|null} */ (root.querySelector('[aria-current] + .story-fork'));
     const lowest = line.offsetTop + line.offsetHeight + (fork?.offsetHeight ?? 0) + MARGIN - root.clientHeight;
     root.scrollTop = Math.min(line.offsetTop, Math.max(lowest, Math.min(root.scrollTop, line.offsetTop - MARGIN)));
