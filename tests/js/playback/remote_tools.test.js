@@ -44,8 +44,7 @@ test.slow("each of the remote's buttons moves every screen, which then has the r
   const screenOf = ({ model, root }) => ({
     seq: model().seq,
     playing: model().playing,
-    // The label changes only beside Back to now, which a following student does not have.
-    words: root.querySelector('.caption-text').textContent.replace(t('caption.then'), t('caption.now')),
+    words: root.querySelector('.caption-text').textContent,
   });
   async function press(label) {
     (await button(t(label), remote.root)).click();

@@ -6,5 +6,8 @@
 const hasPresent = ({ session: { program } }) =>
   !('recorded' in document.body.dataset) && (!program || program.source === 'live');
 
-/** Returns whether the view is in the past. @param {Model} model */
+/** Returns whether the picture shows the past, even if the teacher chose it. @param {Model} model */
+export const showsPast = (model) => model.rewound && hasPresent(model);
+
+/** Returns whether the user has gone into the past, and can return from it. @param {Model} model */
 export const isInPast = (model) => model.past && hasPresent(model);

@@ -11,7 +11,7 @@ import { playStartsTimers, timersRun } from '../../lib/timers.js';
 import { withBoldNames } from '../parts/bold_names.js';
 import { attachDropdown, dropdownItem } from '../parts/dropdown.js';
 import { icon } from '../parts/icons.js';
-import { isInPast } from '../parts/past.js';
+import { showsPast } from '../parts/past.js';
 import { currentConfiguration } from '../parts/roles.js';
 import { createLastLine, describeLosses } from './last_line.js';
 import { widthOf } from './last_step.js';
@@ -43,7 +43,7 @@ const INPUTS = /** @type {const} */ ([
   'situation',
   'screen',
   'classroom',
-  'past',
+  'rewound',
 ]);
 
 /**
@@ -204,7 +204,7 @@ export function createCaption(root, dispatch) {
     const now = situation && model.explain(/** @type {WireEvent} */ ({ say: nowPhrase(model, situation), kind: '' }));
     const lost = last && describeLosses(model, last);
     const changes = [
-      nowLine.draw(now?.text ?? '', nodes, t(isInPast(model) ? 'caption.then' : 'caption.now')),
+      nowLine.draw(now?.text ?? '', nodes, t(showsPast(model) ? 'caption.then' : 'caption.now')),
       lastLine.draw(
         last?.text || (hasSituation ? hintText : ''),
         nodes,

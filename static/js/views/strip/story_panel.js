@@ -8,7 +8,7 @@ import { hasLeaders } from '../../lib/protocol.js';
 import { whyTopic } from '../../lib/why_topic.js';
 import { withBoldNames } from '../parts/bold_names.js';
 import { attachDropdown } from '../parts/dropdown.js';
-import { isInPast } from '../parts/past.js';
+import { showsPast } from '../parts/past.js';
 import { openingHint } from './caption.js';
 import { createCountdown } from './countdown.js';
 import { createLastLine } from './last_line.js';
@@ -39,7 +39,7 @@ function createNow(dispatch) {
       const { situation, screen, nodes } = model;
       const sentence = situation && !screen.hidden.includes('verdicts') ? momentText(model, situation.say) : '';
       hide(root, !situation && 'recorded' in document.body.dataset);
-      text(heading, t(isInPast(model) ? 'story.then' : 'caption.now'));
+      text(heading, t(showsPast(model) ? 'story.then' : 'caption.now'));
       hide(why, !sentence);
       if (sentence !== words.textContent) words.replaceChildren(...withBoldNames(sentence, nodes));
     },
