@@ -72,6 +72,46 @@ test.slow('a write that was only deleted has no replacement, even once its index
   assert.deepEqual(nameCauses(model()), ['partition', 'y=1', `${leader()} wins`]);
 });
 
+test.slow('a drop is not a cause if a resend reached the next leader', async () => {
+  const { run, old, ally, others, model } = await openCluster('raft', 1);
+  const settle = { settle: true };
+  const drop = (to) => ({ drop: { from: old, to } });
+  await run({ option: { timers: 'manual' } }, settle, { backup: ally });
+  await run(write('y', old)[0], drop(ally), ...others.map(drop));
+  await run({ heartbeat: old }, ...others.map(drop), settle);
+  assert.equal(model().view.nodes[ally].log.length, 2);
+  await run({ crash: ally }, { restore: ally }, { crash: old }, { timeout: ally }, settle);
+  await run(...write('z', ally), { restart: old }, { heartbeat: ally }, settle);
+  assert.deepEqual(nameCauses(model()), ['y=1', `${ally} wins`, 'commit 2']);
+});
+
+test.slow('a crash is not the cause of an election that the user forced', async () => {
+  const { run, old, ally, others, model } = await openCluster('raft', 1);
+  const drops = [ally, ...others].map((to) => ({ drop: { from: old, to } }));
+  await run({ settle: true }, write('y', old)[0], ...drops, { crash: old }, { timeout: ally }, { advance: 100 });
+  await run(...write('z', ally), { restart: old }, HEAL[1]);
+  assert.deepEqual(nameCauses(model()), ['y=1', 'drop', `${ally} wins`, 'commit 2']);
+});
+
+test.slow('a cause that the events leave in doubt is omitted', async () => {
+  const { run, split, old, leader, model } = await openCluster('raft', 1);
+  await run(split, ...write('y', old), ELECTION);
+  await run(...write('z', leader()), ...HEAL);
+  const { protocol, events, viewAt } = model();
+  const [, , election] = lossCauses(model(), lossOf(model()));
+  const causesWith = (fields) => nameCauses({ ...model(), ...fields });
+
+  assert.deepEqual(causesWith({ protocol: { ...protocol, program: true } }), []);
+  const withRule = (seq) => ({ ...viewAt(seq), options: { rules: { vote: 'true' } } });
+  assert.deepEqual(causesWith({ viewAt: withRule }), []);
+
+  const withoutElection = ['partition', 'y=1', 'commit 2'];
+  assert.deepEqual(causesWith({ events: [...events, { ...election, node: old }] }), withoutElection);
+  const winnerHasWrite = { nodes: { [election.node]: viewAt(election.seq).nodes[old] } };
+  const withWrite = (seq) => (seq === election.seq ? winnerHasWrite : viewAt(seq));
+  assert.deepEqual(causesWith({ viewAt: withWrite }), withoutElection);
+});
+
 test.slow('an answer has the sentence, its causes and the deciding line, and unfolds the rest', async () => {
   const { run, split, old, leader, model } = await openCluster('raft', 1);
   await run(split, ...write('y', old), ELECTION);

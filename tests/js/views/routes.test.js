@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { supportsCommand } from '../../../static/js/lib/protocol.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { COMMAND_FORMS } from '../../../static/js/views/parts/command_fields.js';
+import { createNeededWrite } from '../../../static/js/views/parts/needed_write.js';
 import { moreGroups } from '../../../static/js/views/parts/tool_menus.js';
 import { menuFor, moreItemsFor, quickItemsFor } from '../../../static/js/views/stage/menu_items.js';
 import { all, button, fill, nodes, openRoom, texts } from '../room_page.js';
@@ -83,6 +84,21 @@ test.slow("a follower read is a mode of a node's Read", async () => {
   await room.submit();
   const { request, to } = room.model().view.clients.client;
   assert.deepEqual([request.mode, to], ['follower', 'node2']);
+});
+
+test.slow('a write is offered only beside the refusal that needs it, to a user who may write', async () => {
+  const room = await sandbox();
+  await room.run({ timeout: 'node1' }, { settle: true });
+  const refusal = { kind: 'members.term', message: 'refused' };
+  const { root, update } = createNeededWrite(assert.fail);
+  function isOffered(fields) {
+    update({ ...room.model(), error: refusal.message, refusal, ...fields });
+    return !root.hidden;
+  }
+  assert.ok(isOffered({}));
+  assert.ok(!isOffered({ error: 'a later error' }));
+  assert.ok(!isOffered({ refusal: { ...refusal, kind: 'members.changing' } }));
+  assert.ok(!isOffered({ may: () => false }));
 });
 
 test.slow('a student or a challenge reaches only the allowed commands from a node', async () => {

@@ -121,7 +121,7 @@ for (const protocol of Object.keys(PROTOCOLS)) {
 }
 
 test.slow("Restore defaults resets a URL's timing and a node's options, and nothing else", async () => {
-  const bugs = Object.keys(PROTOCOLS.raft.mistakes).slice(0, 1);
+  const bugs = ['forget-vote'];
   const room = await openSettings({ timing: { election_timeout: [150, 152] }, options: { bugs, commit_quorum: 3 } });
   await room.run({ option: { timers: 'manual' } }, { option: { node: 'node2', pre_vote: true } }, { crash: 'node1' });
   assert.equal(changeCount(), 2);
@@ -133,6 +133,15 @@ test.slow("Restore defaults resets a URL's timing and a node's options, and noth
     [options.bugs, options.commit_quorum, options.timers, nodes.node1.crashed],
     [bugs, 3, 'manual', true],
   );
+});
+
+test.slow('the settings of a lesson, a challenge or a program do not count as changed', async () => {
+  const model = (await openSettings({ options: { pre_vote: true } })).model();
+  assert.equal(changedLabels(model).length, 1);
+  assert.deepEqual(changedLabels({ ...model, lesson: {} }), []);
+  for (const kind of ['challenge', 'program']) {
+    assert.deepEqual(changedLabels({ ...model, session: { ...model.session, [kind]: {} } }), [], kind);
+  }
 });
 
 test.slow("an experiment's defaults include what its lesson gave single nodes and links", async () => {

@@ -307,7 +307,7 @@ function networkItems(model, id) {
   const fullyConnected = others.some((each) => cut(each, id) || cut(id, each)) ? null : t('not.whole', { node: id });
   return [
     { group, label: t('verb.isolate'), commands: [{ isolate: id }], never, why: alreadyIsolated },
-    { group, label: t('verb.mend'), commands: [{ heal: id }], never, why: fullyConnected },
+    { group, label: t('verb.reconnect'), commands: [{ heal: id }], never, why: fullyConnected },
     { group, label: t('verb.side'), form: 'side', never },
   ];
 }
