@@ -565,6 +565,8 @@
  * @property {boolean} live Whether the cursor follows the server's live playback.
  * @property {boolean} rewound Whether a free run is shown in its past, by the user or by the teacher whom they follow.
  * @property {boolean} past Whether the user has rewound a free run, so that a command would start a new branch.
+ * @property {View|null} viewAhead The state to which a command would apply, if the picture has yet to reach it.
+ * @property {boolean} awaitsAction Whether an action is on its way to the room, or from there to the picture.
  * @property {number} behind The number of events by which the cursor trails a room that is continuing without it;
  *   otherwise 0.
  * @property {Connection} connection
