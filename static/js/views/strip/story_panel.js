@@ -114,6 +114,7 @@ export function createStoryPanel(root, dispatch) {
     (/** @type {Model} */ { moments, steppedFrom }) => moments.length > 0 || steppedFrom !== null,
   );
   root.prepend(now.root, hint);
+  attr(root, 'tabindex', -1); // "Why?" moves with the story, and a click that misses it must not drop the focus.
   /** @type {Model|undefined} */
   let latest;
 
