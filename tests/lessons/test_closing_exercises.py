@@ -82,6 +82,15 @@ def test_first_lessons_closing_tasks_hold_for_a_slow_reader() -> None:
     assert len(run.records("client_reply")) == replies
 
 
+def test_write_survives_once_stepping_has_brought_it_to_the_follower() -> None:
+    run = after("breaking-zab", "The epoch gets ahead of the history")
+    while len(run.state("node3")["log"]) < 2:
+        run.do({"step": 1})
+    run.do({"crash": ["node1", "node3"]})
+    act_slowly(run, 1000, {"restart": ["node2", "node3"]})
+    assert run.state("node2")["stateMachine"] == {"x": 2}
+
+
 def test_four_candidates_get_one_vote_each() -> None:
     run = at("split-vote")
     play(run, reboot("node2"), [{"timeout": node} for node in run.node_ids])

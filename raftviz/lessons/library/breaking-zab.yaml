@@ -311,8 +311,8 @@ try: |
     wait now?
   - Go back to the step *Stale, by design*. Have Bob read x from node1 and then from node4, both with `mode: local`. Why
     does node4 reject him now?
-  - Go back to the step *The epoch gets ahead of the history*, and deliver all messages with *Step forward* before you
-    crash node1 and node3. Does x=2 survive the next election?
+  - Go back to the step *The epoch gets ahead of the history*, and press *Step forward* until node3 has x=2. Then
+    crash node1 and node3, restart node2 and node3, and press *Play*. Does x=2 survive the next election?
   - In the first step, crash node1 and node2, and send node3 a write. Two of the four nodes are still running. Does
     node4 ever receive the write?
 needs: [four-phases]

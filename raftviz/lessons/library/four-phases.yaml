@@ -280,8 +280,8 @@ recap: |
 try: |
   - Isolate node1, make it time out twice, and heal the network. Have node3 send a heartbeat, and deliver all messages
     with *Step forward*. Does the epoch change? What would have happened in Raft?
-  - Crash node3. Make node1 time out, then node2, and deliver all messages with *Step forward*. Both have the same
-    history. Which one becomes the leader, and in which epoch?
+  - Crash node3. Make node1 time out, then node2, and press *Step forward* until nothing more happens. Both have the
+    same history. Which one becomes the leader, and in which epoch?
   - Then restart node3 and have the leader send a heartbeat. Does node3 become the leader again?
 needs: [log-of-decisions]
 next: [last-write]
