@@ -103,7 +103,7 @@ export async function openRoom(what) {
   const player = createPlayer(store.journal(), 1);
   const lessonPlayer = createLessonPlayer(player, store.lesson, () => false);
   const cursors = createCursors(player, lessonPlayer, store);
-  const uiState = createUiState();
+  const uiState = { ...createUiState(), connection: 'open' };
   const model = () => createModel(store, player, lessonPlayer, uiState, () => null);
   const commands = [];
   let shown = null;

@@ -59,7 +59,9 @@ export function createClusterActions(context, queue, playback, undoHistory) {
     playback.pauseWhenChosen(false);
     const responds = respondsByItself(store.session()?.lesson, uiState) && invitesResponse(commands);
     const restarts = isResting(responds) || (responds && isFirstAction());
+    uiState.actionsInFlight += 1;
     const results = await Promise.all(commands.map((command) => queue.send(command)));
+    uiState.actionsInFlight -= 1;
     const done = results.filter((each) => each !== null);
     if (done.length === 0) return;
 

@@ -1,6 +1,7 @@
 /** Sends commands to the room one at a time, and waits for their events. */
 
 import { RequestError } from '../net/protocol.js';
+import { appliesAtCursor } from '../store/command_target.js';
 import { MAX_EVENT_TIME } from '../store/lesson_player.js';
 
 /**
@@ -33,15 +34,10 @@ export function createCommandQueue({ store, player, lessonPlayer, uiState, room,
   let forkAt = null;
   /** @type {Array<{done: Pick<CommandResult, 'branch'|'last'>, resolve: () => void}>} */
   let awaited = [];
-  /** The result of the latest command, if that was a duel. @type {CommandResult|null} */
-  let duel = null;
-
-  /** Returns whether a duel is still being narrated. The room is then far ahead of what the user has seen. */
-  const isMidDuel = () => duel?.branch === store.active() && player.seq() < duel.last && player.speed().narrated;
 
   /** Returns the position at which a command should apply, or null for the head of the branch at that time. */
   function commandPosition() {
-    if (!store.lesson() && !player.inPast() && !isMidDuel()) {
+    if (!appliesAtCursor(store, player, uiState)) {
       player.release();
       if (!player.following()) player.finish();
       return null;
@@ -90,7 +86,7 @@ export function createCommandQueue({ store, player, lessonPlayer, uiState, room,
       try {
         const done = await room.ask('do', forkAt ? { command, at: forkAt } : { command });
         forkAt = null;
-        duel = 'duel' in command ? done : null;
+        uiState.duel = 'duel' in command ? done : null;
         return done;
       } catch (error) {
         if (onIdle && error instanceof RequestError && ['run_until', 'step'].includes(String(error.where))) onIdle();

@@ -11,6 +11,7 @@ import { isInPast } from './parts/past.js';
 import {
   canInjectBugs,
   canStartOver,
+  commandModel,
   crashTarget,
   duelCommand,
   healCommands,
@@ -42,10 +43,6 @@ const REASON_DURATION = 4000;
 
 /** Returns whether a write may never arrive. One that precedes the first connection does. @param {Model} model */
 const isOffline = ({ connection }) => connection !== 'open' && connection !== 'connecting';
-
-/** @param {Model} model @returns {string} A key that changes once a fault button's commands are displayed. */
-const faultState = (model) =>
-  JSON.stringify([crashTarget(model) ?? model.seq, restartCommands(model), model.view.links]);
 
 /** @param {Model} model @returns {Fault} */
 function partitionFault(model) {
@@ -118,10 +115,7 @@ export function createToolbar(root, dispatch) {
   let latest = null;
   /** The request count after the last click on Write. The displayed state lags behind rapid clicks. */
   let sentCount = 0;
-  /**
-   * The last fault button clicked, until its effect is displayed or undone. `forks` is set until its own branch opens.
-   * @type {{name: string, state: string, forks: boolean}|null}
-   */
+  /** The last fault button clicked, which is disabled until its effect is displayed. @type {HTMLElement|null} */
   let pending = null;
   const reason = html('div', { class: 'tools-reason', role: 'status' });
 
@@ -164,14 +158,16 @@ export function createToolbar(root, dispatch) {
   function faultButton(name, describe, widest) {
     const label = html('span');
     const onclick = firstClickOnly(() => {
-      if (!latest || pending?.name === name) return;
+      if (!latest || pending === element) return;
       const { commands, hint } = describe(latest);
-      if (commands.length > 0) pending = { name, state: faultState(latest), forks: latest.past || !!latest.lesson };
+      if (commands.length > 0) pending = element;
       else explain(hint);
       if (name === 'duel') dispatch({ type: 'move', commands });
       else sendCommands(dispatch, commands);
+      draw(latest);
     });
-    return { label, describe, element: button(name, { 'data-widest': widest, onclick }, [label]) };
+    const element = button(name, { 'data-widest': widest, onclick }, [label]);
+    return { label, describe, element };
   }
   const faults = [
     faultButton('partition', partitionFault, t('tool.partition')),
@@ -296,7 +292,7 @@ export function createToolbar(root, dispatch) {
       text(label, fault.label);
       attr(element, 'title', fault.hint);
       // Unlike `disabled`, this keeps the focus on a button whose own click disables it.
-      attr(element, 'aria-disabled', fault.commands.length > 0 ? null : 'true');
+      attr(element, 'aria-disabled', fault.commands.length > 0 && element !== pending ? null : 'true');
     }
     const { challenge } = model.session;
     hide(sides, Boolean(partition.hidden) || !model.may('partition') || model.nodes.length < 2);
@@ -327,19 +323,18 @@ export function createToolbar(root, dispatch) {
 
   const isRecorded = 'recorded' in document.body.dataset;
   return {
-    update(model) {
+    update(displayed) {
       const previous = latest;
+      const model = commandModel(displayed);
       latest = model;
       if (model.randomFaults !== previous?.randomFaults) switchRandomFaults(model.randomFaults);
       if (previous && (model.seq < previous.seq || (model.error && model.error !== previous.error))) sentCount = 0;
-      const hasSwitched = model.branch !== previous?.branch;
-      const wentBack = previous && (model.seq < previous.seq || (model.past && !previous.past));
-      const hasLeft = wentBack || (hasSwitched && !pending?.forks);
-      if (pending && hasSwitched) pending.forks = false;
-      if (pending && (model.error || hasLeft || pending.state !== faultState(model))) pending = null;
+      // The page holds back an action that precedes the first connection.
+      const isReleased = pending && !model.awaitsAction && model.connection !== 'connecting';
+      if (isReleased) pending = null;
       const isWanted = model.lesson === null || model.trying || model.classroom.projecting;
       const isOffered = !isRecorded && model.nodes.length > 0 && isWanted;
-      if (isOffered && (root.hidden || model.parallelRun || hasChanged(model, previous))) draw(model);
+      if (isOffered && (root.hidden || isReleased || model.parallelRun || hasChanged(model, previous))) draw(model);
       hide(root, !isOffered || buttons.every(({ hidden }) => hidden));
       menus?.update(model);
     },
@@ -356,6 +351,7 @@ function hasChanged(model, previous) {
   const fields = /** @type {const} */ (['protocol', 'role', 'classroom', 'compare', 'parallelRun', 'error', 'past']);
   return (
     !previous ||
+    (model.protocol.oneDecision && model.seq !== previous.seq) ||
     parts.some((name) => model.view[name] !== previous.view[name]) ||
     fields.some((name) => model[name] !== previous[name])
   );

@@ -88,20 +88,11 @@ async function actionsLeavePast(turn, { eventually }) {
   return !(await eventually(({ past }) => !past, MAX_DELAY)) && 'the page stays in the past';
 }
 
-/** Returns whether a fault's button is pressed again before the picture shows its effect. The page ignores that. */
-function isDoublePress({ names: [name], before }, turns) {
-  const latest = actionsIn(before).at(-1);
-  const sender = latest && senderOf(latest, before, turns);
-  if (name === 'Write' || !sender || !pressed(sender, name)) return false;
-  return commandRequests(sender).some(({ response }) => response.last > before.seq);
-}
-
-function toolSendsOneCommand(turn, { turns }) {
-  if (!pressedOnly(turn, ...TOOLS) || isDoublePress(turn, turns)) return false;
+function toolSendsOneCommand(turn) {
+  if (!pressedOnly(turn, ...TOOLS)) return false;
   const commands = commandRequests(turn).map(({ body }) => body.command);
   const own = commands.filter((command) => !AUXILIARY_COMMANDS.some((name) => name in command));
-  const isRepeat = pressed(turn, 'Partition') && Object.values(turn.before.model.view.links).some(({ cut }) => cut);
-  return (own.length > 1 || (commands.length === 0 && !isRepeat)) && `the tool sends ${own.length} commands`;
+  return (own.length > 1 || commands.length === 0) && `the tool sends ${own.length} commands`;
 }
 
 function noErrorAppears({ before, frames }) {

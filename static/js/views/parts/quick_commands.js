@@ -20,6 +20,13 @@ const MAX_VALUE = 999;
 export const MAX_TRIES = 100;
 
 /**
+ * Returns the model with the state to which a command would apply. A control that offers a command must read this one.
+ * @param {Model} model
+ * @returns {Model}
+ */
+export const commandModel = (model) => (model.viewAhead ? { ...model, view: model.viewAhead } : model);
+
+/**
  * @param {Pick<Model, 'view'|'nodes'>} model
  * @returns {string[]} The nodes that are neither crashed nor paused. In Paxos, only proposers.
  */

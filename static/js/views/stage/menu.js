@@ -7,7 +7,7 @@ import { openDropdown } from '../parts/dropdown.js';
 import { renderForm } from '../parts/forms.js';
 import { closeButton, icon } from '../parts/icons.js';
 import { BAR_FORMS, MENU_FORMS } from '../parts/menu_forms.js';
-import { sendCommands } from '../parts/quick_commands.js';
+import { commandModel, sendCommands } from '../parts/quick_commands.js';
 import { createMenuCard, omitsFields } from './menu_card.js';
 import { causesSection } from './menu_causes.js';
 import { menuFor, moreItemsFor, quickItemsFor } from './menu_items.js';
@@ -282,8 +282,8 @@ export function createMenu(root, dispatch) {
     attr(box, 'data-short', isShort);
     text(title, menu.title);
     text(summary, menu.summary);
-    if (isShort) quickItems = quickItemsFor(model, selection.id);
-    const items = selection.kind === 'node' && !isShort ? moreItemsFor(model, selection.id) : menu.items;
+    if (isShort) quickItems = quickItemsFor(commandModel(model), selection.id);
+    const items = selection.kind === 'node' && !isShort ? moreItemsFor(commandModel(model), selection.id) : menu.items;
     // A program gains an action when it first saves, and the popover then needs more room.
     const key = isShort
       ? `short ${quickItems.length}`

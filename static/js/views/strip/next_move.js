@@ -195,7 +195,6 @@ const isOutdated = (entry, leader) => entry.term < (entryAt(leader, entry.index)
 function outcomesToWatch(model) {
   const { view, protocol } = model;
   const leader = leaderOf(model);
-  const nodes = Object.values(view.nodes);
   if (!isWorthWatching(model)) return [];
   const isRepairing =
     protocol.hasQuorums &&
@@ -207,12 +206,10 @@ function outcomesToWatch(model) {
       Object.values(view.messages).some(({ entries }) =>
         entries?.some((/** @type {Entry} */ each) => isOutdated(each, view.nodes[leader])),
       ));
-  const isDeciding =
-    canBlock(model) && (Object.keys(view.messages).length > 0 || nodes.some(({ phase }) => phase === 'uncertain'));
   return [
     !leader && watchElection(model),
     isRepairing && { name: 'watch.repair', node: leader, commands: [], watches: true },
-    isDeciding && { name: 'watch.decision', commands: [], watches: true },
+    canBlock(model) && isDeciding(model) && { name: 'watch.decision', commands: [], watches: true },
     watchReply(model),
     leader && watchFollowers(model, leader),
   ];
@@ -271,6 +268,11 @@ function writeToResolve(model, leader, entry) {
 /** Returns whether the protocol's nodes prepare a transaction, and then depend on its coordinator. @param {Model} model */
 const canBlock = ({ protocol }) => Boolean(protocol.eventKinds?.includes('prepared'));
 
+/** Returns whether a transaction is under way. @param {Model} model */
+const isDeciding = ({ view }) =>
+  Object.keys(view.messages).length > 0 ||
+  Object.values(view.nodes).some(({ phase, crashed }) => phase === 'uncertain' || (phase === 'voting' && !crashed));
+
 /**
  * Lists the moves that show blocking: crash the coordinator after the votes, watch, and restart it.
  * @param {Model} model
@@ -286,10 +288,12 @@ function blockingMoves(model) {
     { crash: node },
   ];
   const isHealthy = nodes.every((id) => !view.nodes[id].crashed && !view.nodes[id].paused && !view.nodes[id].stalled);
+  // A busy coordinator would send no vote requests for the move to deliver, and a lossy link might lose them.
+  const isReady = isHealthy && !isDeciding(model) && !Object.values(view.links).some(({ loss }) => loss);
   const isBlocked =
     view.nodes[node].crashed && nodes.every((id) => id === node || view.nodes[id].phase === 'uncertain');
   return [
-    isHealthy && latestMark(model, ['cut', 'crash'])?.kind !== 'crash' && { name: 'block', node, commands },
+    isReady && latestMark(model, ['cut', 'crash'])?.kind !== 'crash' && { name: 'block', node, commands },
     // By then, every participant has timed out and asked the others.
     isBlocked && timeoutsSinceAction(model) < 1 && { name: 'watch.blocked', commands: [], watches: true },
     isBlocked && { name: 'unblock', node, commands: [{ restart: node }] },

@@ -12,7 +12,7 @@ import { NO_SUGGESTIONS_KEY } from '../../lib/preference_keys.js';
 import { readStored, tabStorage, writeStored } from '../../lib/storage.js';
 import { dropdownItem } from '../parts/dropdown.js';
 import { isUnfolding, moveTexts, nextMove } from './next_move.js';
-import { requestCount } from '../parts/quick_commands.js';
+import { commandModel, requestCount } from '../parts/quick_commands.js';
 import { latestAction } from '../parts/sandbox_state.js';
 
 /** @import { Model } from '../../types.js' */
@@ -23,6 +23,8 @@ export const ENDING_GUARD_TIME = 1000;
 /** The fields of a model on which the suggestion depends. */
 const INPUTS = /** @type {const} */ ([
   'view',
+  'viewAhead',
+  'awaitsAction',
   'playing',
   'running',
   'live',
@@ -136,7 +138,7 @@ export function createSuggestion(root, dispatch) {
   /** Returns the sentence and the button's label; null while there is nothing to say. @param {Model} model */
   function currentTexts(model) {
     if (model.randomFaults) return { question: t('tool.random.on'), pointer: '', label: t('tool.random.stop') };
-    return move && rests(move, model) ? moveTexts(move, model) : null;
+    return move && !model.awaitsAction && rests(move, model) ? moveTexts(move, model) : null;
   }
 
   /** @param {Model} model */
@@ -149,7 +151,12 @@ export function createSuggestion(root, dispatch) {
     const ending = move?.request && root.closest('#story') ? move : null;
     if (ending) move = nextMove(model, chosen, ending.request);
     timeReading(model);
-    const texts = currentTexts(model);
+    // The picture trails the run, in which the move may no longer be possible.
+    const isOutdated =
+      model.viewAhead &&
+      move?.commands.length &&
+      move.name !== nextMove(commandModel(model), chosen, ending?.request ?? dismissedEnding)?.name;
+    const texts = isOutdated ? null : currentTexts(model);
     text(conclusion, ending && rests(ending, model) ? moveTexts(ending, model).question : '');
     const key = [model.branch, move?.name, move?.node, requestCount(model)].join();
     if (key !== moveKey) {
@@ -183,7 +190,8 @@ export function createSuggestion(root, dispatch) {
       attr(root, 'data-projected', Boolean(model.randomFaults || model.protocol.oneDecision));
       if (root.hidden) return;
       const isRewound = model.seq < (previous?.seq ?? 0);
-      if (model.error || isRewound) isSent = false;
+      const hasActed = previous?.awaitsAction && !model.awaitsAction;
+      if (model.error || isRewound || hasActed) isSent = false;
       if (isRewound) dismissedEnding = 0;
       if (appears || INPUTS.some((name) => previous?.[name] !== model[name])) draw(model);
     },
