@@ -40,7 +40,7 @@ VARIANTS: list[tuple[dict[str, Any], set[str]]] = [
     ({"options": {"election_quorum": 4, "commit_quorum": 2}}, {"quorum"}),
     ({"options": {"election_quorum": 1, "commit_quorum": 5}}, {"own", "quorum"}),
 ]
-"""What the page does not cover, and the lines from which it may make a node depart."""
+"""Settings outside the page's scope, each with the lines from which a node may then depart."""
 
 EQUIVALENT_MUTANTS = {"start.idle 3"}
 """`phase <= 0` changes no behavior."""

@@ -60,7 +60,7 @@
  * @property {boolean} [differs] Whether the action differs from the printed one.
  * @property {Record<string, boolean>} [bugs] Whether each bug, if injected, would explain a departure.
  * @property {boolean} [lacksValues] Whether the expression needs events that are not loaded.
- * @property {Pick<Row, 'conflict' | 'reports' | 'picked'>} [details] What the row shows if the line ran.
+ * @property {Pick<Row, 'conflict' | 'reports' | 'picked' | 'isRoutine'>} [details] What the row shows if the line ran.
  */
 
 /**
@@ -113,6 +113,7 @@
  * @property {{index: number, own: number, sent: number}} [conflict] The first conflict's terms.
  * @property {Report[]} [reports] The reports from which the line picks a value.
  * @property {Entry} [picked] The entry that the line picked.
+ * @property {boolean} [isRoutine] Whether the line's test has the same result in every step, and so explains none.
  */
 
 export {};

@@ -9,6 +9,7 @@ import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import { createHandlerView } from '../../../static/js/views/parts/algorithm/handler.js';
 import { createAlgorithmSection } from '../../../static/js/views/parts/algorithm/section.js';
 import { stepsAtCursor, stepsOfAnswer } from '../../../static/js/views/parts/algorithm/selection.js';
+import { flush } from '../fake_dom.js';
 import { all, openRoom, texts } from '../room_page.js';
 import { test } from '../suite.js';
 
@@ -141,6 +142,17 @@ test.slow(
   },
 );
 
+test.slow('a footnote explains the dagger wherever a line has one', async () => {
+  const { room, root, draw } = await openHandler({ lesson: 'highest-ballot' });
+  room.showStep(8);
+  const { events, seq } = room.model();
+  draw();
+  assert.match(texts('p.hint', root).join(), /^†.*Paxos/);
+  draw({}, [events.findLast((event) => event.kind === 'accepted' && event.seq <= seq)]);
+  assert.doesNotMatch(root.textContent, /†/);
+  assert.equal(all('[data-line=own]', root).length, 1, 'the folded handler shows that the proposer counts itself');
+});
+
 test.slow("the section follows a room's change of protocol", async () => {
   let onLoad;
   const section = createAlgorithmSection(assert.fail, () => onLoad());
@@ -158,7 +170,10 @@ test.slow("the section follows a room's change of protocol", async () => {
     section.draw(model, []);
     assert.match(texts('strong', section.root)[0], title);
   }
-  section.draw({ ...model, protocol: protocolNamed('multipaxos') }, []);
+  // Raft's page arrives after the room has moved on.
+  for (const name of ['raft', 'multipaxos']) section.draw({ ...model, protocol: protocolNamed(name) }, []);
+  await loadAlgorithm('raft');
+  await flush();
   assert.deepEqual(texts('strong', section.root), []);
   assert.ok(section.link.hidden);
 });

@@ -24,6 +24,7 @@ export function readStart(evidence) {
     persist: readPersistState(evidence, { raised }),
     own: {
       outcome: prepared && run.viewAt(prepared.seq).nodes[id].promises?.includes(id),
+      details: { isRoutine: true },
       ...readQuorumOfOne(evidence, find('role_changed', { from: 'preparing' })[0], options.election_quorum),
     },
     send: readBroadcast(evidence, 'Prepare', acceptors),
@@ -49,6 +50,7 @@ export function readPromise(evidence) {
     persist: readPersistState(evidence, { stored }),
     own: {
       outcome: stored?.kind === 'accepted',
+      details: { isRoutine: true },
       ...readQuorumOfOne(evidence, find('chosen')[0], options.commit_quorum),
     },
     send: readBroadcast(evidence, 'Accept', acceptors),

@@ -3,8 +3,8 @@
 /** @import { Line, Row } from '../../../algorithm/types.js' */
 
 /** Returns whether a row is a test or an assignment, other than an optional block that was passed over. @param {Row} row */
-const isDecision = ({ line, acted, result }) =>
-  result !== undefined && (acted || line.kind === 'check' || line.depth > 0);
+const isDecision = ({ line, acted, result, isRoutine }) =>
+  result !== undefined && !isRoutine && (acted || line.kind === 'check' || line.depth > 0);
 
 /**
  * Returns the row to keep in view: a departure from the page, the choice of a value, or else the last decision,

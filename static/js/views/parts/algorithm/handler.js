@@ -82,12 +82,14 @@ export function createHandlerView(algorithm, dispatch) {
     const cited = citedLines();
     const visible = foldedFor ? decidingRows(rows, linesBehind(step, foldedFor)) : rows;
     const label = t('algorithm.expand', { count: rows.length });
+    const footnote = t('algorithm.aside', { protocol: t(`protocol.${shown.protocol.name}`) });
     return [
       renderLines(visible, shown.protocol, {
         cited,
         outcome: outcomeRow(rows, cited),
         changeRule: changeRuleAction(shown) && changeRule,
       }),
+      visible.some(({ line }) => line.aside) ? html('p', { class: 'hint', text: footnote }) : '',
       visible.length < rows.length ? createButton(label, unfold, { class: 'quiet code-expand' }) : '',
       others && html('p', { class: 'hint', text: t('algorithm.also', { text: others }) }),
     ];

@@ -5,7 +5,7 @@ import { hidesInspect, offersAlgorithm } from '../../../lib/algorithm_offer.js';
 import { linkedCitations } from './citation_links.js';
 import { openAlgorithm } from './dialog.js';
 import { citedRows } from './relevance.js';
-import { isMoving, mayMark, stepsAtCursor } from './selection.js';
+import { mayMark, stepsAtCursor } from './selection.js';
 
 /** @import { Citation } from '../../../lib/papers.js' */
 /** @import { Dispatch, Model } from '../../../types.js' */
@@ -14,7 +14,7 @@ import { isMoving, mayMark, stepsAtCursor } from './selection.js';
 async function isMarked(model, { protocol, text }) {
   if (protocol !== model.protocol.name) return false;
   const hasInspect = document.getElementById('panel-why') !== null && !hidesInspect(model);
-  if (!hasInspect || !offersAlgorithm(model) || !mayMark(model) || isMoving(model)) return false;
+  if (!hasInspect || !offersAlgorithm(model) || !mayMark(model)) return false;
   // The dialog retries a failed download, and reports the error.
   const algorithm = await loadAlgorithm(protocol).catch(() => null);
   if (!algorithm) return false;

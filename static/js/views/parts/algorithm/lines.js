@@ -70,7 +70,7 @@ function renderReports(reports, protocol) {
 function renderCode(row, protocol) {
   const { line, picked, reports } = row;
   const code = html('div', { class: 'code-text' }, renderText(row, protocol));
-  if (line.aside) code.append(html('span', { title: t('algorithm.aside'), text: '\u00a0†' }));
+  if (line.aside) code.append('\u00a0†');
   if (picked) code.append(' → ', valueChip(entryLabel(picked)));
   if (reports) code.append(renderReports(reports, protocol));
   code.append(...remarksOf(row, protocol));
