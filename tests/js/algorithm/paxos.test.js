@@ -12,6 +12,8 @@ import { STALL, WAIT, WRITE, play, rowsOf, stepsOf } from './scripts.js';
 
 const { stepOf, trace } = await loadAlgorithm('paxos');
 
+const READ = { read: { key: 'x', to: 'node1' } };
+
 const playPaxos = (commands, settings) => play(commands, { protocol: 'paxos', ...settings });
 const propose = (node, ballot, value) => ({ propose: { node, ballot, value } });
 const plant = (to, ballot, value) => ({ inject: { type: 'Accept', from: 'node5', to, ballot, value } });
@@ -86,7 +88,7 @@ test('reads, assigned ballots and other quorums depart only where they differ fr
   const roles = { proposers: ['node1', 'node2'], acceptors: ['node3'] };
   const rejected = [propose('node2', 9, 'a'), WAIT, propose('node1', 1, 'b'), WAIT];
   for (const [commands, options, lines] of [
-    [[{ read: { key: 'x', to: 'node1' } }], {}, ['quorum']],
+    [[READ], {}, ['quorum']],
     [[propose('node1', 5, 'a')], {}, []],
     [[WRITE, propose('node1', 50, 'a')], {}, ['idle', 'free']],
     [[...rejected, propose('node1', 2, 'b')], roles, ['idle', 'ballot']],
@@ -97,6 +99,64 @@ test('reads, assigned ballots and other quorums depart only where they differ fr
     const departed = rows.filter(({ departs }) => departs).map(({ line }) => line.id);
     assert.deepEqual(departed, lines);
   }
+});
+
+test('inputs that the page omits have no handler', async () => {
+  const options = { proposers: ['node1'], acceptors: ['node2', 'node3'] };
+  const prepare = { inject: { type: 'Prepare', from: 'node2', to: 'node1', ballot: 2 } };
+  const run = await playPaxos([prepare, { write: { ...WRITE.write, to: 'node2' } }, READ], { options });
+  assert.deepEqual(handledSteps(run), []);
+
+  const resent = await playPaxos([{ option: { timers: 'auto' } }, { crash: 'node3' }, WRITE, { advance: 500 }]);
+  assert.ok(resent.events.some(({ kind }) => kind === 'timer_fired'));
+  assert.equal(stepsOf(resent, 'start').length, 1);
+});
+
+test('the first waiting writer supplies the value, and no empty report is the highest', async () => {
+  const other = { write: { ...WRITE.write, value: 2, client: 'Bob' } };
+  const [crash, restart] = [{ crash: 'node1' }, { restart: 'node1' }];
+  for (const earlier of [[READ], [other, crash, restart]]) {
+    const run = await playPaxos([...earlier, WRITE, WAIT]);
+    const { adopt, free } = stepsOf(run, 'promise')
+      .map((step) => rowsOf(run, step))
+      .find((rows) => rows.free.acted);
+    assert.equal(free.departs, false);
+    assert.ok(!adopt.reports.some(({ isHighest }) => isHighest));
+  }
+});
+
+test('a restarted proposer has no ballot of its own', async () => {
+  const run = await playPaxos([WRITE, { crash: 'node1' }, { restart: 'node1' }, WAIT]);
+  assert.equal(rowsOf(run, stepsOf(run, 'promise')[0]).current.values.myBallot, 0);
+});
+
+test('a quorum of one is not blamed on a bug if the cluster or an option explains it', async () => {
+  const alone = await playPaxos([WRITE], { nodes: 1 });
+  assert.equal(rowsOf(alone, stepsOf(alone, 'start')[0]).own.departs, false);
+  const run = await playPaxos([WRITE], {
+    options: { election_quorum: 1, commit_quorum: 3, bugs: ['majority-minus-one'] },
+  });
+  const { departs, bug } = rowsOf(run, stepsOf(run, 'start')[0]).own;
+  assert.deepEqual([departs, bug], [true, undefined]);
+});
+
+test('the last step of a run departs at a majority that does not start phase 2', async () => {
+  const promise = [{ deliver: { to: 'node2' } }, { deliver: { to: 'node1' } }];
+  for (const [command, options, result] of [
+    [WRITE, { election_quorum: 3 }, true],
+    [READ, {}, undefined],
+  ]) {
+    const run = await playPaxos([command, ...promise], { options });
+    const { quorum } = rowsOf(run, stepsOf(run, 'promise')[0]);
+    assert.deepEqual([quorum.departs, quorum.result], [true, result]);
+  }
+});
+
+test('an acceptance of a higher ballot is not marked as current', async () => {
+  const reply = { inject: { type: 'Accept', reply: true, accepted: true, from: 'node2', to: 'node1', ballot: 52 } };
+  const run = await playPaxos([WRITE, reply]);
+  const { current, timer } = rowsOf(run, stepsOf(run, 'accepted')[0]);
+  assert.deepEqual([current.departs, timer.state], [false, 'skipped']);
 });
 
 /** The handler and line that each bug breaks at its first stop. */

@@ -139,5 +139,7 @@ test.slow("a lesson's citation opens the marks only if its line ran and they may
   assert.equal(await follow(vote, { isQuestionOpen: true }), 'dialog');
   assert.equal(await follow(vote, { screen: { ...screen, hidden: ['time', 'why', 'events'] } }), 'dialog');
   assert.equal(await follow(vote, { protocol: protocolNamed('paxos') }), 'dialog');
+  assert.equal(await follow(vote, { classroom: { projecting: true, challenge: {} } }), 'dialog');
+  assert.equal(await follow(vote, { playing: true }), 'dialog');
   assert.equal(await follow(vote, {}, ''), 'dialog');
 });
