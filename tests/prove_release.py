@@ -50,9 +50,10 @@ _RETOLD_RUNS = "partial-connectivity|changing-members|stale-reads|two-phase-comm
 INTENDED: dict[str, str] = {
     r"^\[/api/search/en\.json\].*\[body\] was ": "The first Paxos lesson is reworded.",
     r"^\[/api/lessons\.json\].*\[34\]\[builds\] had 1 ": "It also needs no Raft lesson.",
-    r"\[(forget-vote|skip-prev-log-check|wait-for-lost-probe)\]\[(stops|cause)\]": (
+    r"\[(skip-prev-log-check|wait-for-lost-probe)\]\[(stops|cause)\]": (
         "Show me stops at the omission that does the harm."
     ),
+    r"^\[/api/bugs/raft\.json\]\[1\]\[forget-vote\]": "The bug has a clearer run.",
     r"\[events\]\[\d+\](\[moment\])?\[(say|ranked)\](\[| had )": "A sentence is reworded.",
     r"\[moment\]\[reading\] was ": "The time to read follows the wording.",
     rf" ({_PAXOS_RUNS})\]\[events\]\[\d+\]\[moment\]": "Single-decree Paxos has its own story.",

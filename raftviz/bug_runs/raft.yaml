@@ -50,20 +50,21 @@ commit-old-terms:
     - deliver: {type: RequestVote, reply: true, to: S5}
     - settle: true
 
+# Both candidates start first, so that only node2's votes lie between the stops.
 forget-vote:
   cluster: {nodes: 3, timing: {latency: [10, 10]}}
+  setup:
+    - cut: [node1, node3]
   matters: {kind: persisted, node: node2}
   then:
     - timeout: node1
-    - drop: {type: RequestVote, to: node3}
-    - deliver: {type: RequestVote, to: node2}
+    - timeout: node3
+    - deliver: {from: node1, to: node2}
     - crash: node2
     - restart: node2
-    - deliver: {type: RequestVote, reply: true, to: node1}
-    - drop: all
-    - timeout: node3
-    - deliver: {type: RequestVote, to: node2}
-    - deliver: {type: RequestVote, reply: true, to: node3}
+    - deliver: {from: node2, to: node1}
+    - deliver: {from: node3, to: node2}
+    - deliver: {from: node2, to: node3}
 
 forget-log-tail:
   cluster: {nodes: 3, timing: {latency: [10, 10]}}

@@ -42,9 +42,11 @@ class Phrase(TypedDict):
     verdict: NotRequired[bool]
     """Whether a sentence of the story states a conclusion that no node has drawn."""
     notable: NotRequired[bool]
-    """Whether the story tells this narration of a protocol's own kind of event."""
+    """Whether the story tells this narration of a timeout, or of a protocol's own kind of event."""
     once_per: NotRequired[str]
-    """A parameter of a notable sentence. The story tells the sentence once for each of its values."""
+    """A parameter of a notable sentence. The story tells one such sentence for each of its values."""
+    brief: NotRequired[str]
+    """The story's claim for a reply, once the aside in this sentence has been told."""
     relies_on: NotRequired[list[str]]
     otherwise: NotRequired[str]
     """The key to use instead, if one of Raft's rules in `relies_on` is changed."""

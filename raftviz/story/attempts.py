@@ -104,6 +104,12 @@ def find_occasion(scene: Scene, attempt: Attempt) -> Occasion | None:
     return _occasion_in_contest(scene, attempt)
 
 
+def is_known_failing(scene: Scene, attempt: Attempt) -> bool:
+    """Return whether an earlier campaign of the same election has told that nobody wins."""
+    contest = reversed(earlier_attempts(scene, attempt, "open", "rival"))
+    return any(find_occasion(scene, each) == "failing" for each in contest)
+
+
 def _occasion_in_contest(scene: Scene, attempt: Attempt) -> Occasion | None:
     """Return the occasion for a campaign that could win, but is not the first of its election."""
     contest = earlier_attempts(scene, attempt, "open", "rival")

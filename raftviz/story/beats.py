@@ -39,6 +39,12 @@ def _violation(scene: Scene, event: Event, _: ev.Verdict) -> Beat:
     repeats = {each.seq for each in checks if each.data["property"] == event.data["property"]}
     if own:
         repeats.update(each.seq for each in violations)
+    elif properties:
+        # A bug's known side effect would bury the step's first violation.
+        known = {
+            scene.lookup(each.about).data["property"] for each in scene.earlier("violation", ())
+        }
+        repeats.update(each.seq for each in violations if each.data["property"] in known)
     scene.covered |= repeats
     scene.told |= repeats
     return narrate(own or event, scene.lookup, "violation")
@@ -62,8 +68,9 @@ def _narration(scene: Scene, event: Event, _: object) -> Beat:
 
 
 def _own_events(scene: Scene) -> list[Beat]:
-    """Tell the notable events of the kinds that only this protocol has."""
-    events = (each for each in scene.step if each.kind in scene.protocol.event_kinds)
+    """Tell the notable timeouts, and the notable events of kinds that only this protocol has."""
+    kinds = (ev.TIMER_FIRED, *scene.protocol.event_kinds)
+    events = (each for each in scene.step if each.kind in kinds)
     beats = (narrate(event, scene.lookup) for event in events)
     return [beat for beat in beats if any(catalog()[each.key].get("notable") for each in beat.said)]
 

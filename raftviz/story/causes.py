@@ -116,8 +116,9 @@ def _mean_latency(scene: Scene, source: str, target: str) -> float:
 
 
 def _is_exchanging(scene: Scene, node: str, peer: str) -> bool:
-    """Return whether a message is on its way between two nodes."""
-    ends = ({each["from"], each["to"]} for each in scene.messages if not each["lost"])
+    """Return whether a message from before this step is on its way between two nodes."""
+    earlier = (each for each in scene.messages if each["sent"] < scene.step[0].time)
+    ends = ({each["from"], each["to"]} for each in earlier if not each["lost"])
     return {node, peer} in ends
 
 

@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from raftviz.engine.core.events import Event
-from raftviz.i18n.narration import Sentence
+from raftviz.i18n.narration import Sentence, catalog
+from raftviz.narrate import describe_event
 from raftviz.narrate.context import triggering_input
 from raftviz.narrate.formatting import format_requested_write, format_stored_value
 from raftviz.protocols import event_data as ev
+from raftviz.story.kinds import BeatKind
 from raftviz.story.moment import Beat
 from raftviz.story.notable import narrate
 from raftviz.story.scene import MAX_NAMED_ENTRIES, Scene
@@ -77,14 +79,14 @@ def replied(scene: Scene, event: Event, data: ev.ClientReply) -> Beat:
     node = str(event.node)
     request = request_of(scene, event) if data["outcome"] == "ok" else None
     if request and request["op"] == "read":
-        beat = narrate(event, scene.lookup, "read")
+        beat = _narrate_reply(scene, event, "read")
         beat.holds = True
         is_confirmed = data["why"] in ("read_index", "log") and scene.needs_majority(node)
         if is_confirmed and len(scene.voters(node)) > 1:
             value = format_stored_value(data["value"])
             beat.said = (scene.say("read", node=node, key=request["key"], value=value),)
         return beat
-    beat = narrate(event, scene.lookup, "redirect" if data["why"] == "not_leader" else "event")
+    beat = _narrate_reply(scene, event, "redirect" if data["why"] == "not_leader" else "event")
     is_immediate = triggering_input(event, scene.lookup).kind == ev.CLIENT_REQUEST
     if request and request["op"] != "sync" and is_immediate and not scene.find(ev.APPLIED, node):
         # Only a client's session lets a node answer a write that it does not apply.
@@ -94,4 +96,16 @@ def replied(scene: Scene, event: Event, data: ev.ClientReply) -> Beat:
         beat.topic = Fact((data["client"], data["serial"]))
     elif data["outcome"] != "ok":
         beat.topic = Fact(beat.said)
+    return beat
+
+
+def _narrate_reply(scene: Scene, event: Event, kind: BeatKind) -> Beat:
+    """Narrate a reply, without its aside if an earlier reply had the same one."""
+    beat = narrate(event, scene.lookup, kind)
+    (said,) = beat.said
+    if claim := catalog()[said.key].get("brief"):
+        replies = (scene.lookup(each.about) for each in scene.earlier(kind, ()))
+        earlier = (describe_event(each, scene.lookup) for each in replies)
+        if any(each and each.key == said.key for each in earlier):
+            beat.said = (scene.say(claim, **said.params),)
     return beat

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Literal
 
-from raftviz.story.attempts import Attempt, earlier_attempts, find_occasion
+from raftviz.story.attempts import Attempt, earlier_attempts, find_occasion, is_known_failing
 from raftviz.story.kinds import FAULTS, KINDS
 from raftviz.story.moment import Beat
 from raftviz.story.scene import Scene
@@ -49,9 +49,7 @@ def previous_overlaps(scene: Scene, leader: str) -> int:
 
 def _campaign_novelty(scene: Scene, attempt: Attempt) -> Novelty:
     if find_occasion(scene, attempt) == "failing":
-        contest = reversed(earlier_attempts(scene, attempt, "open", "rival"))
-        is_reminder = any(find_occasion(scene, each) == "failing" for each in contest)
-        return "repeat" if is_reminder else "series"
+        return "repeat" if is_known_failing(scene, attempt) else "series"
     if attempt.stance == "rival":
         return "series"
     # The second open campaign is new too, because it is the retry after a split vote.

@@ -95,6 +95,8 @@ class Teller:
         """Return whether a step may have a beat although all its events are routine."""
         if self._protocol.single_decree:
             return has_quiet_beat(step)
+        if not self._protocol.has_story:
+            return bool(self._protocol.event_kinds) and step[0].kind == ev.TIMER_FIRED
         return step[0].seq <= self._watch_until and bool(ended_entries(step))
 
     def _tell(self, step: Sequence[Event], events: Sequence[Event]) -> StoryMoment | None:

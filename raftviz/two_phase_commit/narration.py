@@ -70,7 +70,22 @@ def _persisted(event: Event, data: Any, lookup: Lookup) -> Sentence:
 
 
 def _timer_fired(event: Event, data: ev.Timer, lookup: Lookup) -> Sentence:
+    if not event.mistaken and (request := _unanswered_request(event, lookup)):
+        return _about("timer_fired.unanswered", event, request)
     return sentence(f"{PREFIX}timer_fired.{data['name']}", node=clip(event.node))
+
+
+def _unanswered_request(timeout: Event, lookup: Lookup) -> ev.Message | None:
+    """Return a node's latest request for the decision, unless it has since voted or decided."""
+    for earlier in preceding_events(timeout, lookup):
+        if earlier.node != timeout.node:
+            continue
+        if earlier.kind in (events.PREPARED, events.DECIDED):
+            break
+        sent = earlier.data_if(ev.MESSAGE_SENT)
+        if sent and sent["type"] == "DecisionRequest":
+            return sent
+    return None
 
 
 def _progress(event: Event, data: events.Transaction, lookup: Lookup) -> Sentence:

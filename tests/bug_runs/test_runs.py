@@ -165,6 +165,14 @@ def test_story_tells_one_verdict_at_the_harm(protocol: str, bug: str) -> None:
             assert sum(moment.text.count(name) for name in names) <= 1
 
 
+def test_second_vote_is_the_only_violation_told_between_the_stops() -> None:
+    played, _ = play("raft", "forget-vote")
+    sim, (first, last) = played.simulation, played.stops
+    (told,) = (each for each in sim.story() if first < each.seq < last and each.kind == "violation")
+    assert sim.events[told.about - 1].data["property"] == "One vote a term"
+    assert told.sentence.key.startswith("invariant_violated")
+
+
 def test_story_tells_a_retry_among_other_writes() -> None:
     sim = play("raft", "deduplicate-on-arrival")[0].simulation
     *_, retry = (event for event in sim.events if "retry" in (event.data.get("command") or ()))

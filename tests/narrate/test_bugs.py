@@ -28,7 +28,7 @@ LOST: Command = {"drop": {"from": "node1"}}
 PAXOS: dict[str, tuple[str, str]] = {
     "forget-promise": (
         "It had promised a higher ballot, 13, but forgot that when it crashed",
-        "node2 accepts (set, x=1) for slot 1 in ballot 11 because it has not promised a higher ballot.",
+        "node2 accepts (set, x=1) in ballot 11 because it has not promised a higher ballot.",
     ),
     "forget-acceptance": (
         "But node2 had accepted (set, x=1) for that slot and forgot it in a crash.",
@@ -36,7 +36,7 @@ PAXOS: dict[str, tuple[str, str]] = {
     ),
     "accept-below-promise": (
         "node2 accepts (set, x=1) for slot 1 in ballot 11 even though it has promised a higher ballot, 12.",
-        "node2 accepts (set, x=1) for slot 1 in ballot 11 because it has not promised a higher ballot.",
+        "node2 accepts (set, x=1) in ballot 11 because it has not promised a higher ballot.",
     ),
     "own-value-first": ("), instead of (set, x=", "in ballot 13, because the majority that promised reported no value"),
     "most-copies-win": ("because no other value was reported more often.", "It has no choice"),
@@ -55,7 +55,7 @@ PAXOS: dict[str, tuple[str, str]] = {
     ),
     "restart-with-promised-ballot": (
         "which it has only promised, instead of ballot 11. This is an injected bug.",
-        "(set, x=1) for slot 1 in ballot 21",
+        "(set, x=1) in ballot 21",
     ),
 }  # fmt: skip
 
@@ -63,7 +63,7 @@ LOG: dict[str, tuple[str, str]] = {
     **PAXOS,
     "keep-leading": (
         "node1 proposes (set, x=1) for slot 1 in ballot 12, which belongs to node2.",
-        "node1 proposes a client's value, (set, x=1), for slot 1 in ballot 12",
+        "node1 proposes a client's value, (set, x=1), in ballot 12",
     ),
     "trust-chosen-index": (
         "This is an injected bug: not all of them are from this leader's ballot.",

@@ -1,7 +1,8 @@
-"""Checks of the sentences about ZAB's discovery and synchronization."""
+"""Checks of the sentences about ZAB's discovery, synchronization and replies."""
 
 from __future__ import annotations
 
+from raftviz.narrate.formatting import format_stored_value
 from tests.story.oracle_clauses import checks
 
 EFFECTS = {"diff": "log_appended", "trunc": "log_truncated", "snap": "snapshot_installed"}
@@ -27,6 +28,18 @@ def synchronizes(c):
     for node in c.followers:
         steps = (each for each in (c.step, *c.step.earlier()) if each.find(EFFECTS[mode], node))
         causes = (each.find("message_delivered", node, how=mode, from_=c.leader) for each in steps)
-        # A catch-up may go on after its DIFF, but the other modes cause the node's latest effect.
+        # A catch-up may continue after its DIFF, but the other modes cause the node's latest effect.
         is_cause = any(causes) if mode == "diff" else next(causes, None)
         yield is_cause, f"no such message has changed {node}'s history"
+
+
+@checks("redirect")
+def redirects(c):
+    yield c.step.find("client_reply", c.node, client=c.client, hint=c.hint), "no such redirect"
+
+
+@checks("read.local")
+def reads_locally(c):
+    replies = c.step.find("client_reply", c.node, client=c.client, why="local")
+    values = [format_stored_value(each.data["value"]) for each in replies]
+    yield c.value in values, f"its local reads return {values}"

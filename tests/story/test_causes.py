@@ -66,6 +66,49 @@ def test_each_leaderless_group_has_its_campaign_told(protocol):
     assert candidates & {"node4", "node5"}
 
 
+def link(source: int, target: int, **settings: object) -> dict:
+    return {"link": {"from": f"node{source}", "to": f"node{target}", **settings}}
+
+
+LOSSY, SLOW = link(1, 2, loss=0.999), {"network": {"latency": 400}}
+TIMEOUT, ISOLATE = {"timeout": "node2"}, {"isolate": "node2"}
+HEAL = {"heal": True}
+NEAR_MISSES = {
+    "lost": ([LOSSY, 250], ["cause.lost"]),
+    "forced timeout": ([LOSSY, 150, TIMEOUT], []),
+    "crashed leader": ([LOSSY, 120, {"crash": "node1"}, 130], []),
+    "healed cut": ([ISOLATE, 190, HEAL, {"drop": "all"}, 30], []),
+    "loss elsewhere": ([link(1, 3, loss=0.999), link(1, 2, latency=400), 250], ["cause.late"]),
+    "irrelevant loss": ([ISOLATE, 186, HEAL, link(1, 2, loss=0.999, latency=1), {"heartbeat": "node1"}, 30], []),
+    "latency": ([SLOW, {"crash": "node1"}, 450], ["cause.latency"]),
+    "one slow voter": ([link(2, 1, latency=900), link(2, 3, loss=0.999), TIMEOUT, LOSSY, 450], []),
+    "delayed requests": ([{"crash": "node1"}, 200, {"delay": {"messages": "all", "by": 900}}, 250], []),
+    "dropped requests": ([SLOW, {"crash": "node1"}, 250, {"drop": "all"}, 200], []),
+    "changed latency": ([SLOW, {"crash": "node1"}, 250, {"network": {"latency": 900}}, 200], []),
+    "uncommitted removal": ([ISOLATE, {"write": {"key": "x", "value": 1}}, 50, {"crash": "node3"},
+                             {"remove_node": "node2"}, 200], []),
+}  # fmt: skip
+
+
+@pytest.mark.parametrize(("commands", "expected"), NEAR_MISSES.values(), ids=NEAR_MISSES)
+def test_cause_needs_its_evidence(commands, expected):
+    sim = Simulation(3, 1, timers="auto", timing={"latency": [10, 10]})
+    timeouts = {"node1": 2000, "node2": 200, "node3": 2000}
+    after(sim, {"option": {"election_timeouts": timeouts}}, {"timeout": "node1"})
+    after(sim, 20, {"write": {"key": "x", "value": 0}}, 65)
+    story = after(sim, *commands)
+    assert "campaign" in {each.kind for each in story}
+    assert [key for key in claims(*story) if key.startswith("cause.")] == expected
+
+
+def test_step_down_after_a_healed_cut_is_not_blamed_on_loss():
+    sim = Simulation(3, options={"check_quorum": True})
+    after(sim, {"timeout": "node1"}, 100)
+    check = {"timer": {"node": "node1", "name": "check_quorum"}}
+    story = after(sim, check, {"isolate": "node1"}, {"heartbeat": "node1"}, 50, HEAL, check)
+    assert list(claims(story[-1])) == ["step_down.minority"]
+
+
 @pytest.mark.parametrize("is_healed", [False, True])
 def test_split_vote_omits_a_candidate_behind_a_partition(is_healed):
     def play():
@@ -93,6 +136,12 @@ def test_only_changed_settings_are_told():
     told = claims(*after(sim, {"option": options}))
     assert set(told) == {"option_changed", "option_changed.heartbeat", "settings.timers"}
     assert told["option_changed"]["name"] == sentence("setting.rule.check_quorum")
+
+
+def test_option_of_the_last_node_is_not_told_again_for_the_cluster():
+    sim = Simulation(2)
+    story = after(sim, *({"option": {"node": node, "pre_vote": True}} for node in sim.node_ids))
+    assert list(claims(*story)) == ["option_changed.node"]
 
 
 @pytest.mark.parametrize("lang", languages())

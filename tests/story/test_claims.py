@@ -177,7 +177,7 @@ def test_endless_duel_is_told_in_every_second_but_not_at_every_attempt(protocol:
     later = [moment for moment in story if moment.time >= 2_000_000]
     assert sim.leader is None
     assert [moment.time // 1_000_000 for moment in later] == [2, 3]
-    assert all("campaign.failing" in claims(moment) for moment in later)
+    assert sum("campaign.failing" in claims(moment) for moment in story) == 1
 
 
 def test_most_important_sentence_can_come_first() -> None:

@@ -7,6 +7,9 @@ from dataclasses import replace
 import pytest
 
 from raftviz import Simulation
+from raftviz.narrate import text
+from tests.narrate.stories import narrated_events
+from tests.story import runs
 from tests.story.oracle import check_story, findings
 from tests.story.oracle_clauses import falsified, split
 from tests.story.oracle_facts import record
@@ -74,6 +77,46 @@ def test_value_is_chosen_only_once_a_stalled_disk_has_it():
     assert "decree.chosen" not in claims(sim)
     sim.do({"resume": {"disk": "node2"}})
     assert sim.story()[-1].kind == "chosen"
+
+
+def test_proposers_without_a_quorum_do_not_duel():
+    turns = [{"timeout": "node1"}, {"advance": 20}, {"timeout": "node2"}, {"advance": 20}]
+    assert "decree.duel" not in claims(
+        run(PARTITION, propose("node1"), propose("node2"), *turns * 2)
+    )
+
+
+def test_proposer_with_two_requests_has_no_value_of_its_own():
+    second = {"write": {"key": "x", "value": 3, "to": "node2", "client": "c3"}}
+    first = propose("node1"), {"advance": 50}, {"crash": "node1"}
+    assert "decree.adopted" in claims(run(*first, propose("node2"), second, WAIT))
+
+
+def test_injected_rejection_gets_no_reason():
+    reply = {"from": "node2", "to": "node1", "type": "Promise", "ballot": 12, "promised": False}
+    assert "decree.rejected" not in claims(run({"inject": reply}))
+
+
+def test_rejected_ballot_is_not_also_told_as_abandoned():
+    rival = propose("node2"), {"deliver": {"from": "node2", "to": "node3"}}
+    rejection = propose("node1"), {"deliver": {"from": "node1", "to": "node3"}}
+    told = claims(run(*rival, *rejection, {"deliver": {"from": "node2", "to": "node1"}}))
+    assert "decree.rejected" in told and "decree.abandoned" not in told
+
+
+def test_adoption_names_only_the_sender_of_the_highest_ballot():
+    given = {
+        "node1": {"accepted": [1, "A"]},
+        "node2": {"accepted": [2, "B"]},
+        "node3": {"promised": 2},
+    }
+    sim = Simulation(3, 1, "paxos", given=given)
+    story = runs.after(sim, {"crash": "node3"}, propose("node1"), WAIT)
+    assert runs.claims(*story)["decree.reported.highest"]["nodes"] == ["node2"]
+
+
+def test_narration_names_no_slot():
+    assert not [said for _, said in narrated_events(run(DUEL, WAIT)) if "slot" in text(said)]
 
 
 def test_single_node_knows_its_choice_at_once():

@@ -65,6 +65,7 @@ def test_failing_elections_play_at_full_speed(protocol):
     assert "elected" not in held(sim, start)
 
 
+@pytest.mark.slow
 def test_leaders_that_keep_changing_are_held_only_at_first():
     sim = Simulation(5, 7, timers="auto", timing={"heartbeat": 400})
     sim.do({"advance": 8000})

@@ -18,6 +18,11 @@ from tests.story.oracle_facts import record
 from tests.story.runs import PROTOCOLS, after, claims, elected, write
 from tests.story.transcript import TRANSCRIPTS, play
 
+SETTLE = {"settle": True}
+PENDING = {"timeout": "node1"}, SETTLE, {"write": {"key": "x", "value": 1}}
+RETRY = {"retry": {"client": "client", "to": "leader"}}
+OTHER_WRITE = {"write": {"key": "y", "value": 2, "client": "bob"}}
+
 
 def outcomes(sim: Simulation) -> list[str]:
     return [key for moment in sim.story() for key in claims(moment) if key.startswith("duplicate")]
@@ -47,6 +52,29 @@ def test_session_recognizes_a_retry(protocol: str) -> None:
         ["duplicate"],
         ["duplicate.ok"],
     )
+
+
+def test_original_is_not_told_as_a_second_run() -> None:
+    sim = Simulation(3)
+    after(sim, *PENDING, 15, RETRY, SETTLE)
+    assert outcomes(sim) == ["duplicate.ran"]
+
+
+def test_unacknowledged_retry_is_not_said_to_run_only_once() -> None:
+    sim = Simulation(5)
+    after(sim, *PENDING, {"drop": "all"}, {"crash": "node1"}, {"timeout": "node2"}, SETTLE)
+    after(sim, RETRY, {"crash": "node2"}, SETTLE, {"timeout": "node3"}, SETTLE, OTHER_WRITE, SETTLE)
+    assert outcomes(sim) == []
+
+
+def test_write_is_lost_with_the_last_of_its_attempts() -> None:
+    sim = Simulation(3)
+    after(sim, *PENDING, RETRY, {"drop": "all"}, {"timeout": "node2"}, SETTLE, OTHER_WRITE, SETTLE)
+    assert any(moment.loss for moment in sim.story())
+
+
+def test_resend_is_not_told_if_the_first_message_arrives() -> None:
+    assert "resent" not in claims(*after(Simulation(3), *PENDING, {"heartbeat": "node1"}, SETTLE))
 
 
 def random_retries(protocol: str, seed: int) -> Simulation:

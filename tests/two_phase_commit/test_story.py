@@ -2,8 +2,9 @@
 
 from raftviz.two_phase_commit import events
 from tests.story.runs import claims
-from tests.two_phase_commit.runs import BLOCKED, SETTLE, run, write
+from tests.two_phase_commit.runs import ASK, BLOCKED, SETTLE, TIMEOUT, UNANNOUNCED, run, write
 
+UNANSWERED = "2pc.timer_fired.unanswered"
 ASK_AROUND = ({"timeout": "node2"}, SETTLE, {"timeout": "node3"}, SETTLE)
 
 
@@ -36,3 +37,17 @@ def test_blocking_is_told_once_per_transaction():
     subjects = [sim.events[moment.about - 1] for moment in sim.story()]
     blocked = [each.data["transaction"] for each in subjects if each.kind == events.CANNOT_HELP]
     assert blocked == [1, 2]
+
+
+def test_participant_that_reaches_nobody_is_told_as_blocked_once():
+    sim = run(write(), ASK, {"isolate": "node2"}, {"advance": 1500}, timers="auto")
+    assert told(sim).count(UNANSWERED) == 1
+
+
+def test_blocking_is_not_told_again_at_the_next_timeout():
+    assert UNANSWERED not in told(run(*BLOCKED, *ASK_AROUND, *ASK_AROUND))
+
+
+def test_answered_request_does_not_block_the_next_transaction():
+    sim = run(*UNANNOUNCED, TIMEOUT, SETTLE, write(2), ASK, TIMEOUT, nodes=2)
+    assert UNANSWERED not in told(sim)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 
 from raftviz.engine.core.events import Event
-from raftviz.i18n.narration import Sentence, Value, sentence
+from raftviz.i18n.narration import Sentence, Value, catalog, sentence
 from raftviz.narrate import cas, clients, given
 from raftviz.narrate.bugs import crash_loss_suffix, key_name
 from raftviz.narrate.common import narrate_with
@@ -44,9 +44,13 @@ def describe(event: Event, lookup: Lookup) -> Sentence | None:
         return given.describe_given(event, "paxos.")
     start = start_of(lookup)
     roles = Roles.from_options(start_nodes(start), start.get("options", {}))
-    return narrate_with(
-        NARRATORS, event, lookup, "paxos.", lambda key: roles.phrase_key(key, event.node)
-    )
+
+    def choose_variant(key: str) -> str:
+        key = roles.phrase_key(key, event.node)
+        single = f"{key}.single"  # Single-decree Paxos has no slots to name.
+        return single if protocol(lookup) == "paxos" and single in catalog() else key
+
+    return narrate_with(NARRATORS, event, lookup, "paxos.", choose_variant)
 
 
 def _message_params(event: Event, data: ev.Message) -> Params:
