@@ -4,7 +4,7 @@ import { nextWrite, splitSizes, writeCommand, writeCommands } from '../../../sta
 import { bugGroups } from '../../../static/js/views/parts/tool_menus.js';
 import { createWritePicker, requestCommands } from '../../../static/js/views/parts/write_picker.js';
 import { quickItemsFor } from '../../../static/js/views/stage/menu_items.js';
-import { openRoom } from '../room_page.js';
+import { openRoom, request } from '../room_page.js';
 import { createToolbar, healFault } from '../../../static/js/views/toolbar.js';
 import { violationText } from '../../../static/js/views/violation.js';
 import { test } from '../suite.js';
@@ -150,6 +150,28 @@ test('a write advances the label at once, unless the page is offline', async () 
     return root.querySelector('code').textContent;
   });
   assert.deepEqual(labels, ['x=1', 'y=2']);
+});
+
+test('a fault that precedes the first connection is sent once', async () => {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  const root = document.createElement('div');
+  const actions = [];
+  const toolbar = createToolbar(root, (action) => actions.push(action));
+  const counts = ['connecting', 'connecting', 'open'].map((connection) => {
+    toolbar.update({ ...room.model(), connection });
+    root.querySelector('[data-tool=partition]').click();
+    return actions.length;
+  });
+  assert.deepEqual(counts, [1, 1, 2]);
+});
+
+test.slow("a node's menu offers Restart after a crash that is not drawn yet", async () => {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  const { frames } = await request({ command: { crash: 'node1' } });
+  frames.forEach(room.store.frame);
+  assert.ok(!room.model().view.nodes.node1.crashed);
+  await room.doToNode('node1', 'Restart');
+  assert.ok(room.model().events.some(({ data }) => data.command?.restart));
 });
 
 test.slow("the form reads locally by default in ZAB, and in the cluster's mode elsewhere", async () => {
