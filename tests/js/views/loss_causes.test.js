@@ -85,6 +85,13 @@ test.slow('a drop is not a cause if a resend reached the next leader', async () 
   assert.deepEqual(nameCauses(model()), ['y=1', `${ally} wins`, 'commit 2']);
 });
 
+test.slow('a write that the network lost at random has no fault behind its drop', async () => {
+  const { run, old, leader, model } = await openCluster('raft', 1);
+  await run({ network: { loss: 1 } }, ...write('y', old), { crash: old }, { network: { loss: 0 } }, ELECTION);
+  await run(...write('z', leader()), { restart: old }, HEAL[1]);
+  assert.deepEqual(nameCauses(model()), ['y=1', 'crash', `${leader()} wins`, 'commit 2']);
+});
+
 test.slow('a crash is not the cause of an election that the user forced', async () => {
   const { run, old, ally, others, model } = await openCluster('raft', 1);
   const drops = [ally, ...others].map((to) => ({ drop: { from: old, to } }));
@@ -98,12 +105,15 @@ test.slow('a cause that the events leave in doubt is omitted', async () => {
   await run(split, ...write('y', old), ELECTION);
   await run(...write('z', leader()), ...HEAL);
   const { protocol, events, viewAt } = model();
-  const [, , election] = lossCauses(model(), lossOf(model()));
+  const [, append, election] = lossCauses(model(), lossOf(model()));
   const causesWith = (fields) => nameCauses({ ...model(), ...fields });
 
   assert.deepEqual(causesWith({ protocol: { ...protocol, program: true } }), []);
   const withRule = (seq) => ({ ...viewAt(seq), options: { rules: { vote: 'true' } } });
   assert.deepEqual(causesWith({ viewAt: withRule }), []);
+
+  const noop = { ...append, data: { ...append.data, why: 'noop' } };
+  assert.deepEqual(causesWith({ events: events.with(events.indexOf(append), noop) }), []);
 
   const withoutElection = ['partition', 'y=1', 'commit 2'];
   assert.deepEqual(causesWith({ events: [...events, { ...election, node: old }] }), withoutElection);

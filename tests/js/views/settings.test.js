@@ -157,6 +157,7 @@ test.slow("an experiment's defaults include what its lesson gave single nodes an
     { network: { latency: [1, 2], loss: 0.1 } },
   );
   assert.equal(changedLabels(experiment()).length, 5);
+  assert.deepEqual(changedLabels({ ...experiment(), first: seq + 2 }), [], 'a late page does not know the defaults');
   await room.run(...restoreCommands(experiment()));
   const settingsIn = ({ options, links, nodes }) => [options, links, nodes.node2.options];
   assert.deepEqual(settingsIn(room.model().view), settingsIn(view));
