@@ -51,7 +51,13 @@ def test_injected_raft_reply_is_narrated_as_a_reply() -> None:
     [
         (
             "paxos",
-            {"promise": 2, "promise.late": 2, "acceptance": 2, "acceptance.late": 2, "learned": 4},
+            {
+                "promise": 2,
+                "promise.late": 2,
+                "acceptance": 2,
+                "acceptance.late.single": 2,
+                "learned": 4,
+            },
         ),
         (
             "multipaxos",
