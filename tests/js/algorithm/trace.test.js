@@ -40,6 +40,12 @@ test('omitting a line that starts or stops a timer fails the audit', async () =>
   assert.deepEqual(omitted, new Set(['timer', 'wins', 'heartbeat', 'resign']));
 });
 
+test('a heartbeat timer that no line starts is listed beside the handler', async () => {
+  const run = await play(ELECT, { nodes: 1 });
+  const { also } = trace(run, stepsOf(run, 'election_timeout')[0]);
+  assert.ok(also.some(({ kind, data }) => kind === 'timer_set' && data.name === 'heartbeat'));
+});
+
 test('a restart differs from the page only if the node has a snapshot', async () => {
   const restart = [{ advance: 100 }, { crash: 'node1' }, { restart: 'node1' }, { advance: 1 }];
   for (const options of [{}, { snapshot_threshold: 1 }]) {

@@ -44,8 +44,7 @@ export function highestSeen(evidence) {
 /** Returns the request of the writer that has waited longest, if known. @param {Evidence} evidence */
 export function firstWaitingWrite(evidence) {
   const events = earlierEvents(evidence) ?? [];
-  const refused = new Set(events.filter(({ kind }) => kind === 'client_reply').map(({ cause }) => cause));
-  const requests = events.filter(({ kind, seq }) => kind === 'client_request' && !refused.has(seq));
+  const requests = events.filter(({ kind }) => kind === 'client_request');
   return requests.map(({ data }) => data.request).find(({ op }) => op !== 'read');
 }
 
