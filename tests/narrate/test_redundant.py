@@ -22,7 +22,7 @@ NO_EFFECT = (
 #: The last parts of the other keys that give a reason.
 REASONS = (
     "known", "late", "stale", "behind", "leads", "learned", "gap", "lacking", "differs", "own_leader",
-    "collected", "sync", "awaited", "unneeded", "uncounted", "acknowledged",
+    "collected", "sync", "awaited", "unneeded", "uncounted", "acknowledged", "late.single",
 )  # fmt: skip
 #: These repeat a message, but may still bring something new.
 MAY_CHANGE = ("zab.delivered.history.again", "zab.delivered.epoch.again", "zab.delivered.old_epoch")
