@@ -6,7 +6,7 @@ import argparse
 import os
 import subprocess
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 
 from bench import (
     browser,
@@ -77,9 +77,20 @@ def _measure(wanted: list[str]) -> str:
     return f"{text}\n\n{growth_table(growths)}" if growths else text
 
 
+def _describe(title: str, parts: Mapping[str, object]) -> str:
+    """List benchmarks for the help text, each with the first line of its docstring."""
+    summaries = {name: (part.__doc__ or "").partition("\n")[0] for name, part in parts.items()}
+    return "\n".join([f"{title}:", *(f"  {name:<10} {text}" for name, text in summaries.items())])
+
+
 def main(argv: list[str]) -> int:
     """Run the named benchmarks (all by default), print the results, and return the exit code."""
-    parser = argparse.ArgumentParser(prog="python -m bench")
+    lists = [_describe("benchmarks", PARTS), _describe("with --baseline", comparison.PARTS)]
+    parser = argparse.ArgumentParser(
+        prog="python -m bench",
+        epilog="\n\n".join(lists),
+        formatter_class=argparse.RawDescriptionHelpFormatter,
+    )
     shortcuts = "; ".join(f"{name} runs {' '.join(command)}" for name, command in ALIASES.items())
     parser.add_argument(
         "names", nargs="*", metavar="NAME", help=f"a benchmark (default: all); {shortcuts}"

@@ -95,7 +95,7 @@ def _script_bytes(page: str) -> int:
 
 
 def measure() -> Iterator[Measurement]:
-    """Yield page size and speed measurements, taken in a browser against a temporary server."""
+    """Measure the page's size and speed, in a browser against a temporary server."""
     room = _script_bytes("main")
     yield Measurement("room page scripts, compressed", room / 1000, "KB", 200)
     yield Measurement("lesson editor scripts, compressed", _script_bytes("edit") / 1000, "KB")

@@ -111,7 +111,7 @@ async def _longest_wait_ms(server: LocalServer, visit: Visit) -> float:
 
 
 def measure() -> Iterator[Measurement]:
-    """Yield the longest wait for each kind of visit, on a new server whose caches are empty."""
+    """Measure the longest wait for each kind of visit, on a new server whose caches are empty."""
     for name, visit in VISITS.items():
         with tempfile.TemporaryDirectory() as folder:
             server = LocalServer(folder)

@@ -203,7 +203,7 @@ async def _kills(folder: str) -> list[Measurement]:
 
 
 def measure() -> Iterator[Measurement]:
-    """Yield server benchmarks for a class with many students and for recovery from a crash."""
+    """Measure the cost of a class with many students, and the recovery from a crash."""
 
     def finish(work: Coroutine[object, None, list[Measurement]]) -> list[Measurement]:
         return asyncio.run(work)

@@ -136,7 +136,7 @@ def with_rooms() -> Iterator[Growth]:
 
 
 def measure() -> Iterator[Growth]:
-    """Yield the results of all scaling benchmarks."""
+    """Measure how costs grow with the number of events, nodes, log entries and rooms."""
     gc.reduce_gc_frequency()
     for part in (with_events, with_nodes, with_entries, with_rooms):
         yield from part()

@@ -31,7 +31,7 @@ def _milliseconds(text: str) -> float:
 
 
 def measure() -> Iterator[Measurement]:
-    """Yield the median CPU time of three answers to each history."""
+    """Measure the CPU time of checking each client history, as the median of three runs."""
     texts = {f"with {name}": _history(ending) for name, ending in ENDINGS.items()}
     texts["above the limit"] = ("Wx1 0 1\n" * MAX_CHARACTERS)[:MAX_CHARACTERS]
     for name, text in texts.items():

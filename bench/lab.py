@@ -76,7 +76,7 @@ def _full_test() -> Iterator[Measurement]:
 
 
 def measure(repeats: int = 3) -> Iterator[Measurement]:
-    """Yield the pipes' throughput (best of `repeats` runs) and the cost of one full `lab test`."""
+    """Measure the pipes' throughput (best of `repeats` runs) and the cost of one full `lab test`."""
     with ProcessProgram(CORRECT_NODE) as program:
         rate = max(_messages_per_second(program) for _ in range(repeats))
     yield Measurement("message throughput of a lab program", rate, "/s")

@@ -57,7 +57,7 @@ def _summarize(name: str, times: list[float]) -> Iterator[Measurement]:
 
 
 def measure() -> Iterator[Measurement]:
-    """Yield the times until a question of any kind is painted. No timed question was seen before."""
+    """Measure the time until a new practice question of any kind is painted."""
     with running_server() as url, running_browser() as browser:
 
         def new_page() -> Page:

@@ -30,7 +30,7 @@ def _practice(browser: requests.Session, url: str, seed: int) -> None:
 
 
 def measure() -> Iterator[Measurement]:
-    """Yield the resident memory at each checkpoint, and its growth since the first."""
+    """Measure how the resident memory grows as practice questions are generated (Linux only)."""
     megabytes = []
     with tempfile.TemporaryDirectory() as folder, requests.Session() as browser:
         server = LocalServer(folder)

@@ -39,7 +39,7 @@ def _search(name: str, rules: Mapping[str, str], label: str) -> _Result:
 
 
 def measure() -> Iterator[Measurement]:
-    """Yield the number of harmful changes found, the time taken, and the harmless ones accused."""
+    """Measure the search for a changed rule's failure: its time, misses and false reports."""
     changes = yaml.safe_load(CHANGES.read_text("utf-8"))
     harmful = [_search(each["name"], each["rules"], each["harm"]) for each in changes["harmful"]]
     harmless = [_search(each["name"], each["rules"], "none") for each in changes["harmless"]]

@@ -121,6 +121,6 @@ async def _measure(folder: str) -> list[Measurement]:
 
 
 def measure() -> Iterator[Measurement]:
-    """Yield the failover time, latency and CPU cost of sharing rooms through Redis."""
+    """Measure the failover time, latency and CPU cost of sharing rooms through Redis."""
     with tempfile.TemporaryDirectory() as folder:
         yield from asyncio.run(_measure(folder))

@@ -230,7 +230,7 @@ async def _redis(folder: str) -> list[Measurement]:
 
 
 def measure() -> Iterator[Measurement | Growth]:
-    """Yield the per-class, per-visit and per-room costs needed to size a deployment."""
+    """Measure the per-class, per-visit and per-room costs needed to size a deployment."""
     with tempfile.TemporaryDirectory() as folder:
         for students in (0, STUDENTS):
             server = LocalServer(folder)

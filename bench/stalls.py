@@ -97,6 +97,6 @@ def _run(messages: Sequence[Message]) -> float:
 
 
 def measure() -> Iterator[Measurement]:
-    """Yield the longest stall that the server reports in each scenario."""
+    """Measure how long a very large session stalls the other rooms."""
     for name, messages in _scenarios().items():
         yield Measurement(f"longest stall, {name}", _run(messages), "ms", TARGET_MS)

@@ -171,7 +171,7 @@ def _event_rates(site: StaticHost) -> Iterator[Measurement]:
 
 
 def measure() -> Iterator[Measurement]:
-    """Yield the speed of a static site and of a server, measured in turns with one browser."""
+    """Measure the speed of a static site and of a server, in turns with one browser."""
     with _serving_site() as site, running_server() as server, running_browser() as browser:
         yield _python_before_lesson(browser, site)
         yield from _pictures(browser, server, site.url)

@@ -116,3 +116,11 @@ def test_a_ratio_above_one_is_an_improvement() -> None:
         ["size", "300 KB", "150 KB", "2.00", "at most 100 KB: missed"],
         ["frames", "60.0", "60.0", "1.00", "at least 58: met"],
     ]
+
+
+def test_help_describes_every_benchmark(capsys) -> None:
+    with pytest.raises(SystemExit):
+        runner.main(["--help"])
+    lines = [line.split() for line in capsys.readouterr().out.splitlines()]
+    described = {words[0] for words in lines if len(words) > 1}
+    assert described >= {*runner.PARTS, *runner.comparison.PARTS}
