@@ -39,6 +39,16 @@ function diagnosisFor(model, { seq, kind }) {
   return seq === diagnosis?.event || kind === 'invariant_violated' ? diagnosis : null;
 }
 
+/**
+ * Returns the causes to show before they are unfolded. A single decision's events all go back to the same request, so
+ * only the two before the one in question stay, which leaves room for the handler.
+ * @param {Model} model
+ * @param {Question} question
+ * @param {WireEvent[]} steps
+ */
+const foldCauses = ({ protocol }, { kind }, steps) =>
+  protocol.oneDecision && protocol.hasPseudocode && kind === 'event' && steps.length > 2 ? steps.slice(-3, -1) : steps;
+
 /** Returns the moments that an answer may tell, wherever its links have moved the cursor. @param {Model} model */
 const revealedMoments = (model) => momentsAt({ ...model, seq: revealLimit(model) });
 
@@ -233,11 +243,13 @@ export function createWhy(root, dispatch) {
     const causes = causesOf(model, origin);
     const all = inOrder(withRuleUses(model, [...causes, ...steps]));
     const isRoot = isFromOutside(origin, steps);
-    const shown = isRoot ? effectsOf(model, origin, revealLimit(model)) : expanded === question ? all : steps;
+    const folded = foldCauses(model, question, steps);
+    const shown = isRoot ? effectsOf(model, origin, revealLimit(model)) : expanded === question ? all : folded;
     const chain = inOrder([...faults, ...shown]);
     const isTruncated = (causes.at(-1)?.cause ?? model.first) < model.first && chain[0] === all[0];
     const { program } = model.session;
-    const sources = chain.map((event) => model.explain(event)?.sources ?? []).findLast(({ length }) => length > 0);
+    const citing = inOrder([...chain, ...steps]); // The event in question may be folded away.
+    const sources = citing.map((event) => model.explain(event)?.sources ?? []).findLast(({ length }) => length > 0);
     const isByRule = chain.some(({ kind, data }) => kind === 'rule_used' || data.reason === 'rule');
     const items = chain.map((event, index) => {
       const item = chainItem(model, event);

@@ -9,6 +9,7 @@ import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import { createHandlerView } from '../../../static/js/views/parts/algorithm/handler.js';
 import { createAlgorithmSection } from '../../../static/js/views/parts/algorithm/section.js';
 import { stepsAtCursor, stepsOfAnswer } from '../../../static/js/views/parts/algorithm/selection.js';
+import { createWhy } from '../../../static/js/views/why.js';
 import { flush } from '../fake_dom.js';
 import { all, openRoom, texts } from '../room_page.js';
 import { test } from '../suite.js';
@@ -151,6 +152,20 @@ test.slow('a footnote explains the dagger wherever a line has one', async () => 
   draw({}, [events.findLast((event) => event.kind === 'accepted' && event.seq <= seq)]);
   assert.doesNotMatch(root.textContent, /†/);
   assert.equal(all('[data-line=own]', root).length, 1, 'the folded handler shows that the proposer counts itself');
+});
+
+test.slow("an answer about Paxos's value leaves room for the handler until its causes are unfolded", async () => {
+  const room = await openRoom({ sandbox: { protocol: 'paxos', nodes: 5, seed: 1 } });
+  await room.run({ write: { key: 'x', value: 1, to: 'node1' } }, { advance: 100 });
+  const model = room.model();
+  const { seq } = model.events.find(({ kind }) => kind === 'accepted');
+  const root = document.body.appendChild(document.createElement('div'));
+  const explain = ({ kind }) => ({ text: '', sources: [`source of ${kind}`] });
+  createWhy(root, () => {}).update({ ...model, explain, question: { kind: 'event', seq } });
+  assert.match(root.textContent, /source of accepted/);
+  assert.equal(all('.why-link', root).length, 2);
+  all('.why-expand', root)[0].click();
+  assert.ok(all('.why-link', root).length > 4);
 });
 
 test.slow("the section follows a room's change of protocol", async () => {
