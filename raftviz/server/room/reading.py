@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from raftviz.errors import LimitError
 from raftviz.server.room.branches import Branch
 from raftviz.story import StoryMoment
 
@@ -44,6 +45,8 @@ def _next_moment(branch: Branch, within_us: int) -> StoryMoment | None:
             future.run_to(min(end, future.now_us + _SLICE_US), _MAX_EVENTS)
             if moments := teller.read(first, len(log)):
                 return moments[0]
+        return None
+    except LimitError:  # The run is too busy to look ahead, but it can still play.
         return None
     finally:
         future.release()

@@ -129,3 +129,14 @@ def test_every_moment_stays_for_its_reading_time(protocol, seed):
                 assert end - start > moment.reading - 3 * SLOW_TICK, moment.text
     assert seen == harness.room.active.simulation.story(), "no moment is passed over"
     assert not any("reached" in frame["playing"] for frame in harness.sent("frame"))
+
+
+def test_playback_continues_if_the_look_ahead_finds_too_many_events(monkeypatch):
+    monkeypatch.setattr("raftviz.server.room.reading._MAX_EVENTS", 1)
+    harness = sandbox()
+    harness.do({"advance": 500})
+    harness.request(NARRATED)
+    harness.do(WRITE)
+    simulation = harness.room.active.simulation
+    harness.play_until(lambda: simulation.now_us > 600_000 or not state(harness)["on"])
+    assert state(harness)["on"]
