@@ -30,6 +30,7 @@ SOURCE_DIGESTS: dict[str, dict[str, str]] = {
     "inbox.queue_packets": {
         "socketio.server:Server._handle_eio_message": "b9a79d2e0431",
         "engineio.socket:Socket.receive": "f5336b1e9a1d",
+        "engineio.payload:Payload.decode": "e72f56f7a61b",
     },
     "connections.has_client_left": {
         "eventlet.wsgi:Input.get_socket": "0380148205fe",

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import hashlib
+import json
 import re
 import socket
 from collections.abc import Callable
@@ -16,6 +17,7 @@ from websocket import WebSocketBadStatusException, create_connection
 
 from raftviz.lessons.loader import ORDER
 from raftviz.raft.options import Options
+from raftviz.server.core.limits import Limits
 from raftviz.server.http.compression import MIN_BYTES
 from raftviz.server.http.middleware import content_security_policy
 from tests.server.process import DEADLINE, Client, Server
@@ -301,3 +303,17 @@ def test_malformed_http_request_is_handled(server: Server, data: bytes) -> None:
     assert b"Traceback" not in answer
     assert not answer.startswith(b"HTTP/1.1 200")
     assert get(server, "/healthz").status_code == 200
+
+
+def test_every_message_of_a_polling_burst_is_answered(server: Server) -> None:
+    url = f"{server.url}/socket.io/?EIO=4&transport=polling"
+    url += "&sid=" + json.loads(requests.get(url, timeout=DEADLINE).text[1:])["sid"]
+    requests.post(url, "40", timeout=DEADLINE)
+    unanswered = {str(number) for number in range(int(Limits().messages_burst) + 1)}
+    burst = "\x1e".join(f'42{number}["pause",{{}}]' for number in unanswered)
+    requests.post(url, burst, timeout=DEADLINE)
+    while unanswered:
+        response = requests.get(url, timeout=DEADLINE)
+        assert response.ok
+        unanswered -= set(re.findall(r"(?:^|\x1e)43(\d+)", response.text))
+    requests.post(url, "1", timeout=DEADLINE)
