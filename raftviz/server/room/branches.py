@@ -330,6 +330,12 @@ class Branches:
                 return {**info, "replaced": wire(describe_command(command))}
         return info
 
+    def check_in_flight(self, branch: Branch) -> None:
+        """Raise RequestError if `branch` has too many messages in flight for time to advance."""
+        most = self._limits.messages_in_flight
+        if len(branch.simulation.live_cluster.flights) > most:
+            raise RequestError(ErrorCode.LIMIT, kind="flight.limit", most=most)
+
     def fork(self, parent: Branch, at: int) -> Branch:
         """Create a branch that forks from `parent` after event `at`. Call `add` to register it.
 

@@ -68,15 +68,17 @@ class RoomPlayer:
         try:
             self.start(self._request or Play(), now, resumed=self._request is None)
         except Error as error:
-            self._outbox.queue_notice("warn", Error(kind="stopped", why=error))
+            self._explain_stop(error)
 
     def start(self, request: Play, now: float, resumed: bool = False) -> PlaybackResponse:
         """Start playback and return the response.
 
         Playback stops at once if nothing is pending, unless `beside` says that a side-by-side run
-        still has work. Raises RequestError if the event quota is exhausted.
+        still has work. Raises RequestError if the event quota is exhausted, or too many messages are
+        in flight.
         """
         self._quota.check_available()
+        self._branches.check_in_flight(self._branches.active)
         self._request, rate = request, request.rate
         if self._playback.on:  # This is *Skip*. A command during a pause keeps its reading time.
             self._reading = None
@@ -152,11 +154,16 @@ class RoomPlayer:
             self._play(now, started)
         except Error as error:
             self._stop(None)
-            self._outbox.queue_notice("warn", Error(kind="stopped", why=error))
+            self._explain_stop(error)
         except Exception:
             _log.exception("playback failed", extra=room_extra(self._room_id))
             self._stop(None)
             self._outbox.queue_notice("error", internal_error())
+
+    def _explain_stop(self, error: Error) -> None:
+        """Queue a notice about the error that stopped playback."""
+        has_action = error.kind == "flight.limit"  # The page recognizes it by its kind.
+        self._outbox.queue_notice("warn", error if has_action else Error(kind="stopped", why=error))
 
     def _set_pace(self, now: float, holds: bool) -> None:
         branch = self._branches.active
@@ -206,6 +213,7 @@ class RoomPlayer:
             if self._quota.remaining <= 0:
                 why = "limit"
                 break
+            self._branches.check_in_flight(branch)
             violations_before, faults_before = len(simulation.violations), len(faults(simulation))
             awaited_choice = self._awaits_choice(simulation)
             simulation.run_to(min(target, self._slice_end(simulation)), EVENTS_PER_SLICE)

@@ -1,0 +1,50 @@
+"""Time stops in a room that has too many messages in flight."""
+
+import pytest
+
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.content.saved_session import start_saved
+from raftviz.server.core.limits import Limits
+from raftviz.server.wire.requests import Play
+from raftviz.utils.generators import finish
+from tests.server.room_helpers import RoomHarness, sandbox
+
+LIMITS = Limits(messages_in_flight=20)
+
+
+def stopped(protocol: str = "raft") -> RoomHarness:
+    """Return a room that has played until it reached the limit."""
+    harness = sandbox(LIMITS, protocol=protocol)
+    harness.do({"network": {"latency": [60_000, 60_000]}})
+    harness.request(Play(1))
+    harness.play_until(lambda: not harness.room.playback.on, max_ticks=500)
+    return harness
+
+
+@pytest.mark.parametrize("protocol", ["raft", "multi-paxos", "zab"])
+def test_playback_stops_until_the_messages_are_dropped(protocol: str) -> None:
+    harness = stopped(protocol)
+    assert [each["kind"] for each in harness.sent("notice")] == ["flight.limit"]
+    assert harness.request(Play(1)).kind == "flight.limit"
+    harness.do({"network": {"latency": "usual"}})
+    harness.do({"drop": "all"})
+    harness.request(Play(1))
+    harness.update(after=1)
+    assert harness.room.playback.on
+
+
+def test_saved_run_above_the_limit_opens() -> None:
+    room = stopped().room
+    saved = room.save(None)["session"]
+    start = finish(start_saved(saved, LessonLibrary([]), LIMITS, LIMITS.total_events))
+    assert start.branch.last == room.active.last
+
+
+def test_commands_advance_time_only_from_before_the_limit() -> None:
+    harness = stopped()
+    last = harness.room.active.last
+    for command in ({"step": 1}, {"advance": 100}):
+        assert harness.do_rejected(command).kind == "flight.limit"
+        assert harness.do_rejected(command, "main", last - 1).kind == "flight.limit"
+    assert harness.room.active.last == last
+    harness.do({"step": 1}, "main", 1)
