@@ -9,10 +9,11 @@ import { t } from '../lib/i18n.js';
 import { fitIntoHeader } from './parts/header_gap.js';
 import { closeButton } from './parts/icons.js';
 import { createNeededWrite } from './parts/needed_write.js';
+import { createRestoreTiming } from './parts/restore_timing.js';
 
 /** @import { Model } from '../types.js' */
 
-/** How long an error or notice stays visible, ms. One that offers a write stays until the user acts. */
+/** How long an error or notice stays visible, ms. One that offers an action stays until the user acts. */
 const BANNER_DURATION = 8000;
 
 /** Connection states in which no more updates will come from the server. */
@@ -85,8 +86,9 @@ export function createStatus(root, dispatch) {
   );
   const message = html('p');
   const neededWrite = createNeededWrite((commands) => dispatch({ type: 'gesture', commands }));
+  const restoreTiming = createRestoreTiming(dispatch);
   const banner = html('div', { class: 'banner overlay row', hidden: true, role: 'alert' }, [
-    message,
+    html('div', { class: 'wrap-row' }, [message, restoreTiming.root]),
     neededWrite.root,
     closeButton(() => dispatch({ type: 'dismissError' }), t('banner.dismiss')),
   ]);
@@ -219,9 +221,10 @@ export function createStatus(root, dispatch) {
       hide(warningBar, !model.warning);
       text(warningText, model.warning ?? '');
       neededWrite.update(model);
+      restoreTiming.update(model);
       if (previous?.error !== model.error || previous.notice !== model.notice) {
         clearTimeout(timer);
-        if ((model.error || model.notice) && neededWrite.root.hidden)
+        if ((model.error || model.notice) && neededWrite.root.hidden && restoreTiming.root.hidden)
           timer = window.setTimeout(() => dispatch({ type: 'dismissError' }), BANNER_DURATION);
         const bodyText = model.error && isFormOpen() ? null : (model.error ?? model.notice);
         banner.hidden = !bodyText;

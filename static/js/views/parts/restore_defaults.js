@@ -27,10 +27,14 @@ function overrideCommands({ nodes, view }, names) {
   return commands;
 }
 
-/** Lists the commands that return every changed setting to its default. @param {Model} model @returns {Command[]} */
-export function restoreCommands(model) {
+/**
+ * Lists the commands that return settings to their defaults.
+ * @param {Model} model
+ * @param {ReturnType<typeof changedSettings>} [settings] By default, every changed setting.
+ * @returns {Command[]}
+ */
+export function restoreCommands(model, { timing, options } = changedSettings(model)) {
   const defaults = withDefaults(model);
-  const { timing, options } = changedSettings(model);
   // Options depend on each other, as leases do on CheckQuorum, so one command sets them all.
   const option = Object.fromEntries(options.map((each) => [each.name, optionValue(each, defaults.view)]));
   const network = {};
@@ -50,4 +54,10 @@ export function restoreCommands(model) {
     ...(Object.keys(network).length > 0 ? [{ network }] : []),
     ...overrideCommands(defaults, [...Object.keys(option), ...variedLinkSettings]),
   ];
+}
+
+/** Lists the commands that restore the timing and drop the messages in flight. @param {Model} model */
+export function recoveryCommands(model) {
+  const { timing } = changedSettings(model);
+  return [...restoreCommands(model, { timing, options: [] }), { drop: 'all' }];
 }
