@@ -97,6 +97,7 @@ def make_harness(
     limits: Limits,
     spare: int = 10**9,
     stopwatch: Callable[[], float] = lambda: 0.0,
+    persist: Callable[[Room], None] = lambda _: None,
 ) -> RoomHarness:
     """Return a room for `branch` with one presenter in it."""
     room = Room(
@@ -107,6 +108,7 @@ def make_harness(
         limits=limits,
         stopwatch=stopwatch,
         server_quota=ServerQuota(spare),
+        persist=persist,
     )
     room.members["someone"] = ClientRole.PRESENTER
     return RoomHarness(room)

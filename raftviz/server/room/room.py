@@ -148,6 +148,7 @@ class Room:
         self.playback = Playback()
         self.branches = Branches(first, limits, others, active, fork_count)
         self._persist = persist
+        self._persisted_progress: tuple[bool, int, int] | None = None
         self._limits = limits
         self._stopwatch = stopwatch
         self.lock = TaskLock()
@@ -286,7 +287,7 @@ class Room:
         messages = [*self._outbox.take(now), *self.classroom.take_updates(now, self.viewers)]
         try:
             if was_closed or not self.quota.closed:
-                self._persist(self)
+                self._persist_changes(has_requests=bool(results))
         except Error as error:
             self.save_error = error
             self.playback.stop()
@@ -298,6 +299,13 @@ class Room:
             callback(result)
         self._unanswered = 0
         return messages
+
+    def _persist_changes(self, has_requests: bool) -> None:
+        """Persist the room, unless playback has only passed time. The next change saves that too."""
+        progress = self.playback.on, self.active.last, self.classroom.version
+        if has_requests or not self.playback.on or progress != self._persisted_progress:
+            self._persist(self)
+            self._persisted_progress = progress
 
     def wait(self, now: float) -> float | None:
         """Return the seconds until `update` has work to do, or None if it has none until the next `submit`."""

@@ -67,7 +67,10 @@ class FramePacker:
             payload["moments"] = moments
         if len(events) > ITEMS_PER_BATCH:
             payload = encode_long_lists(payload)
-        packed = deflate(_json(payload), 6, wbits=-zlib.MAX_WBITS, zdict=self.dictionary)
+        if events:
+            packed = deflate(_json(payload), 6, wbits=-zlib.MAX_WBITS, zdict=self.dictionary)
+        else:  # Setting up the dictionary and a full window would take longer than compressing.
+            packed = deflate(_json(payload), 6, wbits=-9, memLevel=1)
         return bytes.fromhex(self.id) + packed
 
 

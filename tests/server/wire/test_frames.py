@@ -34,6 +34,12 @@ def test_compressed_frame_round_trips_and_is_small(nodes: int, seed: int) -> Non
     assert len(packed) < len(json.dumps(last)) / 12
 
 
+def test_frame_without_events_needs_no_dictionary() -> None:
+    frame = {"branch": "main", "first": 8, "last": 7, "events": [], "log": {"node1": "follower"}}
+    packed = PACKER.pack(frame)
+    assert unpack(packed, b"") == unpack(packed, PACKER.dictionary) == frame
+
+
 def test_moments_are_packed_where_older_clients_ignore_them() -> None:
     events = wire(lost_write())
     packed = PACKER.pack({"branch": "main", "first": 2, "events": events[1:]})
