@@ -618,6 +618,23 @@ test('a Raft learner and a ZAB observer show no vote', () => {
   assert.match(accessibleName(cardIn(zab, 'node1')), /^node1 looking, observer epoch 2 commit 1;/);
 });
 
+test("a sandbox's small ZAB row shows the vote during an election, and then the phase", () => {
+  const looking = { state: 'looking', votedFor: undefined, vote: 'node2', votes: [], acceptedEpoch: 2 };
+  for (const [phase, pattern] of Object.entries({ election: /vote node2/, discovery: /discovery/ })) {
+    const model = modelOf({ node1: follower({ ...looking, phase }) }, { protocol: protocolNamed('zab') });
+    for (const size of [PHONE_ROW, { ...PHONE_ROW, height: 80 }, { ...LAPTOP_ROW, height: 40 }])
+      assert.match(textsOn(model, 'node1', size).join(), pattern);
+  }
+});
+
+test('a guided experiment hides the timers that it has started', () => {
+  for (const guided of [true, false]) {
+    const model = modelOf({ node1: follower() }, { screen: { hidden: [], marked: [], guided } });
+    const card = cardIn(withOptions(model, { timers: 'auto' }), 'node1');
+    assert.equal(Boolean(partOf(card, 'timer')), !guided);
+  }
+});
+
 test('a long name is cut but keeps its number', () => {
   assert.equal(fitName('node1', 60, 14), 'node1');
   assert.match(fitName('warehouse-east-12', 70, 14), /^wa\w*…12$/);

@@ -29,6 +29,8 @@ const DRAW = {
   lastApplied: drawLastApplied,
   nextIndex: drawProgressValues,
   phase(card, line) {
+    // The role already says that the node is in an election, so its vote says more.
+    if (card.node.phase === 'election' && !card.node.crashed && !card.scene.inLesson) return DRAW.votedFor(card, line);
     // In normal operation, the store says more.
     const isRoutine = card.node.phase === 'broadcast' && !card.scene.fields.cited.includes('phase');
     return card.regions.ruler || isRoutine ? null : drawPhases(card, line);

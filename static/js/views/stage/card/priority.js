@@ -28,12 +28,12 @@ const SHOWN_BY = {
 
 /**
  * Ranks the fields for all cards on a stage, so that they can be compared.
- * @param {Pick<import('./scene.js').Scene, 'protocol'|'hidden'|'links'>} scene
+ * @param {Pick<import('./scene.js').Scene, 'protocol'|'hidden'|'links'|'inLesson'>} scene
  * @param {string} question The step's question, which cites a field by its camel-case name.
  * @param {number} nodeCount
  * @returns {Priorities}
  */
-export function rankFields({ protocol, hidden, links }, question, nodeCount) {
+export function rankFields({ protocol, hidden, links, inLesson }, question, nodeCount) {
   /** @param {Field[]} fields */
   const introduced = (fields) =>
     [...new Set(fields)].filter((name) => !hidden.includes(name === 'stateMachine' ? 'key-value' : name));
@@ -42,6 +42,8 @@ export function rankFields({ protocol, hidden, links }, question, nodeCount) {
   const cited = introduced(isReplica ? names.flatMap((name) => SHOWN_BY[name] ?? []) : []);
   /** @type {Field[]} */
   const basic = protocol.disk.includes('votedFor') ? ['commitIndex', 'votedFor'] : [];
+  // ZAB's phase shows the vote during an election. A lesson cites the vote where it matters.
+  if (protocol.family === 'zab' && !inLesson) basic.push('phase');
   const required = introduced([...cited, ...(nodeCount <= SMALL_CLUSTER ? basic : [])]);
   const wanted = introduced([...required, 'commitIndex', 'nextIndex', ...basic, 'phase', 'stateMachine']);
   return { cited, required, wanted };

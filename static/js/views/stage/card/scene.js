@@ -67,8 +67,9 @@ export function createSceneCache() {
       const predicted = step?.predict?.field ?? '';
       const targets = [...text.matchAll(/data-link="([^"]+)"/g)].map(([, target]) => target);
       const links = (predicted ? [predicted, ...targets] : targets).map(parseTarget);
+      const inLesson = model.session?.kind === 'lesson';
       const fields = rankFields(
-        { protocol, hidden, links },
+        { protocol, hidden, links, inLesson },
         (step?.ask ?? step?.predict)?.question ?? '',
         nodes.length,
       );
@@ -79,7 +80,7 @@ export function createSceneCache() {
         links,
         askedKey: predicted.split('.stateMachine.')[1],
         fields,
-        inLesson: model.session?.kind === 'lesson',
+        inLesson,
         hidesTimers,
         aboutProgress: fields.cited.includes('nextIndex') || /nextIndex|matchIndex/.test(text),
         options: view.options,
