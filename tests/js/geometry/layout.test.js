@@ -189,12 +189,13 @@ test('projected rows stay rows during an experiment, until the lesson resumes or
   const layoutOf = createLayoutCache();
   const run = { nodes: names(3), roles: {}, protocol: {}, session: { kind: 'lesson' }, view: { nodes: {}, links: {} } };
   /** @param {object|null} lesson @param {number} width @param {string} [arrangement] */
-  const shown = (lesson, width, arrangement = 'ring') => {
-    const model = /** @type {any} */ ({ ...run, lesson, screen: { arrangement } });
+  const shown = (lesson, width, arrangement = 'ring', isRequested = false) => {
+    const model = /** @type {any} */ ({ ...run, lesson, screen: { arrangement, isRequested } });
     return layoutOf(model, { width, height: 580, scale: 1.36, isProjected: true }).arrangement;
   };
   assert.deepEqual([shown({}, 680), shown(null, 900), shown({}, 900)], ['rows', 'rows', 'ring']);
   assert.deepEqual([shown(null, 900), shown(null, 900, 'rows'), shown(null, 900)], ['ring', 'rows', 'ring']);
+  assert.deepEqual([shown({}, 680), shown(null, 900, 'ring', true)], ['rows', 'ring']);
 });
 
 test('rows are not kept off the projector or in a sandbox, and an experiment does not turn a ring into rows', () => {
@@ -212,15 +213,16 @@ test('rows are not kept off the projector or in a sandbox, and an experiment doe
 
 test('a requested ring shrinks on the projector, unless it would lose fields', () => {
   /** @param {number} height @param {boolean} isRequested */
-  function shown(height, isRequested) {
-    const run = { nodes: names(3), roles: {}, protocol: {}, view: { nodes: {}, links: {} } };
+  function shown(height, isRequested, width = 1018, count = 3) {
+    const run = { nodes: names(count), roles: {}, protocol: {}, view: { nodes: {}, links: {} } };
     const model = /** @type {any} */ ({ ...run, screen: { arrangement: 'ring', isRequested } });
-    const layout = createLayoutCache()(model, { width: 1018, height, scale: 1.36, isProjected: true });
+    const layout = createLayoutCache()(model, { width, height, scale: 1.36, isProjected: true });
     return [layout.arrangement, layout.card.shape, layout.isFixed];
   }
   assert.deepEqual(shown(400, false), ['rows', 'row', false]);
   assert.deepEqual(shown(400, true), ['ring', 'compact', false]);
   assert.deepEqual(shown(320, true), ['rows', 'row', true]);
+  assert.deepEqual(shown(260, true, 740, 5), ['rows', 'row', true]);
 });
 
 test('draws the links that have a fault which no wall shows, and a fault of all links once', () => {

@@ -2,6 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { RANK } from '../../../static/js/trail/exchanges.js';
+import { sketchInRows } from '../../../static/js/trail/rows.js';
 import { createTrailCache } from '../../../static/js/trail/trail.js';
 import { composeStage } from '../../../static/js/views/stage/composition.js';
 import { useHappyDom } from '../happy_dom.js';
@@ -95,13 +97,27 @@ test.slow("a projector keeps the partition walkthrough's verdicts, and the term 
   }
 });
 
-test.slow("a poll's larger text leaves the messages their names", async () => {
+test.slow('messages keep their names beside a poll and beside the algorithm', async () => {
   const room = await openRoom({ lesson: 'election' });
   room.showStep(3);
-  const model = { ...withTrail(room.model()), classroom: { question: { id: 1 }, dismissed: 0 } };
-  const drawn = draw(model, STAGES.projector);
-  assert.ok(drawn.layout.isPoll && model.flights.length > 0);
-  assert.equal(labelsOn(drawn).filter(({ text }) => /Request ?Vote/.test(text)).length, model.flights.length);
+  const model = withTrail(room.model());
+  const halfScreen = { size: { ...STAGES.projector.size, width: 512, height: 700 } };
+  const poll = draw({ ...model, classroom: { question: { id: 1 }, dismissed: 0 } }, halfScreen);
+  assert.ok(poll.layout.isPoll && model.flights.length > 0);
+  for (const drawn of [poll, draw(model, halfScreen)])
+    assert.equal(labelsOn(drawn).filter(({ text }) => /Request ?Vote/.test(text)).length, model.flights.length);
+});
+
+test.slow('a label that the text does not mention gives way to a message in flight', async () => {
+  const room = await openRoom({ lesson: 'partition' });
+  room.showStep(2);
+  const model = withTrail(room.model());
+  const { layout } = draw(model, STAGES.rows);
+  const onRoutes = [{ x: 0, y: 0, ...STAGES.rows.size }];
+  const space = { layout, wall: null, scale: 1, obstacles: [], placeEnvelopes: () => ({ docked: [], onRoutes }) };
+  const labelWith = (rank) => sketchInRows([{ ...model.trail.exchanges[0], rank }], model, space)[0].label;
+  assert.ok(labelWith(RANK.linked));
+  assert.ok(!labelWith(RANK.plain));
 });
 
 test.slow('an action in a paused run leaves the labels, on a phone beside their receivers', async () => {

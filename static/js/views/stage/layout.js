@@ -46,6 +46,9 @@ const MIN_RING_WIDTH = 560;
 /** The same for a projected lesson, whose trails need room for their words. */
 const MIN_PROJECTED_RING_WIDTH = 600;
 
+/** The least stage width at which messages beside rows keep their words, px. */
+const MIN_LABELED_WIDTH = 342;
+
 /** A log of up to this many entries leaves cells of its row empty. */
 const SHORT_LOG = 4;
 
@@ -89,6 +92,8 @@ export function computeLayout(ids, size, options = {}) {
   const room = Math.min(width / large.width, height / large.height) / baseScale;
   let scale = baseScale * Math.max(1, Math.min(LARGE_STAGE.growth, Math.floor(room * 20) / 20));
   if (isPoll) scale = Math.max(scale, POLL_SCALE);
+  // Beside a poll or the algorithm, smaller text is better than dots, which an audience cannot point at.
+  if (size.isProjected) scale = Math.min(scale, Math.max(1, width / MIN_LABELED_WIDTH));
   const stage = () => ({ width: width / scale, height: height / scale });
   const counts = groups.map((group, i) => group.length + (i === groups.length - 1 ? vacancies : 0));
   const mayBeThin = baseScale > 1;
