@@ -131,6 +131,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
       else if (why && STOP_NOTICES[why] && !(why === 'quiet' && hasFinishedRequest()))
         uiState.notice = t(both ? 'stopped.both' : STOP_NOTICES[why], { why: page.reason(playing) });
     }
+    if (playing.on && uiState.refusal?.kind === 'flight.limit') uiState.error = uiState.refusal = null;
     wasPlaying = playing.on;
     changed();
   }
@@ -350,6 +351,8 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
       if (kind === 'ending' || kind === 'ending.kept') shutdownNotice = message;
       if (lasts !== undefined) uiState.warning = lasts ? message : null;
       if (!lasts) uiState.notice = message;
+      // This stop offers the same action as the refusal of a later Play.
+      if (kind === 'flight.limit') Object.assign(uiState, { error: message, refusal: { kind, message } });
       changed();
     },
   };
