@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Literal, NamedTuple
 
 from raftviz.story.causes import Cause, CauseKind
 from raftviz.story.heartbeats import EarlyTimeout
 from raftviz.story.kinds import FAULTS, FRESH_STARTS
 from raftviz.story.scene import Scene
+from raftviz.story.topics import Action
 
 _REMINDER_US = 1_000_000
 """While elections keep failing, one campaign is told in each period of this length."""
@@ -45,11 +47,31 @@ class Attempt(NamedTuple):
         return self.cause is not None and self.cause.kind == kind
 
 
-def new_cause(scene: Scene, attempt: Attempt) -> Cause | None:
-    """Return an attempt's cause, unless it has been told since the user's last action."""
+def untold_cause(scene: Scene, attempt: Attempt) -> Cause | None:
+    """Return an attempt's cause, unless it has been told and the conditions are still the same."""
+    if attempt.is_due_to("removed"):
+        return _new_cause(attempt, scene.topics(Attempt, ("members",)))
+    return _new_cause(attempt, _attempts_since_change(scene))
+
+
+def has_blamed_heartbeats(scene: Scene) -> bool:
+    """Return whether a timeout between two heartbeats has been told under the same conditions."""
+    attempts = _attempts_since_change(scene)
+    return any(each.early_timeout and find_occasion(scene, each) for each in attempts)
+
+
+def _attempts_since_change(scene: Scene) -> list[Attempt]:
+    """Return the attempts since the user's last action other than a read or a write."""
+    changes = (each.seq for each in scene.topics(Action, ()) if each.name not in ("read", "write"))
+    start = next(changes, 0)
+    return [each for each in scene.topics(Attempt, ()) if each.seq > start]
+
+
+def _new_cause(attempt: Attempt, earlier: Iterable[Attempt]) -> Cause | None:
+    """Return an attempt's cause, unless one of the earlier attempts had it too."""
     if not (cause := attempt.cause):
         return None
-    for each in scene.topics(Attempt, before=attempt.seq):
+    for each in earlier:
         if each.is_due_to(cause.kind) and (cause.kind != "removed" or each.node == attempt.node):
             return None
     return cause
@@ -82,7 +104,7 @@ def is_summed_up(scene: Scene) -> bool:
 
 def find_occasion(scene: Scene, attempt: Attempt) -> Occasion | None:
     """Return why a campaign is worth telling, or None if it is not."""
-    if new_cause(scene, attempt):
+    if _new_cause(attempt, scene.topics(Attempt, before=attempt.seq)):
         return "news"
     if attempt.is_due_to("removed"):
         return None

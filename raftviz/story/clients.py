@@ -85,6 +85,8 @@ def replied(scene: Scene, event: Event, data: ev.ClientReply) -> Beat:
         if is_confirmed and len(scene.voters(node)) > 1:
             value = format_stored_value(data["value"])
             beat.said = (scene.say("read", node=node, key=request["key"], value=value),)
+        elif data["why"] == "local":
+            beat.said += _tell_stale(scene, node, request["key"], data["value"])
         return beat
     beat = _narrate_reply(scene, event, "redirect" if data["why"] == "not_leader" else "event")
     is_immediate = triggering_input(event, scene.lookup).kind == ev.CLIENT_REQUEST
@@ -97,6 +99,16 @@ def replied(scene: Scene, event: Event, data: ev.ClientReply) -> Beat:
     elif data["outcome"] != "ok":
         beat.topic = Fact(beat.said)
     return beat
+
+
+def _tell_stale(scene: Scene, node: str, key: str, value: object) -> tuple[Sentence, ...]:
+    """Tell the latest committed write that a local read misses, if it has another value."""
+    witness = max(scene.nodes, key=lambda each: scene.nodes[each]["commitIndex"])
+    for entry in reversed(scene.entries_after(witness, scene.nodes[node]["commitIndex"])):
+        if entry["index"] <= scene.nodes[witness]["commitIndex"] and key in entry.get("set", ()):
+            said = scene.say("read.stale", node=node, entry=scene.label(entry))
+            return (said,) if scene.is_safe and entry["set"][key] != value else ()
+    return ()
 
 
 def _narrate_reply(scene: Scene, event: Event, kind: BeatKind) -> Beat:

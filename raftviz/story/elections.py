@@ -13,6 +13,7 @@ from raftviz.story.attempts import (
     Attempt,
     find_occasion,
     first_early_timeout,
+    has_blamed_heartbeats,
     is_summed_up,
     keeps_changing,
 )
@@ -159,12 +160,14 @@ def _elected(scene: Scene, event: Event, term: int) -> Beat:
 
 
 def _repeated_election(scene: Scene, event: Event, term: int) -> list[Sentence]:
-    """Tell one of a series of elections, and its cause if that is a timeout between heartbeats."""
+    """Tell one of a series of elections, and any untold timeout between heartbeats behind it."""
     node, previous = str(event.node), islice(scene.earlier("elected", before=event.seq), 2)
     is_same = all(each.nodes[0] == node for each in previous)
     said = [scene.say("elected.again" if is_same else "elected.changing", node=node, term=term)]
     early = first_early_timeout(scene, event.seq)
-    return [*said, recall_timeout(scene, early)] if early else said
+    if early and not has_blamed_heartbeats(scene):
+        said.append(recall_timeout(scene, early))
+    return said
 
 
 def _untold_campaign(scene: Scene, node: str, term: int) -> list[Sentence]:

@@ -104,14 +104,23 @@ def _splitters(scene: Scene, failed: Attempt, before: float = inf) -> list[str]:
 
 def _has_told_split(scene: Scene, failed: Attempt) -> bool:
     """Return whether an earlier campaign for the next term has told a split vote."""
-    retries = (each for each in scene.topics(Attempt, FAULTS) if each.term == failed.term + 1)
-    for retry in retries:
+    for retry in scene.topics(Attempt, FAULTS):
+        if not _follows_term(scene, retry, failed.term):
+            continue
         splitters = _splitters(scene, failed, retry.seq)
         tells_own = retry.node in splitters and not retry.is_hopeless
         tells_peers = retry.stance == "open" and _latest_nearby(scene, retry)
         if splitters and (tells_own or tells_peers) and find_occasion(scene, retry):
             return True
     return False
+
+
+def _follows_term(scene: Scene, retry: Attempt, term: int) -> bool:
+    """Return whether an attempt is for the next term, or a candidate's first pre-vote for it."""
+    if not retry.is_pre_vote:
+        return retry.term == term + 1
+    own = (each for each in scene.topics(Attempt, (), retry.seq) if each.node == retry.node)
+    return retry.term == term and not next(own, retry).is_pre_vote
 
 
 def _refusers(scene: Scene, failed: Attempt, before: float = inf) -> list[str]:

@@ -112,7 +112,7 @@ def _tell_commit(scene: Scene, commit: Commit, entries: list[ev.Entry]) -> list[
         return [scene.say(claim, node=node, count=count, index=commit.last)]
     return [
         *_tell_resend(scene, node, own),
-        _confirmed(scene, node, own, is_ok),
+        *_confirmed(scene, node, own, is_ok),
         *_tell_older(scene, node, older, own),
     ]
 
@@ -196,7 +196,7 @@ def _counted(scene: Scene, node: str, entries: list[ev.Entry]) -> set[str]:
     return chosen.get(last, set()) if is_shared else set()
 
 
-def _confirmed(scene: Scene, node: str, entries: list[ev.Entry], is_ok: bool) -> Sentence:
+def _confirmed(scene: Scene, node: str, entries: list[ev.Entry], is_ok: bool) -> Iterator[Sentence]:
     """Tell a commit, with the nodes that the leader has counted if that is its reason."""
     counted, voters = _counted(scene, node, entries), scene.voters(node)
     peers = [each for each in voters if each in counted and each != node]
@@ -208,7 +208,7 @@ def _confirmed(scene: Scene, node: str, entries: list[ev.Entry], is_ok: bool) ->
         claim = "commit"
     else:
         claim = "commit.counted"
-    return scene.say(
+    yield scene.say(
         claim + (".ok" if is_ok else ""),
         node=node,
         peers=peers,
@@ -216,6 +216,8 @@ def _confirmed(scene: Scene, node: str, entries: list[ev.Entry], is_ok: bool) ->
         count=count,
         size=len(voters),
     )
+    if cut_off := [each for each in peers if scene.is_cut(each, node)]:
+        yield scene.say("replied_before_cut", peers=cut_off)
 
 
 def snapshot_taken(scene: Scene, event: Event, data: ev.SnapshotTaken) -> Beat:

@@ -1,4 +1,4 @@
-"""The oracle's rules for the causes and the endings that a story must not leave out."""
+"""The oracle's rules for the causes and the endings that a story must tell, and only once."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from raftviz.i18n.narration import Sentence
 from tests.story.oracle_clauses import Clause, listed, named
 from tests.story.oracle_entries import open_entries, told_commits, unknown_commits
 from tests.story.oracle_facts import TIME_COMMANDS, Entry, Step, leaders
-from tests.story.oracle_heartbeats import since_action, summed_up_leader, untold_heartbeats
+from tests.story.oracle_heartbeats import summed_up_leader, told_since_change, untold_heartbeats
 from tests.story.oracle_nodes import campaigns, tally
 
 LOOK_BACK = 3000
@@ -32,6 +32,37 @@ def missing_causes(step: Step, clauses: list[Clause], told: list[Clause]) -> Omi
         yield from untold_heartbeats(step, clauses, told)
         yield from _inheritances(step, told)
         yield from _commit_counts(step, clauses)
+        yield from _cut_off_peers(step, clauses)
+        yield from _repeats(step, clauses, told)
+
+
+def _cut_off_peers(step: Step, clauses: list[Clause]) -> Omissions:
+    """Yield each node that confirms an entry across a cut link without an explanation."""
+    explained = [peer for c in clauses if c.name == "replied_before_cut" for peer in c.peers]
+    for clause in (each for each in clauses if each.name in ("commit", "commit.ok")):
+        for peer in clause.peers:
+            if step.is_cut(peer, clause.node) and peer not in explained:
+                yield "untold early reply", peer
+
+
+def _repeats(step: Step, clauses: list[Clause], told: list[Clause]) -> Omissions:
+    """Yield each cause of an election that is told again under the same conditions."""
+    for cause in filter(None, map(_cause, clauses)):
+        for each in told_since_change(step, told):
+            is_recent = step.seq - LOOK_BACK < each.step.all_events[0].seq and each.step is not step
+            # A summary of elections does not stand in for the timeout's own explanation.
+            if is_recent and _cause(each) == cause and ".earlier" not in each.name:
+                yield "repeated cause", cause
+
+
+def _cause(clause: Clause) -> str | None:
+    if clause.name == "retry.split":
+        return f"split of term {clause.term}"
+    if clause.name == "cause.removed":
+        return f"removal of {clause.node}"
+    if clause.name.startswith("heartbeats"):
+        return "heartbeats"
+    return clause.name if clause.name.startswith("cause.") else None
 
 
 def _recent(step: Step) -> Iterator[Step]:
@@ -127,13 +158,12 @@ def _retries(step: Step, clauses: list[Clause], told: list[Clause]) -> Omissions
     """Yield each told campaign that does not say why its node's previous one has not succeeded."""
     if any(each.name.startswith("retry.") or each.name.endswith(".minority") for each in clauses):
         return
-    if any(each.name == "cause.removed" for each in clauses):
-        return
     for clause in clauses:
         if not clause.name.startswith("stuck") and clause.name not in ASKS[:-1]:
             continue
-        first = step.number - len(since_action(step))
-        if any(each.name == "cause.latency" and each.step.number >= first for each in told):
+        if any(each.name == "cause.removed" and each.node == clause.node for each in told):
+            continue
+        if any(each.name == "cause.latency" for each in told_since_change(step, told)):
             continue
         for earlier in _recent(step):
             news = [

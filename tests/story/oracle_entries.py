@@ -130,6 +130,19 @@ def read(c):
     yield {"read_index", "log"}.intersection(fits), f"it replies {[e.data for e in replies]}"
 
 
+@checks("read.stale")
+def stale_read(c):
+    step = c.step
+    stored = (each for node in step.after["nodes"] for each in log(step.after, node))
+    later = (each for each in stored if each["index"] > step.node(c.node)["commitIndex"])
+    missed = named(c.entry, [*filter(step.was_committed, later)])
+    yield missed, "it misses no such committed entry"
+    ((key, value),) = missed[0]["set"].items()
+    replies = step.find("client_reply", c.node, why="local")
+    values = {each.data["value"] for each in replies if _request(step, each)["key"] == key}
+    yield values - {value}, f"it replies {values}"
+
+
 @checks("append.second", "append.burst")
 def append_burst(c):
     yield c.node in leaders(c.step.after), "it is not a leader"
@@ -197,6 +210,17 @@ def confirmed(c):
         yield peers <= heard, f"only {heard} confirmed {entry}"
         have = {each for each in peers if step.has_stored(each, entry)} | step.holders(entry)
         yield peers <= have, f"only {have} stored {entry}"
+
+
+@checks("replied_before_cut")
+def replied_before_cut(c):
+    node = c.recall("node")
+    for peer in c.peers:
+        yield c.step.is_cut(peer, node), f"{peer} is not cut off"
+        linked = next(each for each in c.step.earlier() if not each.is_cut(peer, node))
+        reply = next(c.step.so_far("message_delivered", node, from_=peer))
+        is_early = reply.seq <= linked.seq or str(reply.data["message"]) in linked.pending
+        yield is_early, f"{peer} replied after the cut"
 
 
 @checks("commit.counted", "commit.counted.ok")

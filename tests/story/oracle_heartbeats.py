@@ -73,6 +73,13 @@ def since_action(step: Step) -> list[Step]:
     return found
 
 
+def told_since_change(step: Step, told: list[Clause]) -> list[Clause]:
+    """Return the clauses since the user's last action other than a read or a write."""
+    neutral = {*TIME_COMMANDS, "read", "write"}
+    change = next(e for e in step.so_far("command") if neutral.isdisjoint(e.data["command"]))
+    return [each for each in told if each.step.seq >= change.seq]
+
+
 def summed_up_leader(step: Step) -> str | None:
     """Return the last winner if three have won since an action, so that a summary stands for more."""
     winners = [
@@ -123,12 +130,14 @@ def untold_heartbeats(
     """Yield an early timeout that the story neither tells nor sums up at the next election."""
     if any(each.name in ("elected.changing", "elected.again") for each in clauses):
         facts = next(filter(None, map(early_timeout, _since_election(step))), None)
-        is_told = any(each.name.startswith("heartbeats") for each in clauses)
+        is_told = False
     elif facts := early_timeout(step):
         recent = takewhile(lambda each: not _is_action(each), step.earlier())
         is_changing = sum(bool(each.find("role_changed", to="leader")) for each in recent) >= 2
         first = step.number - len(_since_election(step))
         own = (each for each in told if each.step.number >= first)
         is_told = is_changing or any(each.name.startswith("heartbeats") for each in own)
-    if facts and not is_told:
+    if not facts or is_told:
+        return
+    if not any(each.name.startswith("heartbeats") for each in told_since_change(step, told)):
         yield "untold heartbeats", str(facts)

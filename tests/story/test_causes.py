@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from functools import partial
 
 import pytest
 
@@ -40,7 +39,12 @@ def disturbed(protocol: str, fault: str, seed: int = 1) -> Simulation:
     [("raft", "removed"), *((p, each) for p in PROTOCOLS for each in ("latency", "late", "lost"))],
 )
 def test_cause_is_told_once_and_truly(protocol, cause):
-    sim, steps = record(partial(disturbed, protocol, cause))
+    def play():
+        sim = disturbed(protocol, cause)
+        write(sim, "y", 2, 400, to="node1")
+        return sim
+
+    sim, steps = record(play)
     story = sim.story()
     assert sum(f"cause.{cause}" in claims(each) for each in story) == 1
     assert not list(check_story(story, steps))
@@ -124,6 +128,32 @@ def test_split_vote_omits_a_candidate_behind_a_partition(is_healed):
     assert claims(last)["retry.split"]["nodes"] == ["node1", "node2"]
     wrong = replace(last, sentence=sentence(f"{PREFIX}retry.split", nodes=candidates, term=1))
     assert f"false {PREFIX}retry.split" in {each.kind for each in check_story([wrong], steps)}
+
+
+def test_oracle_notices_a_repeated_cause():
+    sim, steps = record(lambda: disturbed("raft", "removed"))
+    *story, last = sim.story()
+    again = replace(last, sentence=sentence(f"{PREFIX}cause.removed", node="node5"))
+    assert "repeated cause" in {each.kind for each in check_story([*story, again], steps)}
+
+
+def test_cause_is_told_again_after_the_settings_change():
+    sim = disturbed("raft", "latency")
+    assert "cause.latency" in claims(*after(sim, {"network": {"latency": 300}}, 700))
+
+
+@pytest.mark.parametrize(
+    ("value", "bugs", "is_stale"),
+    [(2, [], True), (1, [], False), (2, ["majority-minus-one"], False)],
+)
+def test_local_read_is_called_stale_only_if_that_is_certain(value, bugs, is_stale):
+    sim = Simulation(5, options={"bugs": bugs})
+    after(sim, {"timeout": "node1"}, 100)
+    write(sim, "x", 1)
+    after(sim, {"heartbeat": "node1"}, 50, ISOLATE)
+    write(sim, "x", value)
+    story = after(sim, {"read": {"key": "x", "to": "node2", "mode": "local"}})
+    assert ("read.stale" in claims(*story)) == is_stale
 
 
 def test_only_changed_settings_are_told():

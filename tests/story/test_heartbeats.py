@@ -14,7 +14,7 @@ from tests.story.oracle import check_story
 from tests.story.oracle_clauses import CHECKS, PREFIX, split
 from tests.story.oracle_facts import record
 from tests.story.oracle_heartbeats import untold_heartbeats
-from tests.story.runs import PROTOCOLS, claims, elected
+from tests.story.runs import PROTOCOLS, after, claims, elected
 from tests.tables import for_each
 
 each_protocol = pytest.mark.parametrize("protocol", PROTOCOLS)
@@ -33,12 +33,14 @@ def slow(protocol: str, seed: int = 7, heartbeat: int = 400, loss: float = 0) ->
 
 
 @each_protocol
-def test_slow_heartbeats_explain_a_timeout_and_the_changes_of_leader(protocol):
-    found = blames(slow(protocol))
-    assert {name: facts["interval"] for name, facts in found.items()} == {
-        "heartbeats": 400,
-        "heartbeats.earlier": 400,
-    }
+def test_slow_heartbeats_are_blamed_once(protocol):
+    sim = slow(protocol)
+    assert {name: facts["interval"] for name, facts in blames(sim).items()} == {"heartbeats": 400}
+    assert sum("heartbeats" in claims(each) for each in sim.story()) == 1
+
+
+def test_summary_of_elections_tells_an_untold_timeout():
+    assert blames(slow("raft", 3, 170, 0.2)).keys() == {"heartbeats.earlier"}
 
 
 @each_protocol
@@ -126,12 +128,9 @@ def test_blame_accounts_for_clock_drift(protocol, is_leader, rate, claim, interv
 
 
 def test_fast_clocks_explain_the_changes_of_leader():
-    sim = elected("raft", 3)
-    for node in sim.node_ids:
-        sim.do({"clock": {"node": node, "rate": 2}})
-    sim.do({"option": {"heartbeat_interval": 400}})
-    sim.do({"advance": 1000})
-    assert blames(sim).keys() == {"heartbeats.clock", "heartbeats.earlier.clock"}
+    sim = Simulation(3, 20, timers="auto", timing={"heartbeat": 170})
+    after(sim, {"clock": {"node": "node1", "rate": 1.2}}, {"network": {"loss": 0.2}}, 2000)
+    assert blames(sim).keys() == {"heartbeats.earlier.clock"}
 
 
 def test_heartbeats_are_not_blamed_if_a_node_times_out_while_it_joins():
@@ -183,13 +182,15 @@ def test_lesson_blames_heartbeats_exactly_when_they_are_the_cause(lesson: lesson
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("claim", ["heartbeats", "heartbeats.earlier"])
-def test_oracle_notices_missing_blame(claim):
+@pytest.mark.parametrize(
+    ("claim", "run"), [("heartbeats", ()), ("heartbeats.earlier", (3, 170, 0.2))]
+)
+def test_oracle_notices_missing_blame(claim, run):
     def shortened(moment):
         said = (each.sentence for each in split(moment.sentence, steps[0]))
         kept = [each for each in said if each.key != PREFIX + claim]
         return replace(moment, sentence=chained(f"{PREFIX}and", kept))
 
-    sim, steps = record(lambda: slow("raft"))
+    sim, steps = record(lambda: slow("raft", *run))
     found = check_story([*map(shortened, sim.story())], steps)
     assert "untold heartbeats" in {each.kind for each in found}
