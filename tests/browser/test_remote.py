@@ -18,7 +18,7 @@ FAILING_WEBSOCKET = """WebSocket = class extends WebSocket {
 
 def pairing_link(teacher: Room) -> str:
     """Request a pairing code in the Teach dialog, and return its link."""
-    with teacher.page.expect_response("**/pairing") as response:
+    with teacher.page.expect_response(lambda each: "/pairing?" in each.url) as response:
         teacher.press("Show pairing code")
     return str(response.value.json()["url"])
 

@@ -18,14 +18,20 @@ from raftviz.errors import Error, format_user_value
 
 IpNetwork = IPv4Network | IPv6Network
 
-ADDRESS_HEADERS = ("X-Forwarded-Host", "X-Forwarded-Prefix", "X-Forwarded-Proto")
+ADDRESS_HEADERS = (
+    "X-Forwarded-Host",
+    "X-Forwarded-Port",
+    "X-Forwarded-Prefix",
+    "X-Forwarded-Proto",
+)
 """The proxy's headers that change the URLs in a response."""
 
 _PREFIX = re.compile(r"(?:/(?:[A-Za-z0-9._~@-]|%[0-9A-Fa-f]{2})+)+")
 _UNSAFE_PATH = re.compile(r"/\.{0,2}(?:[/\\]|$)|[\x00-\x1f]")
 """Empty segments, dot segments and control characters, which can lead to another path or host."""
 _MAX_PREFIX_LENGTH = 200
-_ORIGIN = re.compile(r"(https?)://([\w.-]+|\[[0-9a-f:.]+\])(:\d+)?", re.ASCII)
+_ORIGIN = re.compile(r"(https?)://([\w.-]{1,254}|\[[0-9a-f:.]{2,45}\])(:\d{1,5})?", re.ASCII)
+_MAX_PORT = 65535
 _DEFAULT_PORTS = {"http": ":80", "https": ":443"}
 _WITH_PORT = re.compile(r"\[([^\]]+)\](?::\d+)?|([^:]+):\d+")
 _FORWARDING_HEADERS = ("HTTP_X_FORWARDED_", "HTTP_FORWARDED", "HTTP_X_REAL_IP", "HTTP_VIA")
@@ -48,7 +54,7 @@ class Deployment:
 
     def apply(self, environ: WSGIEnvironment) -> None:
         """Set the scheme, the URL prefix and the client address in a request's WSGI environment."""
-        if environ.get("HTTP_X_FORWARDED_PROTO", "").split(",")[0].strip().lower() == "https":
+        if _first_value(environ, "HTTP_X_FORWARDED_PROTO") == "https":
             environ["wsgi.url_scheme"] = "https"
         forwarded_prefix = environ.get("HTTP_X_FORWARDED_PREFIX", "")
         prefix = normalize_prefix(forwarded_prefix) if forwarded_prefix else self.prefix
@@ -93,15 +99,42 @@ def is_same_origin(origin: str | None, environ: WSGIEnvironment) -> bool:
         return False
     scheme, name, port = page.groups(default="")
     known = (name + port, name, f"{name}{port or _DEFAULT_PORTS[scheme]}")
-    request_hosts = (environ.get("HTTP_HOST", ""), environ.get("HTTP_X_FORWARDED_HOST", ""))
-    return any(each.split(",")[0].strip().lower() in known for each in request_hosts)
+    host_headers = ("HTTP_HOST", "HTTP_X_FORWARDED_HOST")
+    return any(_first_value(environ, header) in known for header in host_headers)
+
+
+def is_origin(text: str) -> bool:
+    """Return whether `text` is a plain HTTP or HTTPS origin: a scheme, a host and an optional port."""
+    match = _ORIGIN.fullmatch(text)
+    if match is None:
+        return False
+    port = match[3]
+    return port is None or 0 < int(port.removeprefix(":")) <= _MAX_PORT
 
 
 def public_host(host: str, environ: WSGIEnvironment) -> str:
-    """Return the host that the browser used: a valid X-Forwarded-Host, or else `host`."""
-    forwarded: str = environ.get("HTTP_X_FORWARDED_HOST", "").split(",")[0].strip().lower()
-    lacks_only_port = host.lower().startswith(f"{forwarded}:")  # nginx's $host has no port.
-    return forwarded if _ORIGIN.fullmatch(f"http://{forwarded}") and not lacks_only_port else host
+    """Infer the host and port that the browser used from `host` and the proxy's headers."""
+    forwarded = _first_value(environ, "HTTP_X_FORWARDED_HOST")
+    if _overrides_host(forwarded, host):
+        host = forwarded
+    port = ":" + _first_value(environ, "HTTP_X_FORWARDED_PORT")
+    can_add_port = is_origin(f"http://{host}{port}")  # False if the host already has one.
+    return host + port if can_add_port and port not in _DEFAULT_PORTS.values() else host
+
+
+def _overrides_host(forwarded: str, host: str) -> bool:
+    """Return whether the X-Forwarded-Host `forwarded` is a better address than `host`."""
+    # nginx's $server_name is often "_" or "localhost", and its $host has no port.
+    is_catch_all = forwarded.partition(":")[0] == "_"
+    is_internal = is_local(forwarded) and not is_local(host)
+    lacks_only_port = host.lower().startswith(f"{forwarded}:")
+    return is_origin(f"http://{forwarded}") and not (is_catch_all or is_internal or lacks_only_port)
+
+
+def _first_value(environ: WSGIEnvironment, header: str) -> str:
+    """Return a header's first value, which the outermost proxy set, in lowercase."""
+    values: str = environ.get(header, "")
+    return values.split(",", maxsplit=1)[0].strip().lower()
 
 
 def is_proxied(environ: WSGIEnvironment) -> bool:

@@ -7,7 +7,8 @@ from collections.abc import Callable
 
 import flask
 
-from raftviz.server.core.proxy import ADDRESS_HEADERS, is_local, public_host
+from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.server.core.proxy import ADDRESS_HEADERS, is_local, is_origin, public_host
 
 QUIET_MODULES = 4
 """Width of the QR code's quiet zone, in modules."""
@@ -18,18 +19,29 @@ _EXTENSION = "network_url"
 def install(app: flask.Flask, network_url: Callable[[], str]) -> None:
     """Register `network_url`, which returns the server's URL on the local network, or ""."""
     app.extensions[_EXTENSION] = network_url
-    app.context_processor(lambda: {"shared": _network_origin()})
+    app.context_processor(lambda: {"shared": _network_origin(_inferred_origin())})
     app.add_template_global(share_url)
     app.after_request(_vary_by_address)
 
 
-def share_url(path: str) -> str:
-    """Return the absolute URL at which another device can open `path`."""
-    request = flask.request
-    # Proxies may not forward the browser's scheme.
-    scheme = "https" if request.args.get("https") == "1" else request.scheme
-    origin = _network_origin() or f"{scheme}://{public_host(request.host, request.environ)}"
-    return f"{origin}{request.script_root}{path}"
+def share_url(path: str, origin: str = "") -> str:
+    """Return the absolute URL at which another device can open `path`.
+
+    `origin` is the browser's own. By default, it is inferred from the request's headers.
+    """
+    origin = origin or _inferred_origin()
+    return f"{_network_origin(origin) or origin}{flask.request.script_root}{path}"
+
+
+def page_origin() -> str:
+    """Return the request's `origin` parameter, or "". Raises RequestError if it is invalid.
+
+    Never use it to render a page: a link could then choose the address that its reader shares.
+    """
+    origin = flask.request.args.get("origin", "").lower()
+    if origin and not is_origin(origin):
+        raise RequestError(ErrorCode.BAD_REQUEST, kind="request.origin")
+    return origin
 
 
 def qr_code_svg(url: str) -> bytes:
@@ -50,10 +62,18 @@ def qr_code_response(url: str) -> flask.Response:
     return response
 
 
-def _network_origin() -> str:
-    """Return the server's URL on the local network if the browser used a loopback address."""
+def _inferred_origin() -> str:
+    """Return the browser's origin, as far as the request's headers show it."""
+    request = flask.request
+    # Proxies may not forward the browser's scheme.
+    scheme = "https" if request.args.get("https") == "1" else request.scheme
+    return f"{scheme}://{public_host(request.host, request.environ)}"
+
+
+def _network_origin(origin: str) -> str:
+    """Return the server's URL on the local network if `origin` is a loopback address."""
     network_url: Callable[[], str] = flask.current_app.extensions[_EXTENSION]
-    return network_url() if is_local(public_host(flask.request.host, flask.request.environ)) else ""
+    return network_url() if is_local(origin.partition("://")[2]) else ""
 
 
 def _vary_by_address(response: flask.Response) -> flask.Response:

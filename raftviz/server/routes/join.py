@@ -11,7 +11,7 @@ from flask.typing import ResponseReturnValue
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.rate_limit import failed_attempt_limiter
-from raftviz.server.http.share_links import qr_code_response, share_url
+from raftviz.server.http.share_links import page_origin, qr_code_response, share_url
 from raftviz.server.http.visitors import visitor
 from raftviz.server.manager.registry import RoomRegistry, room_gone_error
 from raftviz.server.room.classroom import CODE_DIGITS
@@ -44,7 +44,7 @@ def blueprint(rooms: RoomRegistry, limits: Limits) -> flask.Blueprint:
     def qr_code(room_id: str) -> flask.Response:
         if rooms.session(room_id) is None:  # Generate QR codes only for existing rooms.
             raise room_gone_error()
-        return qr_code_response(share_url(f"/room/{room_id}"))
+        return qr_code_response(share_url(f"/room/{room_id}", page_origin()))
 
     @pages.get("/api/rooms/<room_id>.json")
     def room(room_id: str) -> dict[str, str | int]:

@@ -7,7 +7,7 @@ import re
 import flask
 
 from raftviz.server.core.errors import ErrorCode, RequestError
-from raftviz.server.http.share_links import qr_code_svg, share_url
+from raftviz.server.http.share_links import page_origin, qr_code_svg, share_url
 from raftviz.server.manager.registry import RoomRegistry, room_gone_error
 
 _CODE = re.compile(r"[\w-]{1,64}", re.ASCII)
@@ -28,7 +28,7 @@ def blueprint(rooms: RoomRegistry) -> flask.Blueprint:
         code = flask.request.form.get("code", "")
         if not _CODE.fullmatch(code):
             raise RequestError(ErrorCode.BAD_REQUEST, kind="pairing.code")
-        url = share_url(f"/remote#{room_id}.{code}")
+        url = share_url(f"/remote#{room_id}.{code}", page_origin())
         response = flask.jsonify(url=url, svg=qr_code_svg(url).decode())
         response.cache_control.no_store = True
         return response

@@ -38,8 +38,8 @@ export function createJoinCard() {
       shown = `${room} ${address}`;
       const [before, after] = t('teach.where', { address }).split(address);
       where.replaceChildren(before, html('strong', { text: address }), after);
-      // The server picks the address itself. It is in the query so that a new address loads a new image.
-      const query = new URLSearchParams({ ...(location.protocol === 'https:' && { https: '1' }), at: address });
+      // The server replaces a loopback origin with its LAN address. `at` reloads the image when that changes.
+      const query = new URLSearchParams({ origin: location.origin, at: address });
       attr(qr, 'src', urlOf(`/room/${encodeURIComponent(String(room))}/qr.svg?${query}`));
     },
   };

@@ -15,9 +15,9 @@ export const remoteUrl = (room) => urlOf(`/room/${encodeURIComponent(room)}?scre
  */
 export async function requestPairing(ask, room) {
   const { key, seconds } = await ask('pair');
-  const secure = location.protocol === 'https:' ? '?https=1' : '';
+  const query = new URLSearchParams({ origin: location.origin });
   // The code goes in the body to keep it out of server logs.
-  const { url, svg, error } = await fetch(urlOf(`/room/${encodeURIComponent(room)}/pairing${secure}`), {
+  const { url, svg, error } = await fetch(urlOf(`/room/${encodeURIComponent(room)}/pairing?${query}`), {
     method: 'POST',
     headers: { Accept: 'application/json' },
     body: new URLSearchParams({ code: key }),

@@ -38,8 +38,8 @@ function setUp(context, { url, respond = async () => LINK } = {}) {
 const project = () => document.documentElement.toggleAttribute('data-projector', true);
 
 for (const [url, path] of [
-  ['http://raft.example/', '/room/abc/pairing'],
-  ['https://raft.example/', '/room/abc/pairing?https=1'],
+  ['http://raft.example/', '/room/abc/pairing?origin=http%3A%2F%2Fraft.example'],
+  ['https://raft.example:8443/', '/room/abc/pairing?origin=https%3A%2F%2Fraft.example%3A8443'],
 ]) {
   test(`from ${url}, the pairing code is sent in the body of ${path}`, async (context) => {
     const { fetch, press } = setUp(context, { url });

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator
 import pytest
 import requests
 
+from raftviz.server.http.share_links import qr_code_svg
 from raftviz.server.wire.requests import Pair, Redeem
 from tests.server.process import DEADLINE, Client, Server
 from tests.server.room_helpers import sandbox
@@ -121,3 +122,16 @@ def test_pairing_link_carries_the_code_in_its_fragment(join: Join, server: Serve
     assert "no-store" in response.headers["Cache-Control"]
     assert [post(room, code).status_code for code in ("", "a b", "x" * 65)] == [400] * 3
     assert post("nothing", "abc").status_code == 404
+
+
+@pytest.mark.slow
+def test_qr_codes_use_the_origin_of_their_own_request(join: Join, server: Server) -> None:
+    room = join().open(sandbox={})["room"]
+    url = f"{server.url}/room/{room}"
+    for query in ({"origin": "https://class.example:8443"}, {}):
+        origin = query.get("origin", server.url)
+        image = requests.get(f"{url}/qr.svg", params=query, timeout=DEADLINE)
+        assert image.content == qr_code_svg(f"{origin}/room/{room}")
+        assert "no-store" in image.headers["Cache-Control"]
+        pairing = requests.post(f"{url}/pairing", {"code": "a"}, params=query, timeout=DEADLINE)
+        assert pairing.json()["url"] == f"{origin}/remote#{room}.a"
