@@ -93,7 +93,8 @@ export function createStepper({ store, player, now, changed }, { stop, rejectIfR
     const run = currentRun();
     const end = findPressEnd(run, from + 1, 1)?.end;
     const target = end !== undefined && findStep(run, end + 1, 1) ? end : player.journal().last();
-    player.moveTo(target, now(), { maxDuration: MAX_EVENT_TIME, skipsIdle: true });
+    // A command that was under way may have shown that stop already.
+    player.moveTo(Math.max(target, player.seq()), now(), { maxDuration: MAX_EVENT_TIME, skipsIdle: true });
   }
 
   function jumpBack() {

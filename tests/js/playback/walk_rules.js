@@ -78,6 +78,12 @@ function pastNeedsGoingBack(turn, { turns }) {
   );
 }
 
+function eventsStayShown(turn) {
+  if (!isFreePlay(turn) || turn.before.past || pressed(turn, 'Reload', ...REWINDS, ...FORKS)) return false;
+  const states = [turn.before, ...turn.frames];
+  return turn.frames.some(({ seq }, index) => seq < states[index].seq) && 'the picture steps back over an event';
+}
+
 function presentNeverForks(turn) {
   if (!isFreePlay(turn) || turn.before.past || pressed(turn, ...FORKS)) return false;
   return turn.frames.some(({ branch }) => branch !== turn.before.branch) && 'the page changes its branch';
@@ -212,6 +218,7 @@ const OUTCOME_RULES = [
 /** The rules for all that happens until the next turn. */
 const LASTING_RULES = [
   pastNeedsGoingBack,
+  eventsStayShown,
   presentNeverForks,
   pauseButtonNeedsPlay,
   toolSendsOneCommand,
