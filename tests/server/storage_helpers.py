@@ -104,6 +104,17 @@ class StoredRooms:
         return result
 
 
+def play_ticks(rooms: StoredRooms, room: Room, count: int) -> None:
+    """Play `count` ticks, and then on to one with events, because time alone is not saved."""
+    is_saved = True
+    while count > 0 or not is_saved:
+        last = room.active.last
+        rooms.now += 0.05
+        room.update(rooms.now)
+        is_saved = room.active.last > last or not room.playback.on
+        count -= 1
+
+
 def random_request(rng: random.Random, room: Room) -> Any:
     """Return a random teacher or student request."""
     branch = rng.choice(list(room.branches))

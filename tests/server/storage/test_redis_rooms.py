@@ -23,6 +23,7 @@ from tests.server.storage_helpers import (
     check_lecture_survives,
     check_sandbox_class_moves,
     observable_state,
+    play_ticks,
     random_request,
 )
 
@@ -65,9 +66,7 @@ def test_next_owner_restores_everything_that_was_broadcast(
     for _ in range(3):
         for _ in range(rng.randint(1, 12)):
             owner.request(room, random_request(rng, room))
-            for _ in range(rng.randint(0, 5)):
-                owner.now += 0.05
-                room.update(owner.now)
+            play_ticks(owner, room, rng.randint(0, 5))
         before = owner
         with pytest.raises(RemoteRoomError):
             process().load(room.id)
@@ -166,9 +165,7 @@ def test_playback_does_not_grow_the_log(
     room = owner.rooms.create(start_sandbox({"nodes": 3}, Limits()), "a", 0.0)
     owner.request(room, Play(1.0))
     length = redis_server.client.xlen(f"raftviz:log:{room.id}")
-    for _ in range(50):
-        owner.now += 0.05
-        room.update(owner.now)
+    play_ticks(owner, room, 50)
     assert room.active.last > 20
     assert redis_server.client.xlen(f"raftviz:log:{room.id}") <= length + 1
     owner.disk.close()

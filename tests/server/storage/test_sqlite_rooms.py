@@ -29,6 +29,7 @@ from tests.server.storage_helpers import (
     check_lecture_survives,
     check_sandbox_class_moves,
     observable_state,
+    play_ticks,
     random_request,
     sandbox,
 )
@@ -74,9 +75,7 @@ def test_restart_after_a_kill_restores_everything_that_was_broadcast(
     for number in range(4):
         for _ in range(rng.randint(1, 12)):
             stored.request(room, random_request(rng, room))
-            for _ in range(rng.randint(0, 5)):
-                stored.now += 0.05
-                room.update(stored.now)
+            play_ticks(stored, room, rng.randint(0, 5))
         next_server = stored.restart_after_kill(tmp_path / str(number))
         assert observable_state(next_server.load(room.id)) == observable_state(room)
     again = next_server.load(room.id)
