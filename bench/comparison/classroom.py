@@ -67,7 +67,11 @@ def _cpu_seconds(server: LocalServer) -> float:
 def _play_request(version: Version, rate: float) -> dict[str, object]:
     """Return what the version's page sends. Since 0.8.0, its default speed is Narrated."""
     narrates = rate == RATES[0] and (version.root / "raftviz/story/pace.py").exists()
-    return {"rate": rate, "narrated": True} if narrates else {"rate": rate}
+    request: dict[str, object] = {"rate": rate, "narrated": True} if narrates else {"rate": rate}
+    sources = (version.root / "raftviz/server").rglob("requests.py")
+    if any("skips_ticks" in source.read_text("utf-8") for source in sources):
+        request["skips_ticks"] = True
+    return request
 
 
 async def _teach(server: LocalServer, play: dict[str, object]) -> float:

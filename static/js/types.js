@@ -382,6 +382,8 @@
  * @property {number} last
  * @property {WireEvent[]} events May be empty if only time has passed.
  * @property {number} now Virtual time at the end of the branch, µs.
+ * @property {{times: number[], interval: number}} [ahead] The `now` of the coming ticks that get no frame, and the
+ *   seconds between them.
  * @property {Playing} playing
  * @property {LogPart} [log]
  */

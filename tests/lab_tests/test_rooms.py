@@ -40,10 +40,10 @@ SCRIPT = [
 class Workbench:
     """A room whose program can be edited. `source` names a test node, or is a node itself."""
 
-    def __init__(self, source: Any = "correct") -> None:
+    def __init__(self, source: Any = "correct", **config: Any) -> None:
         self.source = source
         self.local = LocalProgram(lab.InProcessProgram(self._make, "my_raft.py"))
-        start = self.local.start({}, LIMITS)
+        start = self.local.start(config, LIMITS)
         self.harness = make_harness(start.branch, start.session, LIMITS)
         self.room = self.harness.room
         self._reload = Reload(self.local.restart)
@@ -100,6 +100,17 @@ def test_playback_stops_at_a_fault_which_is_sent_in_every_language() -> None:
     (fault,) = (each["data"] for each in events if each["kind"] == "program_failed")
     assert fault["said"]["en"] != fault["said"]["zh"]
     assert "no timers, please" in fault["output"]
+
+
+def test_program_plays_alike_in_a_room_that_skips_ticks() -> None:
+    awake, sleeping = Workbench(seed=1).harness, Workbench(seed=1).harness
+    awake.request(Play(0.05))
+    sleeping.request(Play(0.05, skips_ticks=True))
+    for each in (awake, sleeping):
+        assert each.play_for(8)
+        each.room.catch_up(each.now)
+    assert len(sleeping.sent("frame")) < len(awake.sent("frame"))
+    assert list(sleeping.room.active.encoded) == list(awake.room.active.encoded)
 
 
 def test_playback_explains_a_program_that_does_nothing() -> None:

@@ -66,6 +66,17 @@ class RoomHarness:
             self.update(after=tick)
         raise AssertionError("the condition was never met")
 
+    def play_for(self, seconds: float) -> list[tuple[float, int]]:
+        """Update the room whenever it asks. Return the time and the last event of each batch."""
+        end, batches = self.now + seconds, []
+        while (wait := self.room.wait(self.now)) is not None and self.now + wait < end:
+            last = self.room.active.last
+            self.update(after=max(wait, 1e-9))
+            if self.room.active.last != last:
+                batches.append((round(self.now, 4), self.room.active.last))
+        self.now = end
+        return batches
+
     def sent(self, name: str) -> list[dict[str, Any]]:
         """Return the payloads of the messages named `name` sent so far."""
         return [message.payload for message in self.messages if message.name == name]

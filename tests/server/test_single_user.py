@@ -131,6 +131,24 @@ def test_ticks_play_the_room_until_it_is_paused() -> None:
     assert 800_000 < frames[-1]["now"] < 1_200_000
 
 
+def test_requests_see_the_current_time_of_a_sleeping_room() -> None:
+    now = 0.0
+    page = Page(clock=lambda: now)
+    room = page.open(sandbox={"nodes": 3})
+    page.request("play", {"rate": 0.05, "skips_ticks": True})
+    ahead = page.received("frame")[-1]["ahead"]
+    times, interval = ahead["times"], ahead["interval"]
+    assert page.host.tick() > len(times) * interval
+    now = 1.5 * interval
+    assert page.request("resync", {"branch": "main", "have": 0})["now"] == times[0]
+    now += interval
+    assert f'"run_to": {times[1]}' in json.dumps(page.request("save"))
+    now += interval
+    assert page.request("variant", {"branch": "main", "rules": "paper"})["now"] == times[2]
+    now += interval
+    assert page.open(room=room["room"], token=room["token"])["now"] == times[3]
+
+
 def test_a_room_that_the_page_left_is_closed_but_an_idle_one_is_not() -> None:
     now = 0.0
     page = Page(clock=lambda: now)

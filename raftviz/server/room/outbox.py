@@ -133,6 +133,8 @@ class Outbox:
             "playing": self._playback.to_json(),
             "log": branch.take_log_update(),
         }
+        if last == branch.last and (ahead := self._playback.ticks_ahead(simulation.now_us)):
+            payload["ahead"] = ahead
         if found := coverage(simulation):
             payload["coverage"] = found
         if situation := self.situations.update(branch, last):

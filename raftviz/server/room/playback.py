@@ -6,7 +6,7 @@ whole microseconds.
 
 from __future__ import annotations
 
-from raftviz.server.wire.broadcasts import HoldState, PlaybackState
+from raftviz.server.wire.broadcasts import HoldState, PlaybackState, TicksAhead
 from raftviz.story import StoryMoment
 
 TICK = 1 / 25
@@ -19,6 +19,9 @@ It stays just under the frame rate limit, which leaves room for the frames of co
 """
 
 MAX_SLOW_RATE = 0.5
+
+MAX_SKIPPED_TICKS = 9
+"""Maximum number of ticks that a page plays without hearing from the server."""
 
 DEFAULT_RATE = 0.1
 
@@ -45,6 +48,7 @@ class Playback:
         "_last_sample",
         "_paced_rate",
         "_real",
+        "_skipped",
         "_slow_until_us",
         "_virtual",
         "actual_rate",
@@ -67,6 +71,8 @@ class Playback:
         self._virtual = 0
         self._last_sample = (0.0, 0)
         self._hurry_until = 0.0
+        self._skipped: list[float] = []
+        """The real times of the ticks before `next_tick` that the room sleeps through."""
         self._paced_rate: float | None = None
         """The rate during slow motion or a hold."""
         self._slow_until_us = 0
@@ -85,6 +91,7 @@ class Playback:
     def stop(self) -> None:
         """Pause playback."""
         self.on = False
+        self._skipped = []
 
     @property
     def is_held(self) -> bool:
@@ -163,8 +170,40 @@ class Playback:
 
         A late tick delays the following ones; missed ticks are not made up.
         """
-        tick = SLOW_TICK if self.rate <= MAX_SLOW_RATE and now >= self._hurry_until else TICK
+        tick = SLOW_TICK if self._has_slow_ticks(now) else TICK
         self.next_tick = max(self.next_tick + tick, now + tick / 2)
+
+    def _has_slow_ticks(self, now: float) -> bool:
+        return self.rate <= MAX_SLOW_RATE and now >= self._hurry_until
+
+    def skip_ticks(self, now: float, due_us: int) -> None:
+        """Skip the coming ticks that neither reach the virtual time `due_us` nor change the pace."""
+        if not self._has_slow_ticks(now):
+            return
+        while len(self._skipped) < MAX_SKIPPED_TICKS and self._is_next_tick_empty(due_us):
+            self._skipped.append(self.next_tick)
+            self.next_tick += SLOW_TICK
+
+    def _is_next_tick_empty(self, due_us: int) -> bool:
+        if self._hold:
+            return self.next_tick + SLOW_TICK <= self._held_until
+        end = min(due_us, self._slow_until_us) if self._paced_rate else due_us
+        return self.target(self.next_tick) < end
+
+    def last_skipped(self, now: float) -> float | None:
+        """Return the real time of the latest tick that was skipped until `now`, if any."""
+        return max((tick for tick in self._skipped if tick <= now), default=None)
+
+    def ticks_ahead(self, virtual_us: int) -> TicksAhead | None:
+        """Return the skipped ticks that advance beyond `virtual_us`, if any."""
+        times = [time for time in map(self.target, self._skipped) if time > virtual_us]
+        return {"times": times, "interval": round(SLOW_TICK, 4)} if times else None
+
+    def end_skipping(self, now: float) -> bool:
+        """Schedule the skipped ticks after `now` again. Return whether any tick was to pass time."""
+        skipped, self._skipped = self._skipped, []
+        self.next_tick = next((tick for tick in skipped if tick > now), self.next_tick)
+        return bool(skipped) and not self.is_held
 
     def measure_rate(self, now: float, virtual_us: int) -> None:
         """Measure the actual playback rate and update `actual_rate`."""

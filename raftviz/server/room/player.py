@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import logging
 import math
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterator
+from contextlib import contextmanager
 
 from raftviz.errors import Error, Part
 from raftviz.server.core.errors import internal_error
+from raftviz.server.core.jobs import interruptible
 from raftviz.server.core.logs import room_extra
 from raftviz.server.room.branches import Branch, Branches
 from raftviz.server.room.diagnosis import explain_idle
@@ -146,12 +148,43 @@ class RoomPlayer:
             new -= {event.data["property"] for event in violations[:known] if event.seq > since}
         return bool(new)
 
-    def play(self, now: float, started: float) -> None:
-        """Advance virtual time if a tick is due. On failure, stop playback and notify the clients."""
+    def play(self, now: float, started: float, may_skip: bool) -> None:
+        """Advance virtual time if a tick is due. If `may_skip`, then sleep through the empty ticks."""
         if not self._playback.is_due(now):
             return
-        try:
+        with self._stopping_on_error():
             self._play(now, started)
+            if may_skip and self._playback.on:
+                self._skip_empty_ticks(now)
+
+    def _skip_empty_ticks(self, now: float) -> None:
+        simulation = self._branches.active.simulation
+        due = simulation.live_cluster.scheduler.next_time()
+        # After a fork within a step, the next tick has the rest of that step's events.
+        if due is not None and len(simulation.event_log) == simulation.live_cluster.last_seq:
+            self._playback.skip_ticks(now, due - 1)  # A wait for the reader begins 1 µs early.
+
+    def catch_up(self, now: float) -> None:
+        """Pass the time of the ticks that were skipped until `now`, as the page has."""
+        tick = self._playback.last_skipped(now)
+        if tick is None:
+            return
+        simulation, target = self._branches.active.simulation, self._playback.target(tick)
+        self._playback.expire_pace(tick, simulation.now_us)
+        if target > simulation.now_us:
+            with self._stopping_on_error(), interruptible(False):
+                simulation.run_to(target)
+
+    def wake(self, now: float) -> None:
+        """Catch up and stop skipping ticks. The next frame cancels those that the page has left."""
+        self.catch_up(now)
+        self._outbox.time_passed |= self._playback.end_skipping(now)
+
+    @contextmanager
+    def _stopping_on_error(self) -> Iterator[None]:
+        """Stop playback and notify the clients if the `with` block fails."""
+        try:
+            yield
         except Error as error:
             self._stop(None)
             self._explain_stop(error)

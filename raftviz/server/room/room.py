@@ -138,6 +138,8 @@ class Room:
         """Whether playback resumes as soon as a presenter or helper is watching."""
         self._hidden_member: str | None = None
         """The client whose page was hidden while it was alone in the room."""
+        self._skipping_member: str | None = None
+        """The client that offered to play empty ticks by itself while it was alone in the room."""
         self.session = session
         self.library_match: tuple[SessionInfo, SessionInfo, bool] | None = None
         """The room's and the library's session that were last compared, and whether they matched."""
@@ -192,6 +194,10 @@ class Room:
     def waiting_branches(self) -> Sequence[Branch]:
         """The branches that wait during a detour."""
         return self.waiting.start.branches if self.waiting else ()
+
+    def catch_up(self, now: float) -> None:
+        """Bring a sleeping room's virtual time up to date before a read. This causes no events."""
+        self._player.catch_up(now)
 
     def welcome(self, role: ClientRole, have: HistoryPoint | None) -> Welcome:
         """Return the response for a client that joins, or that reconnects with the events up to `have`."""
@@ -281,9 +287,11 @@ class Room:
         Return the messages to broadcast, in order.
         """
         started, was_closed = self._stopwatch(), self.quota.closed
+        if self._queue or self.playback.is_due(now) or not self._may_skip_ticks:
+            self._player.wake(now)
         results = self._process_queue(now, started)
         self._check_presence(now)
-        self._player.play(now, started)
+        self._player.play(now, started, self._may_skip_ticks)
         messages = [*self._outbox.take(now), *self.classroom.take_updates(now, self.viewers)]
         try:
             if was_closed or not self.quota.closed:
@@ -299,6 +307,14 @@ class Room:
             callback(result)
         self._unanswered = 0
         return messages
+
+    @property
+    def _may_skip_ticks(self) -> bool:
+        return self.members.keys() == {self._skipping_member}
+
+    @property
+    def _only_member(self) -> str | None:
+        return next(iter(self.members)) if len(self.members) == 1 else None
 
     def _persist_changes(self, has_requests: bool) -> None:
         """Persist the room, unless playback has only passed time. The next change saves that too."""
@@ -391,13 +407,13 @@ class Room:
         if isinstance(request, Play):
             if self.attempt and self.attempt.stops_time:
                 return self._player.pause()
+            self._skipping_member = self._only_member if request.skips_ticks else None
             return self._player.start(request, now)
         if isinstance(request, Pause):
             self.resumes = False
             return self._player.pause()
         if isinstance(request, Visibility):
-            is_alone = len(self.members) == 1
-            self._hidden_member = next(iter(self.members)) if request.hidden and is_alone else None
+            self._hidden_member = self._only_member if request.hidden else None
             return Ok(ok=True)
         if isinstance(request, Fork):
             return self._evict_branches(self._fork(request.at, now))

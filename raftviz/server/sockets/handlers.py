@@ -153,6 +153,7 @@ class Handlers:
         role = self._rooms.enter(sid, room, token, self._clock(), client.hashed_token)
         client.room_token_hash = client.hashed_token or (token_hash(token) if token else "")
         self._io.join(sid, room.id)
+        room.catch_up(self._clock())
         self._room_tasks.wake(room)  # Broadcast the new viewer count.
         if previous is not None and previous in self._rooms:
             self._room_tasks.wake(self._rooms.find(previous))
@@ -170,6 +171,7 @@ class Handlers:
 
     def handle(self, room: Room, client: ConnectedClient, request: Request, job: Job) -> Response:
         """Handle a request from a client in `room`, whose lock `job` holds, and return the response."""
+        room.catch_up(self._clock())
         if isinstance(request, Resync):
             slow = self._clock() - client.last_skipped < self._limits.slow_seconds
             return room.resync(request.branch, request.have, slow)

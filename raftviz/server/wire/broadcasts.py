@@ -80,6 +80,13 @@ class SituationRange(TypedDict):
     changes: list[SituationUpdate]
 
 
+class TicksAhead(TypedDict):
+    """The virtual `times` of the coming ticks that get no frame, `interval` seconds apart."""
+
+    times: list[int]
+    interval: float
+
+
 class Frame(TypedDict):
     """The events of a branch from `first` to `last`. There are none if only time has passed."""
 
@@ -90,6 +97,7 @@ class Frame(TypedDict):
     now: int
     playing: PlaybackState
     log: LogUpdate
+    ahead: NotRequired[TicksAhead]
     coverage: NotRequired[Coverage]
     situation: NotRequired[SituationUpdate]
     situations: NotRequired[SituationRange]

@@ -310,7 +310,8 @@ class Play(ControlRequest):
     `beside` means that a side-by-side run still has pending work, so time advances even if this run
     is idle. `narrated` lets the story's moments slow down and hold playback. With `stops_once`, each
     violated property stops playback only once between two actions. `until_chosen` stops it at the
-    instant at which single-decree Paxos chooses its value.
+    instant at which single-decree Paxos chooses its value. With `skips_ticks`, the client plays a
+    frame's `ahead` by itself.
     """
 
     rate: Annotated[float | None, _RATE] = None
@@ -318,6 +319,7 @@ class Play(ControlRequest):
     narrated: Annotated[bool, _FLAG] = False
     stops_once: Annotated[bool, _FLAG] = False
     until_chosen: Annotated[bool, _FLAG] = False
+    skips_ticks: Annotated[bool, _FLAG] = False
 
 
 @message("pause", "presenter", cost=1)

@@ -111,7 +111,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     if (knowsLostPace(playing))
       page
         .room()
-        .ask('play', { ...player.speed(), stops_once: true })
+        .ask('play', { ...player.speed(), stops_once: true, skips_ticks: true })
         .catch(() => {}); // The room keeps playing.
     else if (store.role() === 'viewer' || playing.narrated !== player.speed().narrated) setSpeed(playing);
   }

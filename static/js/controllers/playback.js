@@ -96,7 +96,7 @@ export function createPlayback(context, commands) {
   function askToPlay() {
     const comparison = uiState.parallelRun?.pending ? { beside: true } : {};
     const goal = untilChosen ? { until_chosen: true } : {};
-    return ask('play', { ...player.speed(), ...comparison, ...goal, stops_once: true });
+    return ask('play', { ...player.speed(), ...comparison, ...goal, stops_once: true, skips_ticks: true });
   }
 
   const mustStartTimers = () => isPresenter() && wouldStartTimers() && !uiState.parallelRun?.pending;

@@ -161,9 +161,26 @@ export function createRoom(
     if (store.active() === branch) listeners.grew(before);
   }
 
+  /** The latest frame since the page joined. It cancels the ticks that earlier ones announced. @type {Frame|null} */
+  let latestFrame = null;
+
+  /** Stores a frame, and later the empty ones that it announces, each at its time. @param {Frame} frame */
+  function deliver(frame) {
+    notifyGrowth(() => store.frame(frame));
+    const { branch, last, ahead } = frame;
+    ahead?.times.forEach((now, index) => {
+      const tick = () => {
+        const playing = store.playing();
+        if (frame !== latestFrame || !joined || !playing.on) return;
+        deliver({ branch, first: last + 1, last, events: [], now, playing });
+      };
+      schedule(tick, (index + 1) * ahead.interval * 1000);
+    });
+  }
+
   const queue = createFrameQueue({
     last: store.last,
-    deliver: (/** @type {Frame} */ frame) => notifyGrowth(() => store.frame(frame)),
+    deliver,
     gap: (branch, have) => void resync(branch, have),
   });
 
@@ -258,6 +275,7 @@ export function createRoom(
     token = response.token ?? token;
     hasJoined = true;
     replacing = false;
+    latestFrame = null;
     queue.clear();
     announced.clear();
     const branch = store.active();
@@ -372,7 +390,10 @@ export function createRoom(
   };
   link.on(
     PUSH.frame,
-    afterJoin((/** @type {Frame} */ frame) => queue.accept(frame)),
+    afterJoin((/** @type {Frame} */ frame) => {
+      latestFrame = frame;
+      queue.accept(frame);
+    }),
   );
   link.on(
     PUSH.branch,

@@ -334,6 +334,7 @@ export function createPlayer(
 
   /** @type {Player['onGrowth']} */
   function onGrowth(oldLast, now, maxDuration) {
+    if (p > journal.end()) setPosition(journal.end(), journal.last()); // The server has withdrawn announced ticks.
     if (paused && mode !== 'draining' && isFar()) return;
     if (move?.seq === oldLast && isNarrating()) {
       const { arrived } = move; // A new plan would cut the current hold short.

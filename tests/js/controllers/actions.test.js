@@ -125,7 +125,7 @@ function serveCommands({ store, player, answers, onRunChanged }) {
 test('Play sends a request at the head, and replays up to the head first when behind it', async () => {
   const uiState = page('sandbox');
   uiState.dispatch({ type: 'play' });
-  assert.deepEqual(uiState.asked, [['play', { stops_once: true, rate: 1 / 20 }]]);
+  assert.deepEqual(uiState.asked, [['play', { stops_once: true, skips_ticks: true, rate: 1 / 20 }]]);
   await uiState.settle();
   uiState.asked.length = 0;
   uiState.dispatch({ type: 'seekSeq', seq: uiState.store.last('main') - 40 });
@@ -133,7 +133,7 @@ test('Play sends a request at the head, and replays up to the head first when be
   assert.deepEqual(uiState.asked, []);
   assert.equal(uiState.model().playing, true);
   uiState.run(5000);
-  assert.deepEqual(uiState.asked, [['play', { stops_once: true, rate: 1 / 20 }]]);
+  assert.deepEqual(uiState.asked, [['play', { stops_once: true, skips_ticks: true, rate: 1 / 20 }]]);
 });
 
 test('an idle run can be played while the compared run continues, and stepping it shows a notice', async () => {
@@ -141,7 +141,7 @@ test('an idle run can be played while the compared run continues, and stepping i
   uiState.parallelRun = { pending: true, at: (model) => model };
   dispatch({ type: 'play' });
   await settle();
-  assert.deepEqual(asked, [['play', { stops_once: true, rate: 1 / 20, beside: true }]]);
+  assert.deepEqual(asked, [['play', { stops_once: true, skips_ticks: true, rate: 1 / 20, beside: true }]]);
   answers.do = () => Promise.reject(new RequestError({ code: 'command', where: 'step', message: 'nothing is left' }));
   dispatch({ type: 'step' });
   await settle();

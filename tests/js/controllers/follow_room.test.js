@@ -354,7 +354,7 @@ for (const [role, narrated, asks] of [
     await page.breakFor(SHORT, () => (page.server.playing = { on: false, rate: RATE }));
     page.callbacks.playing({ on: true, rate: RATE, resumed: true });
     await page.settle();
-    assert.deepEqual(requests, asks ? [{ rate: RATE, narrated, stops_once: true }] : []);
+    assert.deepEqual(requests, asks ? [{ rate: RATE, narrated, stops_once: true, skips_ticks: true }] : []);
     assert.equal(page.model().narrated, asks);
   });
 }

@@ -455,3 +455,26 @@ test('while the server is down, the room is busy only until its requests time ou
   await assert.rejects(unsent);
   assert.equal(room.isBusy(), false);
 });
+
+const PLAYING = { on: true, rate: 1 };
+
+for (const [name, interrupt] of Object.entries({
+  'the next frame': (listeners) => listeners.frame({ ...frame(LAST + 2, LAST + 1), playing: PLAYING }),
+  'a stop': (listeners) => listeners.playing({ on: false, rate: 1 }),
+  'a disconnect': (listeners) => listeners.disconnect(null),
+  'a reconnect': (listeners) => listeners.connect(null),
+})) {
+  test(`plays the ticks that a frame announces, until ${name}`, async () => {
+    const { room, listeners, answers, settle, store, later } = openRoom();
+    answers.open = () => ({ ...recorded('election'), playing: PLAYING });
+    room.start();
+    await settle();
+    listeners.frame({ ...frame(LAST + 1, LAST + 1), playing: PLAYING, ahead: { times: [2e6, 3e6], interval: 1 } });
+    later[0]();
+    assert.equal(store.journal().now(), 2e6);
+    interrupt(listeners);
+    await settle();
+    later[1]();
+    assert.ok(store.journal().now() <= 2e6);
+  });
+}

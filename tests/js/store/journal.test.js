@@ -85,8 +85,10 @@ test('the head advances in time without new events', () => {
   assert.equal(journal.now(), 700);
   assert.equal(journal.end(), end + 600);
   assert.equal(journal.timeAt(journal.end()), 700);
+  journal.append([], 50);
+  assert.equal(journal.now(), 700, 'a time before the last event is outdated');
   journal.append([], 300);
-  assert.equal(journal.now(), 700);
+  assert.equal(journal.now(), 300, 'time without events can be withdrawn');
 });
 
 test.slow('a seek among 100,000 events applies at most 256 of them', () => {

@@ -18,6 +18,16 @@ function evenlySpacedJournal(count, apart = 1000) {
   return journal;
 }
 
+test('withdrawn time moves the cursor back to the end, but not into the past', () => {
+  const journal = evenlySpacedJournal(3);
+  journal.append([], 9000);
+  const player = createPlayer(journal, 1);
+  player.live(0);
+  journal.append([], 5000);
+  player.onGrowth(3, 0);
+  assert.deepEqual([player.p(), player.seq(), player.wentBack()], [journal.end(), 3, false]);
+});
+
 test('a move ends exactly at its target, at the given rate, and calls back once', () => {
   const player = createPlayer(evenlySpacedJournal(11), 1);
   player.seekSeq(1);
