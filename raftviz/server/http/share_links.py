@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import io
 from collections.abc import Callable
+from urllib.parse import urlsplit
 
 import flask
+from werkzeug.routing import RequestRedirect
 
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.proxy import ADDRESS_HEADERS, is_local, is_origin, public_host
@@ -22,6 +24,7 @@ def install(app: flask.Flask, network_url: Callable[[], str]) -> None:
     app.context_processor(lambda: {"shared": _network_origin(_inferred_origin())})
     app.add_template_global(share_url)
     app.after_request(_vary_by_address)
+    app.after_request(_make_redirect_relative)
 
 
 def share_url(path: str, origin: str = "") -> str:
@@ -80,4 +83,11 @@ def _vary_by_address(response: flask.Response) -> flask.Response:
     """Keep a shared cache from serving the URLs of one request's headers to other users."""
     if flask.request.endpoint != "static":
         response.vary.update(ADDRESS_HEADERS)
+    return response
+
+
+def _make_redirect_relative(response: flask.Response) -> flask.Response:
+    """Remove the origin from Flask's own redirects, because a proxy may have changed it."""
+    if isinstance(flask.request.routing_exception, RequestRedirect) and response.location:
+        response.location = urlsplit(response.location)._replace(scheme="", netloc="").geturl()
     return response

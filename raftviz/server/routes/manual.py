@@ -28,7 +28,7 @@ def blueprint() -> flask.Blueprint:
     @routes.get("/docs")
     @routes.get("/docs/<name>/")
     def normalize(name: str = "") -> Response:
-        # The pages' links are relative. Flask's own redirect would use the proxied host name.
+        # The pages' links are relative.
         if name and name not in _manual().pages:
             flask.abort(404)
         query = flask.request.query_string.decode("ascii", "ignore")

@@ -126,3 +126,11 @@ def test_forwarded_headers_affect_only_their_own_response(server: Server, path: 
         )
         assert ("class.example" in page.text) == bool(headers)
         assert PROXIED.keys() <= set(page.headers["Vary"].split(", "))
+
+
+def test_redirect_for_a_doubled_slash_keeps_the_origin_of_the_browser() -> None:
+    app = flask.Flask(__name__)
+    share_links.install(app, lambda: LAN)
+    app.add_url_rule("/lesson/gaps", "lesson")
+    response = app.test_client().get("/lesson//gaps?step=2", base_url="http://inner/raft")
+    assert response.location == "/raft/lesson/gaps?step=2"
