@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from itertools import takewhile
 from typing import Literal, NamedTuple
 
-from raftviz.engine.core.events import Event, Timer
+from raftviz.engine.core.events import Event, InFlightMessage, Timer
 from raftviz.i18n.narration import Sentence, Value
 from raftviz.narrate.context import preceding_events, triggering_input
 from raftviz.protocols import event_data as ev
@@ -94,10 +94,12 @@ def _high_latency(scene: Scene, node: str, start: Event) -> Cause | None:
     if start.kind == ev.COMMAND or not scene.reaches_majority(node):
         return None
     voters, waited = scene.reachable_voters(node), scene.step[0].time - start.time
+    # Recent events usually suffice, and listing all messages in flight is slow if there are many.
+    awaited = _pending_recipients(scene, node, start.seq)
     slow_trips = []
     for peer in voters - {node}:
         trip = _mean_latency(scene, node, peer) + _mean_latency(scene, peer, node)
-        if trip > waited and _is_exchanging(scene, node, peer):
+        if trip > waited and (peer in awaited or _is_exchanging(scene, node, peer)):
             slow_trips.append(trip)
     if len(voters) - len(slow_trips) >= majority(len(scene.voters(node))):
         return None
@@ -113,6 +115,20 @@ def _mean_latency(scene: Scene, source: str, target: str) -> float:
         return float(sum(own) / 2)
     default_ms = scene.lookup(1).data["command"]["start"]["timing"]["latency"]
     return float(1000 * sum(default_ms) / 2)
+
+
+def _pending_recipients(scene: Scene, node: str, since: int) -> set[str]:
+    """Return the recipients of a node's messages after event `since` that are still on their way."""
+    ended, recipients = set(), set()
+    for event in (*reversed(scene.step), *_events_since(scene, since)):
+        flight = event.payload
+        if event.kind in (ev.MESSAGE_DELIVERED, ev.MESSAGE_DROPPED):
+            ended.add(event.data["message"])
+        elif isinstance(flight, InFlightMessage) and flight.source == node:
+            is_earlier = flight.sent_us < scene.step[0].time
+            if is_earlier and not flight.lost and flight.id not in ended:
+                recipients.add(flight.target)
+    return recipients
 
 
 def _is_exchanging(scene: Scene, node: str, peer: str) -> bool:

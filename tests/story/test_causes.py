@@ -9,6 +9,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.i18n.narration import catalog, languages, sentence
 from raftviz.server.http import locale
+from raftviz.story.scene import Scene
 from tests.story.oracle import check_story
 from tests.story.oracle_clauses import PREFIX, short_name
 from tests.story.oracle_facts import record
@@ -31,6 +32,13 @@ def disturbed(protocol: str, fault: str, seed: int = 1) -> Simulation:
     write(sim, "x", 1, 100)
     after(sim, *FAULTS[fault], 1500)
     return sim
+
+
+def test_unanswered_campaigns_do_not_list_all_messages_in_flight(monkeypatch):
+    monkeypatch.delattr(Scene, "messages")
+    sim = Simulation(3, 1, timers="auto")
+    after(sim, {"network": {"latency": [60_000, 60_000]}}, 1000)
+    assert "cause.latency" in claims(*sim.story())
 
 
 @pytest.mark.slow
