@@ -138,6 +138,15 @@ def test_split_vote_omits_a_candidate_behind_a_partition(is_healed):
     assert f"false {PREFIX}retry.split" in {each.kind for each in check_story([wrong], steps)}
 
 
+def test_split_that_ends_between_two_pre_votes_is_told_once():
+    sim, retry = Simulation(4, 1), {"timeout": "node1"}
+    after(sim, retry, TIMEOUT, {"option": {"pre_vote": True}}, retry)
+    for candidate, voter in (("node1", "node3"), ("node2", "node4")):
+        after(sim, {"deliver": {"from": candidate, "to": voter}})
+    after(sim, {"drop": "all"}, retry, {"settle": True})
+    assert sum("retry.split" in claims(each) for each in sim.story()) == 1
+
+
 def test_oracle_notices_a_repeated_cause():
     sim, steps = record(lambda: disturbed("raft", "removed"))
     *story, last = sim.story()
