@@ -1,0 +1,46 @@
+// The stop at the limit of messages in flight, with the real server and a fake clock.
+
+import assert from 'node:assert/strict';
+
+import { changedSettings } from '../../../static/js/views/parts/changed_settings.js';
+import '../../../static/js/views/parts/random_faults.js'; // Loaded now, so that lazy imports end within a frame.
+import '../../../static/js/views/parts/restore_defaults.js';
+import { createRestoreTiming } from '../../../static/js/views/parts/restore_timing.js';
+import { test } from '../suite.js';
+import { startPages } from './pages.js';
+
+test.slow('a run with too many messages in flight continues only after the offered action', async (context) => {
+  const room = await startPages(context);
+  const page = await room.open({ sandbox: { nodes: 9, seed: 1, options: { conflict_hints: true } } });
+  const action = createRestoreTiming(page.dispatch);
+  function isOffered(changes) {
+    action.update({ ...page.model(), ...changes });
+    return !action.root.hidden;
+  }
+  const timeouts = Object.fromEntries(page.model().nodes.map((id) => [id, 60_000]));
+  const commands = [
+    { advance: 500 },
+    { option: { heartbeat_interval: 1, election_timeouts: timeouts } },
+    { advance: 50 },
+    { network: { latency: [60_000, 60_000] } },
+    { advance: 650 },
+  ];
+  await page.act('gesture', { commands });
+  await room.until(isOffered);
+  assert.ok(!isOffered({ may: () => false }));
+
+  await page.act('toEnd');
+  const { last } = page.model();
+  for (const type of ['play', 'step', 'randomFaults', 'play', 'step']) {
+    await page.act('dismissError');
+    assert.ok(!isOffered());
+    await page.act(type);
+    await room.until(() => isOffered() && !page.model().randomFaults);
+    assert.equal(page.model().last, last, type);
+  }
+
+  action.root.click();
+  await room.until(() => page.model().live && Object.keys(page.model().view.messages).length < 100);
+  const { timing, options } = changedSettings(page.model());
+  assert.deepEqual([timing, options.map(({ name }) => name), isOffered()], [[], ['conflict_hints'], false]);
+});
