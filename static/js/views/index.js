@@ -21,7 +21,7 @@ import { createStage } from './stage/stage.js';
 import { createState } from './state.js';
 import { createStatus } from './status.js';
 import { createLegendMenu, createStoryPanel } from './strip/story_panel.js';
-import { createSuggestion } from './strip/suggestion.js';
+import { createSuggestionSlot } from './strip/suggestion_slot.js';
 import { createTabs } from './tabs.js';
 import { createToolbar } from './toolbar.js';
 import { createTransport } from './transport.js';
@@ -139,7 +139,7 @@ const VIEWS = Object.freeze([
   ['transport', createTransport],
   ['scrub', createScrub],
   ['past', createPastBanner],
-  ['suggestion', createSuggestion],
+  ['suggestion', createSuggestionSlot],
 ]);
 
 /**

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { t } from '../../../static/js/lib/i18n.js';
 import { momentText } from '../../../static/js/lib/moments.js';
 import { createAnnouncer, MAX_LINES, shownSuggestion } from '../../../static/js/ui/announce.js';
-import { dismissItems } from '../../../static/js/views/strip/suggestion.js';
+import { dismissItems } from '../../../static/js/views/strip/suggestion_slot.js';
 import { stepText } from '../../../static/js/views/strip/last_step.js';
 import { createPhrases } from '../../../static/js/ui/phrases.js';
 import { createStatus } from '../../../static/js/views/status.js';

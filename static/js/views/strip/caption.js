@@ -16,7 +16,7 @@ import { currentConfiguration } from '../parts/roles.js';
 import { createLastLine, describeLosses } from './last_line.js';
 import { widthOf } from './last_step.js';
 import { createLegend } from './legend.js';
-import { dismissItems } from './suggestion.js';
+import { dismissItems } from './suggestion_slot.js';
 
 /** @import { Model, WireEvent } from '../../types.js' */
 

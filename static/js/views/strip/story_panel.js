@@ -13,7 +13,7 @@ import { openingHint } from './caption.js';
 import { createCountdown } from './countdown.js';
 import { createLastLine } from './last_line.js';
 import { createLegend } from './legend.js';
-import { dismissItems } from './suggestion.js';
+import { dismissItems } from './suggestion_slot.js';
 
 /** @import { Dispatch, Model, ViewPart } from '../../types.js' */
 

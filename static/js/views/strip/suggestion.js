@@ -7,10 +7,6 @@ import { createChosenValue } from '../../lib/chosen_value.js';
 import { attr, createButton, firstClickOnly, hide, html, text } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { latestMoment } from '../../lib/moments.js';
-import { showsRules } from '../../lib/rule_editing.js';
-import { NO_SUGGESTIONS_KEY } from '../../lib/preference_keys.js';
-import { readStored, tabStorage, writeStored } from '../../lib/storage.js';
-import { dropdownItem } from '../parts/dropdown.js';
 import { isUnfolding, moveTexts, nextMove } from './next_move.js';
 import { commandModel, requestCount } from '../parts/quick_commands.js';
 import { latestAction } from '../parts/sandbox_state.js';
@@ -35,32 +31,13 @@ const INPUTS = /** @type {const} */ ([
   'randomFaults',
 ]);
 
-/** Returns whether the user is running a single sandbox with the whole cluster in view. @param {Model} model */
-const isExploring = ({ session, role, nodes, compare, guess, observer }) =>
-  nodes.length > 0 &&
-  role === 'presenter' &&
-  !(session.lesson || session.challenge || session.program || compare || guess || observer) &&
-  !('recorded' in document.body.dataset);
-
-/** Lists the menu item that hides the suggestions in this tab, if the strip has any. */
-export function dismissItems() {
-  const root = document.getElementById('suggestion');
-  if (!root || root.hidden || 'random' in root.dataset) return [];
-  function dismiss() {
-    writeStored(NO_SUGGESTIONS_KEY, 'yes', tabStorage);
-    for (const name of ['data-dismissed', 'hidden']) root?.toggleAttribute(name, true);
-  }
-  return [dropdownItem(t('suggest.dismiss'), dismiss)];
-}
-
 /**
  * Creates the strip's suggestion. The announcer reads its `data-announce` after the moments that led to it.
  * @param {HTMLElement} root
  * @param {import('../../types.js').Dispatch} dispatch
- * @returns {import('../../types.js').ViewPart}
+ * @returns {{update: (model: Model, previous: Model|null, appears: boolean) => void}}
  */
 export function createSuggestion(root, dispatch) {
-  attr(root, 'data-dismissed', readStored(NO_SUGGESTIONS_KEY, tabStorage) !== null);
   /** @type {import('./next_move.js').Move|null} */
   let move = null;
   /** Whether the move has been sent. The displayed state lags behind, and a second crash, say, would be rejected. */
@@ -85,9 +62,6 @@ export function createSuggestion(root, dispatch) {
     '',
     firstClickOnly(() => (shown.randomFaults ? dispatch({ type: 'randomFaults', on: false }) : makeMove())),
   );
-  attr(root, 'role', 'group');
-  attr(root, 'aria-label', t('suggest.title'));
-  attr(root, 'tabindex', -1);
   root.append(conclusion, html('div', { class: 'story-label', 'data-label': t('story.next') }), words, button);
 
   function makeMove() {
@@ -179,21 +153,12 @@ export function createSuggestion(root, dispatch) {
   }
 
   return {
-    update(model, previous) {
-      const appears = root.hidden;
-      const isDismissed = 'dismissed' in root.dataset;
-      const suggests =
-        !isDismissed && isExploring(model) && !showsRules(model) && !model.screen.hidden.includes('verdicts');
-      hide(root, !suggests && !model.randomFaults);
-      attr(root, 'data-random', model.randomFaults);
-      // Only a suggestion can pause Paxos at the choice, so a presenter needs it too.
-      attr(root, 'data-projected', Boolean(model.randomFaults || model.protocol.oneDecision));
-      if (root.hidden) return;
+    update(model, previous, appears) {
       const isRewound = model.seq < (previous?.seq ?? 0);
       const hasActed = previous?.awaitsAction && !model.awaitsAction;
       if (model.error || isRewound || hasActed) isSent = false;
       if (isRewound) dismissedEnding = 0;
-      if (appears || INPUTS.some((name) => previous?.[name] !== model[name])) draw(model);
+      if (!shown || appears || INPUTS.some((name) => previous?.[name] !== model[name])) draw(model);
     },
   };
 }
