@@ -535,6 +535,7 @@
  * @property {number|null} steppedFrom The event at which the user last pressed a step button; null after any other move.
  * @property {() => Pick<import('./store/undo_record.js').UndoRecord, 'actions'|'undone'>} undoRecord
  * @property {boolean} showsAlgorithm Whether *Algorithm* has opened Why?, which then replaces a projector's text.
+ * @property {boolean} awaitsInput Whether the room waits because the user has been inactive.
  * @property {boolean} randomFaults Whether the page takes random actions by itself.
  * @property {boolean} marksMove Whether the Next button is pointed at or focused, so that the stage marks `move`.
  * @property {boolean} ended Whether the lesson summary is shown.

@@ -122,6 +122,8 @@ class Cleanup:
             if self._rooms.disk is None or not room.persisted:
                 self._io.emit("gone", errors.serialize_error(room_gone_error()), to=room.id)
                 self._io.close_room(room.id)
+            elif room.members and not room.resumes:  # A waiting room has already told them.
+                self._io.emit("playing", room.playback.to_json(), to=room.id)
         return bool(closed)
 
     def purge_expired(self) -> None:

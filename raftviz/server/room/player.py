@@ -101,9 +101,9 @@ class RoomPlayer:
             self._outbox.queue_playback()
         return {"ok": True, "playing": self._playback.to_json()}
 
-    def pause(self) -> PlaybackResponse:
+    def pause(self, why: StopReason | None = None) -> PlaybackResponse:
         """Pause playback and return the response."""
-        self._stop(None)
+        self._stop(why)
         return {"ok": True, "playing": self._playback.to_json()}
 
     def switch_to(self, branch: Branch, now: float) -> None:

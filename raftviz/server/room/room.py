@@ -356,7 +356,7 @@ class Room:
             self._player.pause()
         if self._is_hidden_free_play():
             if self.playback.on:
-                self._player.pause()
+                self._player.pause("unseen")
                 self.resumes = True
         elif self.resumes and teachers:
             self.resumes = False

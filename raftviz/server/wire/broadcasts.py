@@ -14,7 +14,7 @@ from raftviz.server.core.errors import SerializedError, serialize_error
 from raftviz.server.wire.requests import PlannedLesson, PollDefinition, Position
 from raftviz.server.wire.serialize import Encoded, Say, WireEvent
 
-StopReason = Literal["chosen", "quiet", "violation", "fault", "limit"]
+StopReason = Literal["chosen", "unseen", "quiet", "violation", "fault", "limit"]
 NoticeLevel = Literal["info", "warn", "error"]
 
 

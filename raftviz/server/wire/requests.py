@@ -329,7 +329,7 @@ class Pause(ControlRequest):
 
 @message("visibility", "presenter", cost=1)
 class Visibility(ControlRequest):
-    """Report that the page is hidden, or visible again. A sandbox that nobody sees waits."""
+    """Report whether the page is hidden or unused. A sandbox that nobody sees waits."""
 
     hidden: Annotated[bool, _FLAG] = False
 

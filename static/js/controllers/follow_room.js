@@ -323,7 +323,11 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
       }
       if (connection === 'open' && uiState.notice === shutdownNotice) uiState.notice = null;
       uiState.reason = message;
-      if (connection === 'gone') autosave.onRoomGone(message);
+      if (connection === 'gone') {
+        player.drain();
+        wasPlaying = false;
+        autosave.onRoomGone(message);
+      }
       uiState.error = connection === 'error' ? message : null;
       changed();
     },

@@ -161,7 +161,8 @@ export function createPlayback(context, commands) {
 
   /** Pauses the room if it plays or is about to. A viewer cannot pause it, and so stays behind. */
   function pauseRoom() {
-    if (!(uiState.pressedPlay ?? store.playing().on)) return;
+    const { on, why } = store.playing();
+    if (!(uiState.pressedPlay ?? (on || why === 'unseen'))) return;
     if (!isPresenter()) player.leavePresent();
     // While disconnected, only this page pauses. It shows the room's state when it reconnects.
     const canAsk = isPresenter() && uiState.connection === 'open';

@@ -15,6 +15,7 @@ import { createLastPicture } from '../controllers/last_picture.js';
 import { createLessonUrlSync } from '../controllers/lesson_url.js';
 import { openNextLesson } from '../controllers/next_lesson.js';
 import { createObserverSlot } from '../controllers/observer_slot.js';
+import { createPresence } from '../controllers/presence.js';
 import { createTrailSlot } from '../controllers/trail_slot.js';
 import { wireRoom } from '../controllers/wiring.js';
 import { isUnderWay } from '../lib/class_activity.js';
@@ -222,14 +223,7 @@ function onVisible() {
   loop.resume();
 }
 
-/** Tells a sandbox or an experiment whether this page is hidden, so that it does not play to nobody. */
-function reportVisibility() {
-  if (!store.session() || store.lesson() || store.role() !== 'presenter') return;
-  room.ask('visibility', { hidden: document.hidden }).catch(() => {}); // A new connection reports it again.
-}
-
 document.addEventListener('visibilitychange', () => {
-  reportVisibility();
   if (document.hidden) {
     pageTime.pause(wallNow());
     loop.suspend();
@@ -308,12 +302,12 @@ const { room, preview, createActions, advance } = wireRoom(
       if (queryParam('screen') === 'projector') showProjector();
       if (!again && queryParam('screen') === 'handout') dialogs.handout();
       if (!again) detours.arrive();
-      if (document.hidden) reportVisibility();
+      presence.opened();
       lastPicture.release();
     },
     switched() {
       follow.switched();
-      if (document.hidden) reportVisibility(); // The user left the tab before the experiment began.
+      presence.update(); // The user may have left the tab before the experiment began.
     },
     leaves(id, state) {
       const url = replacementUrl(page, id, state, location.search);
@@ -333,6 +327,7 @@ const { room, preview, createActions, advance } = wireRoom(
   }),
 );
 const situationFetcher = createSituationFetcher({ ...context, room });
+const presence = createPresence({ ...context, room });
 
 const problem = packed?.problem ?? (page.kind === 'draft' && !draft ? t('draft.none') : null);
 if (problem) {
@@ -428,6 +423,7 @@ const parts = [
   ...(isOfflinePage() ? [] : [classroom.part, classView]),
   createProgress(dateNow),
   createWakeLock(),
+  presence,
   ...(page.kind === 'lesson' && !isOfflinePage()
     ? [
         createLessonUrlSync(page, () => {

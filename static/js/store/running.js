@@ -11,6 +11,6 @@
 export function isRunning({ store, player, lessonPlayer, uiState }) {
   if (uiState.pressedPlay !== null) return uiState.pressedPlay;
   if (store.lesson()) return lessonPlayer.playing() || player.moving();
-  const roomPlays = store.playing().on && uiState.connection !== 'reconnecting';
+  const roomPlays = store.playing().on && uiState.connection === 'open';
   return player.plays() || (roomPlays && !player.wentBack());
 }

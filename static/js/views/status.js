@@ -186,12 +186,14 @@ export function createStatus(root, dispatch) {
     const isConnecting =
       (model.connection === 'reconnecting' && !model.notice) || (model.connection === 'connecting' && !isUsable);
     const waiting = isConnecting && !isSite(); // A static site's engine shows its own progress.
-    connectionBanner.hidden = !waiting && !isDismissed;
+    connectionBanner.hidden = !waiting && !isDismissed && !model.awaitsInput;
     restart.hidden = !isDismissed;
     dismissButton.hidden = isDismissed;
     if (isDismissed) {
       text(connectionText, t(terminal === 'error' && isSite() ? 'error.title' : `banner.${terminal}`));
       text(restart, model.savedRunKind ? continueLabel(model) : t(canRetry(terminal) ? 'veil.retry' : 'veil.again'));
+    } else if (model.awaitsInput) {
+      text(connectionText, t('banner.inactive'));
     } else if (waiting) {
       text(
         connectionText,
@@ -218,6 +220,7 @@ export function createStatus(root, dispatch) {
       } else if (model.connection === 'reconnecting' && previous.notice !== model.notice) {
         drawConnectionBanner(model);
       }
+      if (previous?.awaitsInput !== model.awaitsInput) drawConnectionBanner(model);
       hide(warningBar, !model.warning);
       text(warningText, model.warning ?? '');
       neededWrite.update(model);

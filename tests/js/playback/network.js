@@ -49,7 +49,9 @@ export async function createNetwork({ roundTrip = FRAME } = {}) {
   });
 
   /** Creates a page's link. `onRequest` sees each request as it is sent, and returns a record for its response. */
-  function createLink(page, onRequest) {
+  function createLink(pageName, onRequest) {
+    /** The id of the connection, which is new after each reconnect. */
+    let page;
     const [handlers, pending] = [new Map(), new Map()];
     let connected, disconnected;
     let isStopped = false;
@@ -75,10 +77,13 @@ export async function createNetwork({ roundTrip = FRAME } = {}) {
       on: (name, handler) => handlers.set(name, handler),
       onConnect: (callback) => (connected = callback),
       onDisconnect: (callback) => (disconnected = callback),
+      /** Delivers a message as if the server had sent it. */
+      receive,
       onUnreachable() {},
       onRejected() {},
       start() {
         isStopped = false;
+        page = `${pageName}-${(ids += 1)}`;
         links.set(page, AsyncResource.bind(receive)); // Binding keeps a callback in its page's tab.
         outbox.push({ page, name: 'connect' });
         connected();
@@ -89,11 +94,11 @@ export async function createNetwork({ roundTrip = FRAME } = {}) {
         outbox.push({ page, name: 'disconnect' });
       },
       /** Loses the connection and the responses on their way, and reconnects later. */
-      drop() {
+      drop(duration = RECONNECT_DELAY) {
         link.stop();
         disconnected();
         for (const id of pending.keys()) receive({ id, body: { error: { code: 'offline', message: 'offline' } } });
-        setTimeout(link.start, RECONNECT_DELAY);
+        setTimeout(link.start, duration);
       },
     };
     return link;

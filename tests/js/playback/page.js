@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 
+import { createPresence } from '../../../static/js/controllers/presence.js';
 import { createSituationFetcher } from '../../../static/js/controllers/situation_fetcher.js';
 import { LESSON_RATE } from '../../../static/js/controllers/speed.js';
 import { wireRoom } from '../../../static/js/controllers/wiring.js';
@@ -55,16 +56,17 @@ function mountViews(dispatch) {
  * @param {string} name
  * @param {{sandbox?: object, lesson?: string, room?: string, token?: string, position?: object, tab?: object}} address
  *   A new sandbox, a lesson or an open room. After a reload, it has the page's saved position and its tab.
- * @param {{speed?: object|null, reducesMotion?: boolean}} [settings] Without a speed, the page chooses its own.
+ * @param {{speed?: object|null, reducesMotion?: boolean, inactivityTimeout?: number}} [settings] Without a speed, the
+ *   page chooses its own.
  */
 export function openPage(network, name, { tab = createTab(), ...address }, settings = {}) {
   const page = tab.run(() => loadPage(network, name, { ...address, tab }, settings));
-  return { ...page, tab, draw: () => tab.run(page.draw), drop: () => tab.run(page.drop) };
+  return { ...page, tab, draw: () => tab.run(page.draw), drop: (ms) => tab.run(() => page.drop(ms)) };
 }
 
 /** Wires a page as static/js/pages/main.js does. */
 function loadPage(network, name, { sandbox, lesson: lessonId, position = null, tab, ...address }, settings) {
-  const { speed = position, reducesMotion = false } = settings;
+  const { speed = position, reducesMotion = false, inactivityTimeout = Infinity } = settings;
   const store = createStore();
   const uiState = createUiState();
   const protocol = () => protocolNamed(store.session()?.cluster?.protocol);
@@ -85,7 +87,7 @@ function loadPage(network, name, { sandbox, lesson: lessonId, position = null, t
     event: () => null,
     speed,
     cursors: createCursors(player, lessonPlayer, store),
-    autosave: { scheduleSave: noop, save: noop },
+    autosave: { scheduleSave: noop, save: noop, onRoomGone: noop },
     entered: () => position,
     welcome: () => address.room || lessonId || dispatch({ type: 'begin' }),
     reason: () => '',
@@ -101,6 +103,7 @@ function loadPage(network, name, { sandbox, lesson: lessonId, position = null, t
       token ??= answer.token;
       follow.opened(answer, again);
       classroom.opened(answer, again, false, null);
+      presence.opened();
     },
   }));
   const services = {
@@ -114,7 +117,8 @@ function loadPage(network, name, { sandbox, lesson: lessonId, position = null, t
   const handle = createDispatch(classroom.handlers, changed);
   const dispatch = (action) => tab.run(() => handle(action));
   const { root, views } = mountViews(dispatch);
-  const parts = [...views, lesson.part, createSituationFetcher({ ...context, room }), classroom.part];
+  const presence = createPresence({ ...context, room }, root, inactivityTimeout);
+  const parts = [...views, lesson.part, createSituationFetcher({ ...context, room }), classroom.part, presence];
   room.start();
 
   return {
@@ -126,6 +130,7 @@ function loadPage(network, name, { sandbox, lesson: lessonId, position = null, t
     token: () => token,
     ask: room.ask,
     drop: link.drop,
+    receive: link.receive,
     /** Returns whether the page is connected, and has the outcome of all that it has sent. */
     isSettled: () => uiState.connection === 'open' && !room.isBusy() && lesson.maxDuration() === undefined,
     /** Returns the branch that is drawn. The model names a new one before its events have arrived. */

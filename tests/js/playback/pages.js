@@ -34,8 +34,8 @@ export async function startPages(context, options) {
   }
 
   /** Opens a page, whose `act` dispatches an action and waits for every page to respond. */
-  async function open(address) {
-    const page = openPage(network, `page${(count += 1)}`, address);
+  async function open(address, settings) {
+    const page = openPage(network, `page${(count += 1)}`, address, settings);
     page.act = (type, fields) => (page.dispatch({ type, ...fields }), wait());
     pages.add(page);
     await wait();

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 from pathlib import Path
-from unittest.mock import MagicMock
+from unittest.mock import MagicMock, call
 
 import pytest
 import requests
@@ -38,6 +38,21 @@ def test_clock_jump_deletes_no_rooms(tmp_path: Path, jump: float, stays: bool) -
     stored.date += PURGE_SECONDS + jump
     cleanup.purge_expired()
     assert (old in stored.disk) is stays
+
+
+@pytest.mark.parametrize("is_waiting", [False, True])
+def test_closing_a_stored_room_announces_the_end_of_playback(
+    tmp_path: Path, is_waiting: bool
+) -> None:
+    stored = StoredRooms(tmp_path, LessonLibrary([]))
+    room = sandbox(stored)
+    stored.rooms.enter("page", room, room.token, stored.now)
+    room.playback.on, room.resumes = not is_waiting, is_waiting
+    server = MagicMock(spec_set=TaskTransport)
+    later = stored.now + 2 * Limits().inactive_seconds
+    assert Cleanup(server, stored.rooms, LessonLibrary([]), lambda: later, 30)._close_rooms()
+    stop = call.emit("playing", {"on": False, "rate": room.playback.rate}, to=room.id)
+    assert server.mock_calls == ([] if is_waiting else [stop])
 
 
 class Stopped(Exception):

@@ -25,6 +25,7 @@ def test_hidden_sandbox_waits_until_somebody_sees_it(ending):
     time = room.active.simulation.now_us
     harness.update(after=30)
     assert (room.playback.on, room.active.simulation.now_us) == (False, time)
+    assert harness.sent("playing")[-1]["why"] == "unseen"
     if ending == "return":
         harness.request(Visibility(hidden=False))
     elif ending == "reload":
