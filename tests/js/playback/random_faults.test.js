@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 
-import '../../../static/js/views/parts/random_faults.js'; // Loaded now, so that the lazy import ends within a frame.
+import { RequestError } from '../../../static/js/net/protocol.js';
+import { runRandomFaults } from '../../../static/js/views/parts/random_faults.js';
 import { test } from '../suite.js';
 import { startPages } from './pages.js';
 
@@ -33,3 +34,30 @@ for (const action of [{ type: 'command', command: { crash: 'node1' } }, { type: 
     assert.deepEqual([page.model().randomFaults, sent().length], [false, count]);
   });
 }
+
+for (const [when, delay] of [
+  ['between two actions', 1000],
+  ['during an action', 0],
+]) {
+  test.slow(`random faults survive a connection that is lost ${when}`, async (context) => {
+    const { room, page, sent } = await start(context, 'raft', [2, 1, 1]);
+    await room.until(() => sent().length === 1);
+    if (delay) await room.wait(delay);
+    page.drop(5000);
+    await room.until(() => sent().length === 2, 60_000);
+    assert.deepEqual([page.model().randomFaults, sent()], [true, ['split', 'heal']]);
+  });
+}
+
+test.slow('a refusal turns random faults off, but a timeout does not', async (context) => {
+  const { room, page } = await start(context, 'raft', []);
+  let refusal = new RequestError({ code: 'timeout', message: 'no response' });
+  const current = () => ({ ...page.model(), refusal, error: refusal.message });
+  const actions = [];
+  void runRandomFaults(current, (action) => actions.push(action), new AbortController().signal);
+  await room.wait(600);
+  assert.deepEqual(actions, []);
+  refusal = new RequestError({ code: 'limit', kind: 'full.server', message: 'full' });
+  await room.wait(600);
+  assert.deepEqual(actions, [{ type: 'randomFaults', on: false }]);
+});

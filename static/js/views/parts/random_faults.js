@@ -26,6 +26,9 @@ const MIN_REST = 2;
 /** How long playback may stand still before that counts as the user's pause, s. Starting it takes a round trip. */
 const PAUSE_GRACE = 1.5;
 
+/** The connection states from which a page recovers by itself. */
+const OUTAGES = ['connecting', 'reconnecting', 'busy'];
+
 /** The number of writes after which a fault is repaired at the latest. */
 const MAX_WRITES = 2;
 
@@ -62,10 +65,16 @@ export async function runRandomFaults(current, dispatch, signal) {
     if (signal.aborted) return;
     if (document.hidden) continue;
     const model = current();
+    if (OUTAGES.includes(model.connection)) {
+      [rested, paused] = [0, 0];
+      continue;
+    }
     paused = model.playing ? 0 : paused + TICK;
     const commandCount = model.actions.filter((seq) => seq > sent.after).length;
     const hasUserActed = commandCount > sent.count || model.branch !== start.branch || paused >= PAUSE_GRACE;
-    if (hasUserActed || model.error || !offersRandomFaults(model)) {
+    // Only the server's errors have a kind. A command can time out before the page notices an outage.
+    const isRefused = model.error && model.refusal?.kind;
+    if (hasUserActed || isRefused || !offersRandomFaults(model)) {
       dispatch({ type: 'randomFaults', on: false });
       return;
     }
@@ -74,7 +83,7 @@ export async function runRandomFaults(current, dispatch, signal) {
     if (latest?.reading && latest.seq !== moment?.seq) [moment, rested] = [latest, 0];
     rested += TICK;
     const isRead = rested >= Math.max(MIN_REST, moment?.reading ?? 0) && !model.hold;
-    if (!model.live || !isRead || commandCount < sent.count || isUnfolding({}, model)) continue;
+    if (!model.live || !isRead || model.awaitsAction || isUnfolding({}, model)) continue;
 
     const actions = possibleActions(model, writes);
     const commands = actions[randomBelow(actions.length)] ?? [];
