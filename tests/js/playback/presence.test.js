@@ -58,7 +58,7 @@ test.slow('a slow press of Play ends the wait without pausing', async (context) 
   const { room, page, expect, fire } = await start(context);
   for (const type of ['pointerdown', 'keydown']) {
     await expect(WAITING, TIMEOUT);
-    const button = page.root.querySelector('#transport [aria-label^=Play]');
+    const button = page.root.querySelector('#transport button[aria-label^=Play]');
     fire(type, button);
     await room.wait();
     button.click();
