@@ -34,6 +34,9 @@ export const LINGER = 5000;
 /** The minimum fade of a dropped message, which distinguishes it from an in-flight one. */
 const MIN_FADE = 0.001;
 
+/** The most messages that are drawn. Thousands would freeze the page for so long that it loses its connection. */
+const MAX_FLIGHTS = 500;
+
 /**
  * @typedef {object} Rest The position at which the cursor stopped. Messages dropped there fade even though no time
  *   passes.
@@ -93,7 +96,7 @@ export function flightsAt(journal, view, p, rest = NOT_RESTING) {
   const time = journal.timeAt(p);
   /** @type {Flight[]} */
   const flights = [];
-  for (const message of Object.values(view.messages)) {
+  for (const message of Object.values(view.messages).slice(0, MAX_FLIGHTS)) {
     const arrow = byId.get(message.id);
     if (arrow) flights.push(flight(arrow, message, fractionAt(arrow, message, p, time), 0));
   }
@@ -101,7 +104,7 @@ export function flightsAt(journal, view, p, rest = NOT_RESTING) {
   for (let at = countUpTo(deaths, p, ended) - 1; at >= 0; at -= 1) {
     const arrow = deaths[at];
     const faded = (p - ended(arrow)) / LINGER;
-    if (faded >= 1) break;
+    if (faded >= 1 || flights.length >= MAX_FLIGHTS) break;
     const fade = Math.max(MIN_FADE, faded, ended(arrow) <= rest.p ? rest.fade : 0);
     if (fade < 1 && Number(arrow.endSeq) <= view.seq) flights.push(flight(arrow, arrow.message, arrow.reach, fade));
   }

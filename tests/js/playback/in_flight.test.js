@@ -30,7 +30,8 @@ test.slow('a run with too many messages in flight continues only after the offer
   assert.ok(!isOffered({ may: () => false }));
 
   await page.act('toEnd');
-  const { last } = page.model();
+  const { last, flights } = page.model();
+  assert.equal(flights.length, 500);
   for (const type of ['play', 'step', 'randomFaults', 'play', 'step']) {
     await page.act('dismissError');
     assert.ok(!isOffered());
