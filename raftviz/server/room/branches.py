@@ -331,7 +331,7 @@ class Branches:
         return info
 
     def check_in_flight(self, branch: Branch) -> None:
-        """Raise RequestError if `branch` has too many messages in flight for time to advance."""
+        """Raise RequestError if `branch` has too many messages in flight to play."""
         most = self._limits.messages_in_flight
         if len(branch.simulation.live_cluster.flights) > most:
             raise RequestError(ErrorCode.LIMIT, kind="flight.limit", most=most)

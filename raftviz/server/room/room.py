@@ -14,7 +14,6 @@ from contextlib import nullcontext
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from raftviz.engine.actions import STEPWISE
 from raftviz.engine.core.commands import is_timer_switch
 from raftviz.engine.suggestions import parse_commands
 from raftviz.errors import Error
@@ -582,8 +581,6 @@ class Room:
         with interruptible(True):  # The simulation rolls back a command that is interrupted.
             if forks:
                 branch = self.branches.fork(branch, at)
-            if parsed[0].name in STEPWISE:
-                self.branches.check_in_flight(branch)
             violations_before = len(branch.simulation.violations)
             time_before = branch.simulation.now_us
             is_first_command = branch.first_command is None and branch.parent is not None

@@ -9,7 +9,7 @@ import { createRestoreTiming } from '../../../static/js/views/parts/restore_timi
 import { test } from '../suite.js';
 import { startPages } from './pages.js';
 
-test.slow('a run with too many messages in flight continues only after the offered action', async (context) => {
+test.slow('a run with too many messages in flight plays only after the offered action', async (context) => {
   const room = await startPages(context);
   const page = await room.open({ sandbox: { nodes: 9, seed: 1, options: { conflict_hints: true } } });
   const action = createRestoreTiming(page.dispatch);
@@ -32,7 +32,7 @@ test.slow('a run with too many messages in flight continues only after the offer
   await page.act('toEnd');
   const { last, flights } = page.model();
   assert.equal(flights.length, 500);
-  for (const type of ['play', 'step', 'randomFaults', 'play', 'step']) {
+  for (const type of ['play', 'randomFaults', 'play']) {
     await page.act('dismissError');
     assert.ok(!isOffered());
     await page.act(type);

@@ -1,4 +1,4 @@
-"""Time stops in a room that has too many messages in flight."""
+"""Playback stops in a room that has too many messages in flight."""
 
 import pytest
 
@@ -40,11 +40,8 @@ def test_saved_run_above_the_limit_opens() -> None:
     assert start.branch.last == room.active.last
 
 
-def test_commands_advance_time_only_from_before_the_limit() -> None:
+def test_commands_still_run_above_the_limit() -> None:
     harness = stopped()
-    last = harness.room.active.last
-    for command in ({"step": 1}, {"advance": 100}):
-        assert harness.do_rejected(command).kind == "flight.limit"
-        assert harness.do_rejected(command, "main", last - 1).kind == "flight.limit"
-    assert harness.room.active.last == last
-    harness.do({"step": 1}, "main", 1)
+    harness.do({"step": 1})
+    harness.do({"advance": 100})
+    assert harness.request(Play(1)).kind == "flight.limit"
