@@ -124,15 +124,16 @@ function wrongPace(frames, narrated) {
 async function needlessRequests({ name, requests }) {
   const found = [];
   const asked = [];
-  for (const { time, type, body, isLive } of requests) {
+  for (const { time, type, body, isLive, response } of requests) {
     if (type !== 'why' || !body.brief) continue;
     const frame = { time, ...body };
     if (isLive && name.startsWith('viewer')) found.push({ frame, what: 'a live viewer asks for Now' });
-    for (const { branch, seq } of asked.filter((each) => each.branch === body.branch)) {
+    // An answer cannot cover the events that the run has gained since.
+    for (const { branch, seq } of asked.filter((each) => each.branch === body.branch && body.seq <= each.last)) {
       if (await isOneSituation(branch, seq, body.seq))
         found.push({ frame, what: `the page asks again for the situation of event ${seq}` });
     }
-    asked.push(body);
+    asked.push({ ...body, last: response?.situations?.last ?? Infinity });
   }
   return found;
 }
