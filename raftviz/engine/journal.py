@@ -37,6 +37,12 @@ THINNING = ((100_000, 16), (1_000_000, 128))
 The others are rebuilt on demand.
 """
 
+CROWDED_MESSAGES = 1000
+"""With more messages in flight than this, keyframes are large, so they are thinned sooner."""
+
+CROWDED_AGING = 10
+"""How many times sooner that is."""
+
 SLICE_WORK = 500
 """Number of events plus steps after which an incremental command pauses: a few milliseconds."""
 
@@ -172,7 +178,10 @@ class Journal:
 
     def _thin(self) -> None:
         keyframes = self.keyframes
-        for position, (age, interval) in enumerate(THINNING):
+        latest = keyframes[-1].cluster
+        is_crowded = latest is not None and len(latest.flights) > CROWDED_MESSAGES
+        for position, (usual_age, interval) in enumerate(THINNING):
+            age = usual_age // CROWDED_AGING if is_crowded else usual_age
             number = min(self._thinned[position], len(keyframes))
             while number < len(keyframes) and keyframes[number].seq <= keyframes[-1].seq - age:
                 if number % interval:

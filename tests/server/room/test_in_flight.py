@@ -2,6 +2,8 @@
 
 import pytest
 
+from raftviz import Simulation
+from raftviz.engine import journal
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core.limits import Limits
@@ -45,3 +47,17 @@ def test_commands_still_run_above_the_limit() -> None:
     harness.do({"step": 1})
     harness.do({"advance": 100})
     assert harness.request(Play(1)).kind == "flight.limit"
+
+
+def test_crowded_run_keeps_fewer_copies_of_its_messages(monkeypatch) -> None:
+    monkeypatch.setattr(journal, "THINNING", ((5000, 16),))
+    run = Simulation(nodes=9, timers="auto")
+    run.do({"network": {"latency": [60_000, 60_000]}})
+    run.do({"advance": 2000})
+    seq, view = len(run.events), run.view_at(len(run.events))
+    run.forget(keeping=0)
+    assert all(each.cluster for each in run._journal.keyframes)
+    run.do({"advance": 3000})
+    run.forget(keeping=0)
+    assert sum(each.cluster is not None for each in run._journal.keyframes) <= 3
+    assert run.view_at(seq) == view
