@@ -22,7 +22,7 @@ export function createRestoreTiming(dispatch) {
     const { recoveryCommands } = await import('./restore_defaults.js');
     dispatch({ type: 'move', commands: recoveryCommands(commandModel(latest)) });
   }
-  const root = createButton(t('banner.restore'), firstClickOnly(recover), { hidden: true });
+  const root = createButton(t('banner.restore'), firstClickOnly(recover), { class: 'primary', hidden: true });
   return {
     root,
     update(model) {
