@@ -29,20 +29,24 @@ export function createCursors(player, lessonPlayer, store) {
   /** @type {WeakMap<Journal, {seq: number|undefined, step: number}>} */
   const positions = new WeakMap();
   let shown = '';
+  /** The branches when `shown` opened. The room removes a branch that is left without an action. @type {Branch[]} */
+  let known = [];
   return {
     isOnActive: () => shown === store.active(),
     take(journal) {
       lessonPlayer.rejoin();
       const old = player.journal();
       const from = shown;
+      const branches = [...store.branches(), ...known];
       shown = store.active();
+      known = store.branches();
       if (old === journal) return;
       const isAtPresent = !player.inPast() && !store.branches().find(({ id }) => id === from)?.lesson;
       positions.set(old, { seq: isAtPresent ? undefined : player.seq(), step: lessonPlayer.step() });
       player.use(journal);
       const position = positions.get(journal);
       // After a reload on a fork, the lesson's branch has no saved position, so use the fork point.
-      const seq = position?.seq ?? (store.lesson() ? forkPoint(store.branches(), shown, from) : undefined);
+      const seq = position?.seq ?? (store.lesson() ? forkPoint(branches, shown, from) : undefined);
       if (seq !== undefined) player.seekSeq(seq);
       lessonPlayer.locate(position?.step ?? lessonPlayer.lastStep());
     },

@@ -348,3 +348,14 @@ for (const [name, actions, leaders, stored] of [
     assert.equal(runningNodes(page).filter((id) => nodeOf(page, id).stateMachine.x === 9).length, stored);
   });
 }
+
+test.slow('after a reload and an Undo, leaving an experiment returns to its step', async (context) => {
+  const room = await startPages(context);
+  let page = await openLesson(room, 'partition', 3);
+  const { seq, step } = page.model();
+  await page.act('command', { command: { crash: 'node1' } });
+  page = await room.reload(page);
+  await page.act('undo');
+  await page.act('forward');
+  assert.deepEqual([page.model().seq, page.model().step], [seq, step]);
+});
