@@ -187,6 +187,15 @@ def test_w_and_now_ask_about_the_cluster_and_last_about_its_moment(open_room: Op
     assert room.model("question") == {"kind": "event", "seq": about}
 
 
+def test_f_ends_the_presentation_although_an_answer_is_open(open_room: Open) -> None:
+    room = open_room("/lesson/partition?step=7")
+    room.press("Present")
+    room.wait_for("document.fullscreenElement !== null")
+    room.do_to_node("node3", "Why this state?")
+    room.page.keyboard.press("f")
+    room.wait_for("!model.classroom.projecting && document.fullscreenElement === null")
+
+
 def test_projected_answer_closes_without_ending_the_presentation(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=7")
     room.press("Present")
