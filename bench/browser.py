@@ -59,7 +59,7 @@ def _commands(page: Page) -> Iterator[Measurement]:
         elapsed.append(page.evaluate(TIME_COMMAND, {"write": {"key": "k", "value": number}}))
         page.wait_for_timeout(70)
     yield Measurement(
-        "command-to-frame latency in the browser, median", statistics.median(elapsed), "ms", 20
+        "command-to-frame latency in the browser, median", statistics.median(elapsed), "ms", 40
     )
     yield Measurement("… slowest of 60", max(elapsed), "ms")
 

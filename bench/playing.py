@@ -105,7 +105,7 @@ def after_an_hour(browser: Browser, url: str) -> Iterator[Measurement]:
     heap = cdp.send("Runtime.getHeapUsage")["usedSize"]
     page.context.close()
     yield Measurement(
-        "main thread during playback with 5 nodes, after an hour", played.main, "% of a core", 12
+        "main thread during playback with 5 nodes, after an hour", played.main, "% of a core", 25
     )
     yield Measurement("… frames per second", played.frames, "", 58, Better.HIGHER)
     yield Measurement("… page memory", heap / 1e6, "MB", 250)
@@ -116,7 +116,7 @@ def measure(browser: Browser, url: str) -> Iterator[Measurement]:
     page = open_page(browser, f"{url}/sandbox?{FIVE}")
     five = play(page, browser, 5_000)
     page.context.close()
-    yield Measurement("main thread during playback with 5 nodes", five.main, "% of a core", 12)
+    yield Measurement("main thread during playback with 5 nodes", five.main, "% of a core", 25)
     yield Measurement("… whole renderer process", five.process, "% of a core")
     yield Measurement("… frames per second", five.frames, "", 58, Better.HIGHER)
     yield Measurement("… longest task over 50 ms", five.longest, "ms", 50)

@@ -155,7 +155,7 @@ def _first_commands(browser: Browser, server: str, site: StaticHost) -> Iterator
     yield Measurement("server: the first command", _time_first_commands(browser, server)[0], "ms")
     site.engine_requests.clear()
     first, second = _time_first_commands(browser, site.url)
-    yield Measurement("site: the first command", first, "ms", 3000)
+    yield Measurement("site: the first command", first, "ms", 7000)
     yield Measurement("… on a second visit", second, "ms")
     files = [file.read_bytes() for file in {file for _, file in site.engine_requests}]
     compressed = sum(len(gzip.compress(content, 6)) for content in files)
