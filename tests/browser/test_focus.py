@@ -30,7 +30,8 @@ def test_focus_moves_to_the_stage_when_its_button_vanishes(open_room: Open) -> N
 
 def test_focus_stays_in_the_panel_of_a_lost_control(open_room: Open) -> None:
     panel = elected(open_room).inspect("Safety")
-    for change in ("remove()", "hidden = true", "disabled = true"):
+    flicker = "hidden = true; button.blur(); button.hidden = false"
+    for change in ("remove()", "hidden = true", "disabled = true", flicker):
         button = panel.evaluate_handle("root => root.appendChild(document.createElement('button'))")
         button.evaluate(f"button => {{ button.focus(); button.{change}; }}")
         expect(panel).to_be_focused()

@@ -29,10 +29,12 @@ export function guardFocus() {
   let control = null;
   /** @type {HTMLElement|null} */
   let panel = null;
+  /** Whether the control was unusable when it lost the focus. During playback, it can be back a frame later. */
+  let wasDropped = false;
 
   function restore() {
     if (!control || ![control, document.body].includes(document.activeElement ?? document.body)) return;
-    if (isUsable(control)) {
+    if (isUsable(control) && !wasDropped) {
       if (document.activeElement !== control) control = null; // The user has left it.
       return;
     }
@@ -46,11 +48,15 @@ export function guardFocus() {
   const check = () => afterPaint(restore);
   const sizes = new ResizeObserver(check);
   const attributes = new MutationObserver(check);
-  document.addEventListener('focusout', check);
+  document.addEventListener('focusout', () => {
+    wasDropped = control !== null && !isUsable(control);
+    check();
+  });
   document.addEventListener('focusin', ({ target }) => {
     if (!(target instanceof Element)) return;
     closePopovers(target);
     control = target;
+    wasDropped = false;
     panel = target.closest(PANELS);
     sizes.disconnect();
     sizes.observe(target);
