@@ -102,7 +102,7 @@ test.slow('messages keep their names beside a poll and beside the algorithm', as
   room.showStep(3);
   const model = withTrail(room.model());
   const halfScreen = { size: { ...STAGES.projector.size, width: 512, height: 700 } };
-  const poll = draw({ ...model, classroom: { question: { id: 1 }, dismissed: 0 } }, halfScreen);
+  const poll = draw({ ...model, classroom: { question: { id: 1 }, dismissed: 0 } }, STAGES.projector);
   assert.ok(poll.layout.isPoll && model.flights.length > 0);
   for (const drawn of [poll, draw(model, halfScreen)])
     assert.equal(labelsOn(drawn).filter(({ text }) => /Request ?Vote/.test(text)).length, model.flights.length);

@@ -92,8 +92,8 @@ export function computeLayout(ids, size, options = {}) {
   const room = Math.min(width / large.width, height / large.height) / baseScale;
   let scale = baseScale * Math.max(1, Math.min(LARGE_STAGE.growth, Math.floor(room * 20) / 20));
   if (isPoll) scale = Math.max(scale, POLL_SCALE);
-  // Beside a poll or the algorithm, smaller text is better than dots, which an audience cannot point at.
-  if (size.isProjected) scale = Math.min(scale, Math.max(1, width / MIN_LABELED_WIDTH));
+  // Beside the algorithm, smaller text is better than dots, which an audience cannot point at.
+  if (size.isProjected && !isPoll) scale = Math.min(scale, Math.max(1, width / MIN_LABELED_WIDTH));
   const stage = () => ({ width: width / scale, height: height / scale });
   const counts = groups.map((group, i) => group.length + (i === groups.length - 1 ? vacancies : 0));
   const mayBeThin = baseScale > 1;
