@@ -220,6 +220,7 @@ def test_files_that_pages_load_are_hashed_compressed_and_immutable(server: Serve
         for path in (
             "/",
             "/lesson/election",
+            "/lesson/election/sheet",
             "/edit",
             "/embed?lesson=election",
             "/remote",

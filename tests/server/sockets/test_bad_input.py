@@ -146,7 +146,7 @@ def test_too_many_polling_packets_are_logged_once(join: Join, server: Server) ->
     client = join(transport="polling")
     address = f"{server.url}/socket.io/?EIO=4&transport=polling&sid={client.engine_id}"
     before = len(server.lines())
-    requests.post(address, data="\x1e".join(["42[]"] * 40), timeout=DEADLINE)
+    requests.post(address, data="\x1e".join(["42[]"] * 1000), timeout=DEADLINE)
     server.wait_for_line("Too many packets", after=before)
     assert len(server.lines()) == before + 1
     client.open(sandbox={"nodes": 3})
