@@ -10,7 +10,6 @@ Long reads let waiting requests go first between their steps.
 
 from __future__ import annotations
 
-import heapq
 import itertools
 import math
 import sys
@@ -32,6 +31,12 @@ SLICE_SECONDS = 0.010
 
 REPORT_SECONDS = 0.4
 """Time before a job's first progress report, and between reports."""
+
+EARLIEST_WAITER_INTERVAL = 8
+"""One in this many handoffs of a lock goes to its earliest waiter, whatever its rank.
+
+On an overloaded server, new ticks never stop arriving, and would otherwise starve every longer job.
+"""
 
 CPU_CLOCK: Callable[[], float] = getattr(time, "thread_time", time.perf_counter)
 """The clock that measures work. Python in a browser has no CPU clock, but its thread never waits."""
@@ -63,12 +68,13 @@ class Interrupted(BaseException):
 
 
 class TaskLock:
-    """Lock for cooperative tasks. It passes to the waiter of lowest rank, or else the earliest."""
+    """Lock for cooperative tasks. It prefers the waiter of lowest rank, and then the earliest."""
 
     def __init__(self) -> None:
         self.locked = False
         self._waiters: list[tuple[float, int, threading.Event]] = []
         self._arrivals = itertools.count()
+        self._handoffs = 0
 
     @property
     def contended(self) -> bool:
@@ -92,7 +98,7 @@ class TaskLock:
             return
         granted = make_event()
         waiter = (rank, next(self._arrivals), granted)
-        heapq.heappush(self._waiters, waiter)
+        self._waiters.append(waiter)
         try:
             while not granted.wait(REPORT_SECONDS):
                 while_waiting()
@@ -101,15 +107,18 @@ class TaskLock:
                 self.release()
             else:
                 self._waiters.remove(waiter)
-                heapq.heapify(self._waiters)
             raise
 
     def release(self) -> None:
         """Pass the lock to the next waiter, or unlock it."""
-        if self._waiters:
-            heapq.heappop(self._waiters)[2].set()
-        else:
-            self.locked = False
+        if not self._waiters:
+            self.locked, self._handoffs = False, 0
+            return
+        self._handoffs += 1
+        ignores_rank = self._handoffs % EARLIEST_WAITER_INTERVAL == 0
+        waiter = self._waiters[0] if ignores_rank else min(self._waiters)
+        self._waiters.remove(waiter)
+        waiter[2].set()
 
 
 class Scheduler:

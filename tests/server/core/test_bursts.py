@@ -149,6 +149,26 @@ def test_lone_visitor_goes_ahead_of_long_jobs(metered: MeteredServer) -> None:
     assert len(slices) - before <= 2
 
 
+def test_long_job_finishes_while_short_ones_keep_arriving(metered):
+    ticks = list(range(200))
+
+    def work(slices):
+        with metered.app.scheduler.run():
+            for _ in range(slices):
+                work_for_a_slice(metered)
+
+    def play():
+        while ticks:
+            ticks.pop()
+            work(1)
+
+    for _ in range(4):
+        metered.io.start_background_task(play)
+    work(10)
+    assert ticks
+    metered.run_until(lambda: not ticks)
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("url", "turns"),
