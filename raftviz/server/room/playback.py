@@ -6,6 +6,8 @@ whole microseconds.
 
 from __future__ import annotations
 
+import math
+
 from raftviz.server.wire.broadcasts import HoldState, PlaybackState, TicksAhead
 from raftviz.story import StoryMoment
 
@@ -70,7 +72,7 @@ class Playback:
         self._real = 0.0
         self._virtual = 0
         self._last_sample = (0.0, 0)
-        self._hurry_until = 0.0
+        self._hurry_until = -math.inf
         self._skipped: list[float] = []
         """The real times of the ticks before `next_tick` that the room sleeps through."""
         self._paced_rate: float | None = None
@@ -150,12 +152,14 @@ class Playback:
         self._virtual = virtual_us
 
     def fall_behind(self, now: float, virtual_us: int) -> None:
-        """Drop the lag of a tick that exceeded its budget, and use short ticks for a while.
+        """Drop the lag of a tick that exceeded its budget, and use short ticks if that recurs.
 
-        The budget is per tick, so long ticks would lower the speed that a busy room can reach.
+        The budget is per tick, so long ticks would lower the speed that a busy room can reach. A
+        single overrun, such as looking ahead for the next moment, does not make a room busy.
         """
         self.anchor(now, virtual_us)
-        self._hurry_until = now + MEASURE_SECONDS
+        is_busy = now < self._hurry_until + MEASURE_SECONDS
+        self._hurry_until = now + (MEASURE_SECONDS if is_busy else TICK)
 
     def target(self, now: float) -> int:
         """Return the virtual time, in microseconds, that playback should have reached at `now`."""

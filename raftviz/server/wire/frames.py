@@ -22,6 +22,7 @@ from raftviz.server.wire.serialize import (
     Json,
     WireEvent,
     deflate,
+    deflate_with,
     encode_event,
     encode_long_lists,
 )
@@ -57,6 +58,11 @@ class FramePacker:
         """A short hash that identifies the dictionary's version."""
         return hashlib.sha256(self.dictionary).hexdigest()[: 2 * ID_BYTES]
 
+    @cached_property
+    def _primed_compressor(self) -> zlib._Compress:
+        """A compressor to copy for each frame, which is faster than indexing the dictionary again."""
+        return zlib.compressobj(6, wbits=-zlib.MAX_WBITS, zdict=self.dictionary)
+
     def pack(self, frame: Frame) -> bytes:
         """Compress a frame and prefix it with the dictionary id."""
         given = frame["events"]
@@ -68,7 +74,7 @@ class FramePacker:
         if len(events) > ITEMS_PER_BATCH:
             payload = encode_long_lists(payload)
         if events:
-            packed = deflate(_json(payload), 6, wbits=-zlib.MAX_WBITS, zdict=self.dictionary)
+            packed = deflate_with(self._primed_compressor.copy(), _json(payload))
         else:  # Setting up the dictionary and a full window would take longer than compressing.
             packed = deflate(_json(payload), 6, wbits=-9, memLevel=1)
         return bytes.fromhex(self.id) + packed

@@ -235,9 +235,13 @@ def encode_long_lists(value: Any) -> Any:
 
 def deflate(data: bytes, level: int, **options: Any) -> bytes:
     """Compress `data`, yielding meanwhile. `options` are those of `zlib.compressobj`."""
-    packer = zlib.compressobj(level, **options)
-    parts = [packer.compress(bytes(part)) for part in yielding_slices(data, BYTES_PER_BATCH)]
-    return b"".join([*parts, packer.flush()])
+    return deflate_with(zlib.compressobj(level, **options), data)
+
+
+def deflate_with(compressor: zlib._Compress, data: bytes) -> bytes:
+    """Compress `data` with an unused `compressor`, yielding meanwhile."""
+    parts = [compressor.compress(bytes(part)) for part in yielding_slices(data, BYTES_PER_BATCH)]
+    return b"".join([*parts, compressor.flush()])
 
 
 def _reject_constant(name: str) -> NoReturn:

@@ -7,6 +7,7 @@ import pytest
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.limits import Limits
+from raftviz.server.room.playback import SLOW_TICK, Playback
 from raftviz.server.wire.requests import Do, Fork, HistoryPoint, Pause, Play
 from raftviz.simulation import Simulation
 from tests.server.room_helpers import make_harness, sandbox
@@ -92,6 +93,17 @@ def test_client_that_joins_gets_every_frame(replaces):
     harness.messages.clear()
     harness.play_for(0.5)
     assert [frame["now"] for frame in harness.sent("frame")] == times[:5]
+
+
+@pytest.mark.parametrize(("overruns", "sleeps"), [(1, True), (2, False)])
+def test_room_stays_awake_only_if_it_keeps_falling_behind(overruns, sleeps):
+    playback = Playback()
+    playback.start(0.0, 0)
+    for tick in range(overruns):
+        playback.fall_behind(tick * SLOW_TICK, 0)
+    playback.schedule_tick(0.2)
+    playback.skip_ticks(0.2, due_us=100_000)
+    assert bool(playback.ticks_ahead(0)) == sleeps
 
 
 def test_rest_of_a_forked_step_is_not_slept_through():
