@@ -69,6 +69,7 @@ def play(page: Page, browser: Browser, within_ms: int) -> PlaybackStats:
     run_command(page, {"write": {"key": "k", "value": "v"}})
     run_command(page, {"advance": 1500})
     page.evaluate("raftviz.seekSeq(raftviz.last)")
+    page.keyboard.press("Shift")  # After a long setup without input, the sandbox would wait.
     page.evaluate("raftviz.dispatch({ type: 'play' })")
     page.wait_for_timeout(SETTLING_MS)
     whole = browser.new_browser_cdp_session()
@@ -83,6 +84,7 @@ def play(page: Page, browser: Browser, within_ms: int) -> PlaybackStats:
     elapsed = time.perf_counter() - start_time
     spent = _cpu_seconds(whole)["renderer"] - cpu["renderer"]
     counted = page.evaluate("counted")
+    assert page.evaluate("raftviz.store.playing().on"), "playback stopped during the measurement"
     return PlaybackStats(
         main=100 * (_task_seconds(cdp) - tasks) / elapsed,
         process=100 * spent / elapsed,
