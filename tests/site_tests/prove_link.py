@@ -131,7 +131,7 @@ def test_cancel_keeps_a_played_run_without_storage(visitor: BrowserContext, visi
     cancel_a_long_command(room, {"advance": 10_000})
     assert room.page.evaluate(RUN) == run
     crash(room, "node1")
-    expect(room.page.locator(".warning-bar")).to_be_visible()
+    expect(room.page.locator(".warning-bar:visible")).to_be_visible()
 
 
 def test_challenge_keeps_its_moves_and_its_solution_is_graded(

@@ -5,9 +5,11 @@
 
 import { isDeparture } from '../lib/departures.js';
 import { fetchAndSeek } from './earlier_events.js';
+import { FLIGHT_LIMIT, showsFlightLimit } from '../lib/error_text.js';
 import { language, t } from '../lib/i18n.js';
 import { answersToRestore } from '../lib/lesson_progress.js';
 import { canNarrate, hasSilentLeader, isExpectedViolation, protocolNamed } from '../lib/protocol.js';
+import { PLAY_FLAGS } from '../net/protocol.js';
 import { dismissAnswer } from '../store/model.js';
 import { violationAt } from '../store/violations.js';
 import { LESSON_RATE, sandboxSpeed } from './speed.js';
@@ -111,7 +113,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     if (knowsLostPace(playing))
       page
         .room()
-        .ask('play', { ...player.speed(), stops_once: true, skips_ticks: true })
+        .ask('play', { ...player.speed(), ...PLAY_FLAGS })
         .catch(() => {}); // The room keeps playing.
     else if (store.role() === 'viewer' || playing.narrated !== player.speed().narrated) setSpeed(playing);
   }
@@ -131,7 +133,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
       else if (why && STOP_NOTICES[why] && !(why === 'quiet' && hasFinishedRequest()))
         uiState.notice = t(both ? 'stopped.both' : STOP_NOTICES[why], { why: page.reason(playing) });
     }
-    if (playing.on && uiState.refusal?.kind === 'flight.limit') uiState.error = uiState.refusal = null;
+    if (playing.on && showsFlightLimit(uiState)) uiState.error = null;
     wasPlaying = playing.on;
     changed();
   }
@@ -354,9 +356,9 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     notice(message, lasts, kind) {
       if (kind === 'ending' || kind === 'ending.kept') shutdownNotice = message;
       if (lasts !== undefined) uiState.warning = lasts ? message : null;
-      if (!lasts) uiState.notice = message;
       // This stop offers the same action as the refusal of a later Play.
-      if (kind === 'flight.limit') Object.assign(uiState, { error: message, refusal: { kind, message } });
+      if (kind === FLIGHT_LIMIT) Object.assign(uiState, { error: message, refusal: { kind, message } });
+      else if (!lasts) uiState.notice = message;
       changed();
     },
   };

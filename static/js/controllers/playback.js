@@ -2,7 +2,7 @@
 
 import { t } from '../lib/i18n.js';
 import { playStartsTimers } from '../lib/timers.js';
-import { RequestError } from '../net/protocol.js';
+import { PLAY_FLAGS, RequestError } from '../net/protocol.js';
 import { isRunning } from '../store/running.js';
 import { nextViolationStop } from '../store/violation_stops.js';
 import { rememberSpeed } from './speed.js';
@@ -96,7 +96,7 @@ export function createPlayback(context, commands) {
   function askToPlay() {
     const comparison = uiState.parallelRun?.pending ? { beside: true } : {};
     const goal = untilChosen ? { until_chosen: true } : {};
-    return ask('play', { ...player.speed(), ...comparison, ...goal, stops_once: true, skips_ticks: true });
+    return ask('play', { ...player.speed(), ...comparison, ...goal, ...PLAY_FLAGS });
   }
 
   const mustStartTimers = () => isPresenter() && wouldStartTimers() && !uiState.parallelRun?.pending;
@@ -176,6 +176,17 @@ export function createPlayback(context, commands) {
     pauseRoom();
   }
 
+  /**
+   * Handles a press of Play or Pause. Reaching for Play ends a wait for input, which turns the button into Pause, so the
+   * first press just after a wait never pauses.
+   * @param {boolean} plays
+   */
+  function pressButton(plays) {
+    if (plays) play();
+    else if (now() >= uiState.expectsPlayUntil) pause();
+    uiState.expectsPlayUntil = 0;
+  }
+
   /** Pauses at once, because the cursor is about to move. */
   function stop() {
     uiState.steppedFrom = null;
@@ -210,6 +221,7 @@ export function createPlayback(context, commands) {
   return {
     play,
     pause,
+    pressButton,
     stop,
     setRate,
     stepper,

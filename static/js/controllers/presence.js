@@ -5,6 +5,9 @@ import { isPresenting } from '../lib/presenting.js';
 /** How long a run plays without input, ms. The text `banner.inactive` mentions this value. */
 const INACTIVITY_TIMEOUT = 5 * 60_000;
 
+/** How long a user may take to reach Play after their first movement has ended the wait, ms. */
+const REACH_TIME = 3000;
+
 const INPUT_EVENTS = ['pointermove', 'pointerdown', 'click', 'wheel', 'keydown', 'keyup', 'input'];
 
 /** Returns whether an event may lead up to a click on a playback button. @param {Event} event */
@@ -16,11 +19,11 @@ function precedesPlaybackClick(event) {
 
 /**
  * Tracks whether the user is present, and reports each change to the room.
- * @param {Pick<import('./actions.js').Context, 'store'|'uiState'|'room'|'changed'>} context
+ * @param {Pick<import('./actions.js').Context, 'store'|'uiState'|'room'|'now'|'changed'>} context
  * @param {EventTarget} [root] Receives the user's input.
  * @param {number} [timeout] ms.
  */
-export function createPresence({ store, uiState, room, changed }, root = document, timeout = INACTIVITY_TIMEOUT) {
+export function createPresence({ store, uiState, room, now, changed }, root = document, timeout = INACTIVITY_TIMEOUT) {
   let isInactive = false;
   let hasAskedToWait = false;
   let timer = setTimeout(onTimeout, timeout);
@@ -67,6 +70,7 @@ export function createPresence({ store, uiState, room, changed }, root = documen
   function onInput(event) {
     // Resuming now would turn Play into Pause just before the click.
     if (uiState.awaitsInput && precedesPlaybackClick(event)) return;
+    if (uiState.awaitsInput) uiState.expectsPlayUntil = now() + REACH_TIME;
     isInactive = false;
     restartTimer();
     update();

@@ -5,6 +5,9 @@ import { describeError } from '../lib/error_text.js';
 /** The version of the socket protocol. */
 export const PROTOCOL = 1;
 
+/** The optional behaviors that the page asks for in every `play` request. */
+export const PLAY_FLAGS = Object.freeze({ stops_once: true, skips_ticks: true });
+
 /** Requests from the page to the server. Each gets a response. */
 export const REQUEST = Object.freeze({
   open: 'open',

@@ -88,7 +88,7 @@ export function createStatus(root, dispatch) {
   const neededWrite = createNeededWrite((commands) => dispatch({ type: 'gesture', commands }));
   const restoreTiming = createRestoreTiming(dispatch);
   const banner = html('div', { class: 'banner overlay row', hidden: true, role: 'alert' }, [
-    html('div', { class: 'wrap-row' }, [message, restoreTiming.root]),
+    message,
     neededWrite.root,
     closeButton(() => dispatch({ type: 'dismissError' }), t('banner.dismiss')),
   ]);
@@ -98,7 +98,7 @@ export function createStatus(root, dispatch) {
     closeButton(() => dispatch({ type: 'dismissWarning' }), t('banner.dismiss')),
   ]);
   root.append(connectionBanner, banner, overlay);
-  document.querySelector('.desk')?.before(warningBar);
+  document.querySelector('.desk')?.before(warningBar, restoreTiming.root);
   overlay.addEventListener('keydown', (event) => {
     if (event.key !== 'Escape' || inspectButton.hidden) return;
     event.stopPropagation();
@@ -229,7 +229,8 @@ export function createStatus(root, dispatch) {
         clearTimeout(timer);
         if ((model.error || model.notice) && neededWrite.root.hidden && restoreTiming.root.hidden)
           timer = window.setTimeout(() => dispatch({ type: 'dismissError' }), BANNER_DURATION);
-        const bodyText = model.error && isFormOpen() ? null : (model.error ?? model.notice);
+        const isShownElsewhere = model.error && (isFormOpen() || !restoreTiming.root.hidden);
+        const bodyText = isShownElsewhere ? null : (model.error ?? model.notice);
         banner.hidden = !bodyText;
         attr(banner, 'data-tone', model.error ? 'bad' : 'info');
         text(message, bodyText ?? '');

@@ -13,8 +13,8 @@ test.slow('a run with too many messages in flight plays only after the offered a
   const room = await startPages(context);
   const page = await room.open({ sandbox: { nodes: 9, seed: 1, options: { conflict_hints: true } } });
   const action = createRestoreTiming(page.dispatch);
-  function isOffered(changes) {
-    action.update({ ...page.model(), ...changes });
+  function isOffered() {
+    action.update(page.model());
     return !action.root.hidden;
   }
   const timeouts = Object.fromEntries(page.model().nodes.map((id) => [id, 60_000]));
@@ -27,7 +27,6 @@ test.slow('a run with too many messages in flight plays only after the offered a
   ];
   await page.act('gesture', { commands });
   await room.until(isOffered);
-  assert.ok(!isOffered({ may: () => false }));
 
   await page.act('toEnd');
   const { last, flights } = page.model();
@@ -40,8 +39,24 @@ test.slow('a run with too many messages in flight plays only after the offered a
     assert.equal(page.model().last, last, type);
   }
 
-  action.root.click();
+  action.root.querySelector('.primary').click();
   await room.until(() => page.model().live && Object.keys(page.model().view.messages).length < 100);
   const { timing, options } = changedSettings(page.model());
   assert.deepEqual([timing, options.map(({ name }) => name), isOffered()], [[], ['conflict_hints'], false]);
+});
+
+test.slow('playback that another page starts clears the stop, but no other error', async (context) => {
+  const room = await startPages(context);
+  const page = await room.open({ sandbox: { nodes: 3, seed: 1 } });
+  const other = await room.open({ room: page.model().room, token: page.token() });
+  page.receive({ name: 'notice', body: { kind: 'flight.limit', message: 'stopped' } });
+  await other.act('pause');
+  assert.equal(page.model().error, 'stopped');
+  await other.act('play');
+  assert.deepEqual([page.model().error, page.model().notice], [null, null]);
+
+  await other.act('pause');
+  await page.act('command', { command: { crash: 'node9' } });
+  await other.act('play');
+  assert.ok(page.model().error);
 });

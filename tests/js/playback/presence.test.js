@@ -66,6 +66,38 @@ test.slow('a slow press of Play ends the wait without pausing', async (context) 
   }
 });
 
+for (const press of ['pause', 'toggle']) {
+  test.slow(`after reaching for Play has ended the wait, only a second "${press}" pauses`, async (context) => {
+    const { page, expect, fire } = await start(context);
+    await expect(WAITING, TIMEOUT);
+    fire('pointermove');
+    await expect(PLAYING);
+    for (const state of [PLAYING, PAUSED]) {
+      fire('click');
+      page.dispatch({ type: press });
+      await expect(state);
+    }
+  });
+}
+
+test.slow('Pause works a few seconds after a wait, or as soon as Play has ended it', async (context) => {
+  const { page, expect, fire } = await start(context);
+  await expect(WAITING, TIMEOUT);
+  for (const type of ['pointermove', 'wheel']) {
+    fire(type);
+    await expect(PLAYING, TIMEOUT / 2);
+  }
+  await page.act('pause');
+  await expect(PAUSED);
+
+  await page.act('play');
+  await expect(WAITING, TIMEOUT);
+  fire('click');
+  await page.act('play');
+  await page.act('pause');
+  await expect(PAUSED);
+});
+
 test.slow('the key that ends the wait has its usual effect', async (context) => {
   const { page, expect, fire } = await start(context);
   await expect(WAITING, TIMEOUT);
