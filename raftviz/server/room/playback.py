@@ -194,6 +194,11 @@ class Playback:
         end = min(due_us, self._slow_until_us) if self._paced_rate else due_us
         return self.target(self.next_tick) < end
 
+    @property
+    def is_skipping(self) -> bool:
+        """Whether the room sleeps through any tick before the next one."""
+        return bool(self._skipped)
+
     def last_skipped(self, now: float) -> float | None:
         """Return the real time of the latest tick that was skipped until `now`, if any."""
         return max((tick for tick in self._skipped if tick <= now), default=None)

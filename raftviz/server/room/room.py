@@ -286,7 +286,7 @@ class Room:
         Return the messages to broadcast, in order.
         """
         started, was_closed = self._stopwatch(), self.quota.closed
-        if self._queue or self.playback.is_due(now) or not self._may_skip_ticks:
+        if self.playback.is_skipping and self._must_wake(now):
             self._player.wake(now)
         results = self._process_queue(now, started)
         self._check_presence(now)
@@ -310,6 +310,9 @@ class Room:
     @property
     def _may_skip_ticks(self) -> bool:
         return self.members.keys() == {self._skipping_member}
+
+    def _must_wake(self, now: float) -> bool:
+        return bool(self._queue) or self.playback.is_due(now) or not self._may_skip_ticks
 
     @property
     def _only_member(self) -> str | None:
