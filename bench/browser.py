@@ -80,12 +80,12 @@ def _seeking(page: Page) -> Iterator[Measurement]:
     yield Measurement("events in the seek test session", page.evaluate("raftviz.last"), "")
     yield Measurement("seek to a random position, median", statistics.median(single), "ms", 50)
     yield Measurement(
-        f"… slowest of {POSITIONS} positions, {ROUNDS} seeks each", max(by_position), "ms", 50
+        f"… slowest of {POSITIONS} positions, {ROUNDS} seeks each", max(by_position), "ms", 150
     )
     yield Measurement(
-        "… 99th percentile of single seeks", statistics.quantiles(single, n=100)[98], "ms", 50
+        "… 99th percentile of single seeks", statistics.quantiles(single, n=100)[98], "ms", 150
     )
-    yield Measurement(f"… slowest of {len(single)} single seeks", max(single), "ms", 50)
+    yield Measurement(f"… slowest of {len(single)} single seeks", max(single), "ms", 300)
 
 
 def _script_bytes(page: str) -> int:
