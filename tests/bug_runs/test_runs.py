@@ -139,6 +139,21 @@ def test_first_stop_tells_the_harmful_omission(
     assert omissions(correct.simulation) == []
 
 
+def test_empty_heartbeat_after_a_lost_probe_is_not_blamed_on_a_bug() -> None:
+    sim = Simulation(nodes=3, options={"max_inflight": 1, "empty_heartbeats": True})
+    sim.do({"isolate": "node3"})
+    sim.do({"timeout": "node1"})
+    sim.do({"settle": True})
+    sim.do({"write": {"key": "x", "value": 1, "to": "node1"}})
+    sim.do({"heartbeat": "node1"})
+    keys = [
+        said.key
+        for event, said in narrated_events(sim)
+        if event.kind == "message_sent" and event.data["to"] == "node3"
+    ]
+    assert keys[-1].startswith("message_sent.AppendEntries.heartbeat")
+
+
 def test_unchecked_logs_are_never_said_to_match() -> None:
     played, _ = play("raft", "skip-prev-log-check")
     keys = {said.key for _, said in narrated_events(played.simulation)}

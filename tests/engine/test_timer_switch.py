@@ -121,6 +121,13 @@ def test_switch_is_not_an_action_and_has_no_moment():
     assert sim.teller(end).read(last) == []
 
 
+def test_switch_with_an_unchanged_option_is_not_said_to_change_nothing():
+    sim = run({"option": {"pre_vote": True}})
+    end = len(sim.events)
+    last = sim.do({"option": {"timers": "auto", "pre_vote": True}})[-1].seq
+    assert [moment.sentence.key for moment in sim.teller(end).read(last)] == ["command.option"]
+
+
 def test_switch_combines_with_protocol_options_in_any_spelling():
     sim = run({"option": {"Timers": "Auto", "pre_vote": True}})
     assert sim.view()["options"].items() >= {"timers": "auto", "pre_vote": True}.items()

@@ -114,3 +114,18 @@ test.slow('the original run returns without the action that Undo took back', asy
   await take(page, /node2/);
   assert.deepEqual(crashed(page), [1, 2, 4]);
 });
+
+test.slow("a nested fork is labeled with its own action, not with its parent's undone one", async (context) => {
+  const { room, page, take } = await start(context);
+  const { seq } = page.model();
+  await page.act('play');
+  await room.until(() => page.model().seq > seq);
+  await page.act('pause');
+  await crash(page, 5);
+  await page.act('undo');
+  await crash(page, 4);
+  await page.act('seekSeq', { seq });
+  await crash(page, 3);
+  await take(page, /node4/);
+  assert.deepEqual(crashed(page), [1, 2, 4]);
+});

@@ -60,6 +60,15 @@ test.slow('a step during playback stays at the present, although later events ha
   assert.deepEqual(stateOf(page.model()), PAUSED);
 });
 
+test.slow('a viewer who goes back is offered Play, although the room plays on', async (context) => {
+  const { page, open } = await openSandbox(context);
+  const viewer = await open({ room: page.model().room });
+  assert.ok(viewer.model().running);
+  await viewer.act('seekSeq', { seq: 5 });
+  assert.deepEqual(stateOf(viewer.model()), { ...PAUSED, past: true });
+  assert.deepEqual(stateOf(page.model()), PLAYING);
+});
+
 test.slow('the clicker still moves by moments after one press too many', async (context) => {
   const { page } = await openSandbox(context);
   for (let press = 0; press < 6; press += 1) await page.act('back');

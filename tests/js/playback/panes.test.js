@@ -3,6 +3,8 @@
 import assert from 'node:assert/strict';
 
 import { createProjectorControls } from '../../../static/js/classroom/projector_controls.js';
+import { createSlideshow } from '../../../static/js/controllers/slideshow.js';
+import { t } from '../../../static/js/lib/i18n.js';
 import { listenToKeys } from '../../../static/js/ui/keys.js';
 import { test } from '../suite.js';
 import { startPages } from './pages.js';
@@ -106,4 +108,38 @@ test.slow('without a projector, Y opens the algorithm, and Y or Escape closes it
 test.slow('Y opens nothing in a protocol without pseudocode', async (context) => {
   const { press } = await present(context, { sandbox: { ...SANDBOX.sandbox, protocol: 'zab' } }, false);
   assert.equal((await press('y')).inspect, false);
+});
+
+test.slow('L shows a notice instead of an arrangement that does not fit the projector', async (context) => {
+  const { page, press } = await present(context, SANDBOX, false);
+  await page.act('arrange', { arrangement: 'rows' });
+  document.body.insertAdjacentHTML('afterbegin', '<div id="stage"><div class="stage-picture" data-fixed></div></div>');
+  const { notice, screen } = await press('l');
+  assert.deepEqual([notice, screen.arrangement], [t('arrange.ring.unfit'), 'rows']);
+  document.querySelector('[data-fixed]').removeAttribute('data-fixed');
+  assert.equal((await press('l')).screen.arrangement, 'ring');
+});
+
+test.slow('with a pane open, F ends a presentation only if F began it', async (context) => {
+  const room = await startPages(context);
+  const page = await room.open(SANDBOX);
+  const root = document.documentElement;
+  root.requestFullscreen = async () => (document.fullscreenElement = root);
+  document.exitFullscreen = async () => (document.fullscreenElement = null);
+  const slideshow = createSlideshow({ dispatch: page.dispatch, now: () => 0 });
+
+  async function pressF() {
+    root.dataset.screen = page.model().classroom.projecting ? 'projector' : '';
+    slideshow.update(page.model());
+    slideshow.slides();
+    document.dispatchEvent(new window.Event('fullscreenchange'));
+    await room.wait();
+    return [page.model().classroom.projecting, Boolean(document.fullscreenElement)];
+  }
+  for (const wasPresenting of [false, true]) {
+    await page.act('project', { on: wasPresenting });
+    assert.deepEqual(await pressF(), [true, true]);
+    await page.act('inspect', { open: true });
+    assert.deepEqual(await pressF(), [wasPresenting, false]);
+  }
 });

@@ -41,6 +41,16 @@ test.slow('after a reload, Undo takes back whole actions, but never the automati
   assert.equal(page.model().seq, last);
 });
 
+test.slow('an action that takes the place of the automatic start can be undone', async (context) => {
+  const { page } = await start(context);
+  await page.act('seekSeq', { seq: 1 });
+  const original = placeOf(page);
+  await crash(page, 1);
+  assert.deepEqual(crashed(page), [1]);
+  await page.act('undo');
+  assert.deepEqual(placeOf(page), original);
+});
+
 test.slow('with blocked storage, Undo takes back an action, and after a reload one command', async (context) => {
   let { room, page } = await start(context);
   for (const method of ['get', 'set']) context.mock.method(page.tab.items, method, () => assert.fail('blocked'));
@@ -147,4 +157,13 @@ test.slow('the original run takes over a later switch of the timers, but not an 
     await page.act('toEnd');
     assert.deepEqual([crashed(page), timersOf(page)], [[1], choice ?? 'auto']);
   }
+});
+
+test.slow('Redo still works after a switch of the timers', async (context) => {
+  const { page } = await start(context);
+  await crash(page, 1);
+  await page.act('undo');
+  await switchTimers(page, 'manual');
+  await page.act('redo');
+  assert.deepEqual(crashed(page), [1]);
 });

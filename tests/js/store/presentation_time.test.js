@@ -85,6 +85,19 @@ test('a message on a cut link stops halfway and lingers briefly', () => {
   assert.deepEqual(flightsAt(journal, journal.viewAt(3), 6000 + LINGER), []);
 });
 
+test('at most 500 messages are drawn, and those in flight come before dropped ones', () => {
+  const journal = createJournal();
+  const changes = Array.from({ length: 600 }, (_, index) => [
+    ['messages', String(index + 2)],
+    { ...MESSAGE, id: index + 2 },
+  ]);
+  const burst = changes.map((change, index) => event(index + 4, { kind: 'message_sent', changes: [change] }));
+  journal.append([event(1), sent(), ended(3, 0, 'message_dropped', { why: 'user' }), ...burst]);
+  const flights = flightsAt(journal, journal.head(), journal.end());
+  assert.equal(flights.length, 500);
+  assert.ok(flights.every(({ fade }) => fade === 0));
+});
+
 test('a message dropped by the user stops at its current position', () => {
   const journal = createJournal();
   const drop = ended(4, 3000, 'message_dropped', { why: 'user' });

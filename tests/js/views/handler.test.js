@@ -168,6 +168,19 @@ test.slow("an answer about Paxos's value leaves room for the handler until its c
   assert.ok(all('.why-link', root).length > 4);
 });
 
+test.slow("an answer about Raft's election keeps its causes and ends with the event in question", async () => {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  await room.run(ELECT);
+  const model = room.model();
+  const { seq } = model.events.findLast(({ kind }) => kind === 'role_changed');
+  const root = document.body.appendChild(document.createElement('div'));
+  const explain = (event) => ({ text: `event ${event.seq}`, sources: [] });
+  createWhy(root, () => {}).update({ ...model, explain, question: { kind: 'event', seq } });
+  const chain = texts('.why-text', root);
+  assert.ok(chain.length > 2);
+  assert.equal(chain.at(-1), `event ${seq}`);
+});
+
 test.slow("the section follows a room's change of protocol", async () => {
   let onLoad;
   const section = createAlgorithmSection(assert.fail, () => onLoad());

@@ -3,12 +3,14 @@
 import assert from 'node:assert/strict';
 
 import { entryLabel } from '../../../static/js/lib/format.js';
+import { isDecided } from '../../../static/js/lib/log.js';
 import { lossCauses } from '../../../static/js/views/parts/loss_causes.js';
 import { createWhy } from '../../../static/js/views/why.js';
 import { all, button, openRoom, texts } from '../room_page.js';
 import { test } from '../suite.js';
 
 const ELECTION = { advance: 1500 };
+const SETTLE = { settle: true };
 const HEAL = [{ heal: true }, { advance: 800 }];
 const write = (key, to) => [{ write: { key, value: 1, client: key, to } }, { advance: 80 }];
 
@@ -43,7 +45,7 @@ const SCENARIOS = {
   },
   async 'dropped messages and a crash, but not a healed partition'({ run, split, old, ally, others, leader }) {
     const drops = [ally, ...others].map((to) => ({ drop: { from: old, to } }));
-    await run(split, HEAL[0], { settle: true }, write('y', old)[0], ...drops, { crash: old }, ELECTION);
+    await run(split, HEAL[0], SETTLE, write('y', old)[0], ...drops, { crash: old }, ELECTION);
     const winner = leader();
     await run(...write('z', winner), { restart: old }, HEAL[1]);
     return ['y=1', 'drop', 'crash', `${winner} wins`, 'commit 2'];
@@ -74,14 +76,13 @@ test.slow('a write that was only deleted has no replacement, even once its index
 
 test.slow('a drop is not a cause if a resend reached the next leader', async () => {
   const { run, old, ally, others, model } = await openCluster('raft', 1);
-  const settle = { settle: true };
   const drop = (to) => ({ drop: { from: old, to } });
-  await run({ option: { timers: 'manual' } }, settle, { backup: ally });
+  await run({ option: { timers: 'manual' } }, SETTLE, { backup: ally });
   await run(write('y', old)[0], drop(ally), ...others.map(drop));
-  await run({ heartbeat: old }, ...others.map(drop), settle);
+  await run({ heartbeat: old }, ...others.map(drop), SETTLE);
   assert.equal(model().view.nodes[ally].log.length, 2);
-  await run({ crash: ally }, { restore: ally }, { crash: old }, { timeout: ally }, settle);
-  await run(...write('z', ally), { restart: old }, { heartbeat: ally }, settle);
+  await run({ crash: ally }, { restore: ally }, { crash: old }, { timeout: ally }, SETTLE);
+  await run(...write('z', ally), { restart: old }, { heartbeat: ally }, SETTLE);
   assert.deepEqual(nameCauses(model()), ['y=1', `${ally} wins`, 'commit 2']);
 });
 
@@ -95,9 +96,58 @@ test.slow('a write that the network lost at random has no fault behind its drop'
 test.slow('a crash is not the cause of an election that the user forced', async () => {
   const { run, old, ally, others, model } = await openCluster('raft', 1);
   const drops = [ally, ...others].map((to) => ({ drop: { from: old, to } }));
-  await run({ settle: true }, write('y', old)[0], ...drops, { crash: old }, { timeout: ally }, { advance: 100 });
+  await run(SETTLE, write('y', old)[0], ...drops, { crash: old }, { timeout: ally }, { advance: 100 });
   await run(...write('z', ally), { restart: old }, HEAL[1]);
   assert.deepEqual(nameCauses(model()), ['y=1', 'drop', `${ally} wins`, 'commit 2']);
+});
+
+test.slow('a write that survives in a snapshot is not taken for the lost one', async () => {
+  const { run, old, ally, others, leader, model } = await openCluster('raft', 1);
+  await run(SETTLE, write('kept', old)[0], { deliver: { from: old } }, { isolate: old }, ...write('y', old), ELECTION);
+  const snapshots = [ally, ...others].map((id) => ({ snapshot: id }));
+  await run(...write('z', leader()), { advance: 100 }, ...snapshots, { advance: 100 }, ...HEAL);
+  assert.deepEqual(nameCauses(model()), ['isolate', 'y=1', `${leader()} wins`, 'commit 3']);
+
+  const events = model().events.filter(({ data }) => !isDecided(data));
+  assert.deepEqual(nameCauses({ ...model(), events }), [], 'only a commit shows what the snapshot holds');
+});
+
+test.slow('a value that two ballots created in one slot is traced by its ballot, or not at all', async () => {
+  const { run, split, old, leader, model } = await openCluster('multipaxos', 1);
+  await run(split, ...write('y', old), ELECTION);
+  await run(...write('z', leader()), ...HEAL);
+  const causes = lossCauses(model(), lossOf(model()));
+  const [, creation] = causes;
+  const inBallot = (term) => ({ ...creation, data: { ...creation.data, entry: { ...creation.data.entry, term } } });
+  function causesWith(...creations) {
+    const events = model().events.flatMap((event) => (event === creation ? creations : event));
+    return lossCauses({ ...model(), events }, lossOf(model()));
+  }
+  assert.deepEqual(causesWith(inBallot(1), creation), causes);
+  assert.deepEqual(causesWith(inBallot(1), inBallot(2)), []);
+});
+
+/** Opens a cluster in which only the old leader has w=1, and only its successor has y=1, at the same index. */
+async function openRivalWrites(options = {}) {
+  const cluster = await openCluster('raft', 1);
+  const { run, old, ally } = cluster;
+  await run({ option: { timers: 'manual', ...options } }, SETTLE, { isolate: old }, ...write('w', old));
+  await run({ timeout: ally }, SETTLE, { isolate: ally }, ...write('y', ally));
+  await run({ crash: ally }, { restart: ally });
+  return cluster;
+}
+
+test.slow("an entry from an earlier term replaces a write because of its leader's reelection", async () => {
+  const { run, old, ally, model } = await openRivalWrites();
+  await run({ crash: ally }, HEAL[0], { heartbeat: old }, SETTLE, { timeout: old }, SETTLE);
+  await run({ restart: ally }, { heartbeat: old }, SETTLE);
+  assert.deepEqual(nameCauses(model()), ['isolate', 'w=1', 'y=1', `${old} wins`]);
+});
+
+test.slow('an election before the write is not a cause, even if its stale winner replaces the write', async () => {
+  const { run, old, model } = await openRivalWrites({ bugs: ['accept-stale-term'] });
+  await run(HEAL[0], { heartbeat: old }, SETTLE);
+  assert.deepEqual(nameCauses(model()), ['isolate', 'w=1', 'y=1']);
 });
 
 test.slow('a cause that the events leave in doubt is omitted', async () => {
