@@ -92,7 +92,7 @@ export function createUndo({ store, player, room, uiState, arrival }) {
   const open = ({ branch, end }) => (exists(branch) ? room.switchTo(branch) : fork(end));
 
   /**
-   * Repeats a switch that Undo has dropped. It applies at the end, so an original run keeps its later moments.
+   * Repeats a switch that Undo or Redo has dropped. It applies at the end, so an original run keeps its later moments.
    * @param {string} timers
    */
   async function restoreTimers(timers) {
@@ -157,7 +157,9 @@ export function createUndo({ store, player, room, uiState, arrival }) {
     const place = redoStack.pop();
     if (!place || place.room !== uiState.room || !canOpen(place)) return false;
     const left = store.active();
+    const timers = timersAt(store.journal().last());
     await open(place);
+    if (timers) await restoreTimers(timers);
     player.seekSeq(place.seq ?? store.journal().last());
     markUndone(place.forked ? [left] : []);
     return true;

@@ -159,11 +159,11 @@ test.slow('the original run takes over a later switch of the timers, but not an 
   }
 });
 
-test.slow('Redo still works after a switch of the timers', async (context) => {
+test.slow('Redo keeps a switch of the timers that followed Undo', async (context) => {
   const { page } = await start(context);
   await crash(page, 1);
   await page.act('undo');
   await switchTimers(page, 'manual');
   await page.act('redo');
-  assert.deepEqual(crashed(page), [1]);
+  assert.deepEqual([crashed(page), timersOf(page)], [[1], 'manual']);
 });
