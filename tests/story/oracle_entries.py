@@ -155,10 +155,11 @@ def append(c):
     step = c.step
     entries = named(c.entry, _added(step, c.node))
     yield entries, "it appends no such entry"
-    original = step.copies(write_label(entries[0]))[0]
+    original, *retries = step.copies(write_label(entries[0]))
     is_retry = step.run.identity(original) != step.run.identity(entries[0])
-    is_called_retry = isinstance(c.entry, Sentence) and short_name(c.entry.key) == "entry.retry"
-    yield is_called_retry == is_retry, f"the original is {original}"
+    name = short_name(c.entry.key) if isinstance(c.entry, Sentence) else None
+    yield (name == "entry.retry") == is_retry, f"the original is {original}"
+    yield name != "entry.original" or entries[0] not in retries, "a retry has created this entry"
     yield c.node in leaders(step.before) | leaders(step.after), "it is not a leader"
     if c.name == "append":
         sent = [

@@ -60,6 +60,18 @@ def test_original_is_not_told_as_a_second_run() -> None:
     assert outcomes(sim) == ["duplicate.ran"]
 
 
+def test_retry_in_the_slot_of_the_original_is_not_called_the_original():
+    def run():
+        sim = Simulation(3, protocol="multipaxos")
+        after(sim, *PENDING, RETRY, {"drop": "all"}, {"crash": "node1"})
+        after(sim, {"timeout": "node2"}, SETTLE, RETRY, SETTLE)
+        return sim
+
+    sim, steps = record(run)
+    assert [entry["index"] for entry in steps[-1].copies("x=1")] == [1, 2, 1]
+    assert not list(check_story(sim.story(), steps))
+
+
 def test_unacknowledged_retry_is_not_said_to_run_only_once() -> None:
     sim = Simulation(5)
     after(sim, *PENDING, {"drop": "all"}, {"crash": "node1"}, {"timeout": "node2"}, SETTLE)
