@@ -84,6 +84,7 @@ class Server:
         (room,) = map(self._rooms.find, self._rooms.loaded_ids())
         return {
             "isPlaying": room.playback.on,
+            "isIdle": room.active.simulation.nothing_pending,
             "branch": room.branches.active.id,
             "nodes": self._simulations[branch].view_at(seq)["nodes"],
         }

@@ -152,11 +152,17 @@ function undoReturnsToOriginalRun(turn, { turns }) {
   return !isBack && `Undo does not return to ${left.branch}:${left.seq}`;
 }
 
+/** Returns whether the page shows the end of a single decision, where playback stops without a notice. */
+async function hasPlayedToEnd(state) {
+  return state.model.protocol.oneDecision && state.seq === state.last && (await inspectRoom(state)).isIdle;
+}
+
 async function playbackIsKept(turn, { eventually }) {
   if (!pressed(turn, ...KEEPS_PLAYBACK)) return false;
   const { model, past, seq, last, showsPause } = turn.before;
   if (model.live && !hasSilentLeader(model.protocol)) {
-    return !(await eventually((state) => state.showsPause || state.notice, MAX_DELAY)) && 'the run stops';
+    const isKept = (state) => state.showsPause || state.notice || hasPlayedToEnd(state);
+    return !(await eventually(isKept, MAX_DELAY)) && 'the run stops';
   }
   if (model.playing || showsPause) return false;
   const isInPlace = (state) => state.seq >= seq && state.seq <= (past ? seq : last);
