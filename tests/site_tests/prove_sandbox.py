@@ -110,7 +110,7 @@ def test_story_follows_steps_and_a_rewind_after_a_reload(
 ) -> None:
     with browser.new_context(reduced_motion="reduce") as context:
         room = Room(context.new_page())
-        now, last = room.page.locator(".story-now"), room.current_moment()
+        now, last = room.page.locator(".story-now p"), room.current_moment()
         room.page.goto(f"{built_site.url}/sandbox/?nodes=3&seed=7&play=no")
         room.wait_for("model.room && model.situation")
         leaderless = now.text_content() or ""
