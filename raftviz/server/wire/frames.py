@@ -59,7 +59,7 @@ class FramePacker:
         return hashlib.sha256(self.dictionary).hexdigest()[: 2 * ID_BYTES]
 
     @cached_property
-    def _primed_compressor(self) -> zlib._Compress:
+    def _primed_compressor(self) -> Any:
         """A compressor to copy for each frame, which is faster than indexing the dictionary again."""
         return zlib.compressobj(6, wbits=-zlib.MAX_WBITS, zdict=self.dictionary)
 

@@ -238,8 +238,8 @@ def deflate(data: bytes, level: int, **options: Any) -> bytes:
     return deflate_with(zlib.compressobj(level, **options), data)
 
 
-def deflate_with(compressor: zlib._Compress, data: bytes) -> bytes:
-    """Compress `data` with an unused `compressor`, yielding meanwhile."""
+def deflate_with(compressor: Any, data: bytes) -> bytes:
+    """Compress `data` with an unused `zlib.compressobj`, yielding meanwhile."""
     parts = [compressor.compress(bytes(part)) for part in yielding_slices(data, BYTES_PER_BATCH)]
     return b"".join([*parts, compressor.flush()])
 
