@@ -21,7 +21,7 @@ PAUSE_SECONDS = 0.1
 """The time between two commands, which keeps them below the rate limit."""
 
 SANDBOX = {"sandbox": {"nodes": 5, "seed": 1}}
-DRAFT = (ROOT / "raftviz" / "lessons" / "library" / "partition.yaml").read_text("utf-8")
+DRAFT = (ROOT / "raftviz" / "course" / "lessons" / "library" / "partition.yaml").read_text("utf-8")
 
 PATHS = {
     "a static file": "/static/words/zh.json",

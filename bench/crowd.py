@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import urlsplit
 
-from raftviz.protocols.command_types import Command
+from raftviz.engine.interface.command_types import Command
 
 BINARY, CLOSE = 2, 8
 

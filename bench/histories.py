@@ -7,7 +7,7 @@ import time
 from collections.abc import Iterator, Sequence
 
 from bench.report import Measurement
-from raftviz.possible.history import MAX_CHARACTERS, MAX_OPERATIONS, MAX_OVERLAP
+from raftviz.course.possible.history import MAX_CHARACTERS, MAX_OPERATIONS, MAX_OVERLAP
 from raftviz.server.content.possible_history import build_history_page
 
 ENDINGS = {

@@ -12,8 +12,8 @@ from pathlib import Path
 
 from bench.report import Measurement
 from bench.workloads import ELECT, TIMING, WRITE_EVERY_MS, write_command
-from raftviz import lab
-from raftviz.lab_runner.process import ProcessProgram
+from raftviz.lab.process import ProcessProgram
+from raftviz.simulation import programs
 
 ROOT = Path(__file__).resolve().parents[1]
 CORRECT_NODE = [sys.executable, str(ROOT / "tests" / "lab_tests" / "nodes"), "correct"]
@@ -23,7 +23,7 @@ SAMPLE_SECONDS = 0.25
 
 def _messages_per_second(program: ProcessProgram) -> float:
     """Run five nodes under steady writes, and return the deliveries per second of real time."""
-    run = lab.simulate(program, nodes=5, timers="auto", timing={"latency": TIMING["latency"]})
+    run = programs.simulate(program, nodes=5, timers="auto", timing={"latency": TIMING["latency"]})
     run.do(ELECT)
     first_event, started = len(run.events), time.perf_counter()
     for number in range(WRITES):

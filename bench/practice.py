@@ -10,7 +10,7 @@ from playwright.sync_api import Page
 from bench.page import SIZE, running_browser, wait_until
 from bench.report import Measurement
 from bench.server import running_server
-from raftviz.practice.catalog import KINDS, VERSION
+from raftviz.course.practice.catalog import KINDS, VERSION
 
 SEEDS = range(1, 4)
 TARGET_MS = 200

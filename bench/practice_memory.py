@@ -10,7 +10,7 @@ import requests
 from bench.classroom import resident_bytes
 from bench.report import Measurement
 from bench.server import LocalServer
-from raftviz.practice.catalog import KINDS, VERSION
+from raftviz.course.practice.catalog import KINDS, VERSION
 
 CHECKPOINTS = (2_000, 10_000, 20_000)
 """The numbers of questions after which memory is read. Caches have filled before the first."""

@@ -15,7 +15,8 @@ import socketio
 
 from bench.report import Measurement
 from bench.server import LocalServer
-from raftviz import Simulation, session
+from raftviz import Simulation
+from raftviz.simulation import session
 
 TARGET_MS = 200
 MINUTES = 10

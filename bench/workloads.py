@@ -14,10 +14,11 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from raftviz import Simulation, explore, session
+from raftviz import Simulation, explore
+from raftviz.simulation import session
 
 if TYPE_CHECKING:
-    from raftviz.protocols.command_types import Command
+    from raftviz.engine.interface.command_types import Command
 
 SECONDS = 60
 WRITE_EVERY_MS = 100

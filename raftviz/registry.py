@@ -6,12 +6,12 @@ from importlib.util import find_spec
 from pathlib import Path
 
 REGISTERED = [
-    "raftviz.raft:RAFT",
-    "raftviz.paxos:MULTIPAXOS",
-    "raftviz.paxos:PAXOS",
-    "raftviz.zab:ZAB",
-    "raftviz.primary_backup:PRIMARY_BACKUP",
-    "raftviz.two_phase_commit:TWO_PHASE_COMMIT",
+    "raftviz.protocols.raft:RAFT",
+    "raftviz.protocols.paxos:MULTIPAXOS",
+    "raftviz.protocols.paxos:PAXOS",
+    "raftviz.protocols.zab:ZAB",
+    "raftviz.protocols.primary_backup:PRIMARY_BACKUP",
+    "raftviz.protocols.two_phase_commit:TWO_PHASE_COMMIT",
 ]
 """Each protocol's `Description`, as "package:name". Names keep this module below every layer."""
 

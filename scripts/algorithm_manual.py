@@ -5,7 +5,7 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Iterator
 
-from raftviz.protocols import pseudocode
+from raftviz.engine.interface import pseudocode
 
 CODE_WIDTH = 77
 """The number of characters before a line's label. Both must fit across a sheet of A4."""

@@ -34,7 +34,7 @@ go_is_formatted() {
 check_go() {
     if go=$("$bin/python" scripts/find_go.py); then
         run "gofmt" go_is_formatted
-        run "go vet" env CGO_ENABLED=0 GOTOOLCHAIN=local GOWORK=off "$go" -C raftviz/lab_runner/mit/go vet -trimpath ./...
+        run "go vet" env CGO_ENABLED=0 GOTOOLCHAIN=local GOWORK=off "$go" -C raftviz/lab/mit/go vet -trimpath ./...
     elif [ -n "${CI:-}" ]; then
         run "go" false
     else

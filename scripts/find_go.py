@@ -21,7 +21,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from find_browser import Kind, NoBrowserError, find_browser, install_browser
 
 from raftviz.errors import Error
-from raftviz.lab_runner.mit import toolchain
+from raftviz.lab.mit import toolchain
 
 CONDA_COMMANDS = ("micromamba", "mamba", "conda")
 CONDA_PACKAGE = "go-nocgo=1.26.3"

@@ -20,7 +20,7 @@ sys.path.insert(0, str(ROOT))
 
 import flask  # noqa: E402
 
-from raftviz.lessons import Lesson  # noqa: E402
+from raftviz.course.lessons import Lesson  # noqa: E402
 from raftviz.server.content.library import LessonLibrary, lesson_title  # noqa: E402
 from raftviz.server.content.previews import (  # noqa: E402
     Preview,

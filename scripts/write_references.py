@@ -24,7 +24,7 @@ import algorithm_manual
 import algorithm_page
 
 from raftviz import checks
-from raftviz.protocols import event_data
+from raftviz.engine.interface import event_data
 from raftviz.registry import REGISTERED
 from raftviz.simulation import PROTOCOLS
 

@@ -9,8 +9,7 @@ from typing import Any, NamedTuple
 from raftviz.checks import CHECK_SUITES, Monitor, Violation
 from raftviz.engine.core.events import Event, InFlightMessage
 from raftviz.engine.core.settings import ORDINALS
-from raftviz.errors import CommandError
-from raftviz.protocols.base import (
+from raftviz.engine.interface.base import (
     CancelTimer,
     ClientRequest,
     Effect,
@@ -21,7 +20,8 @@ from raftviz.protocols.base import (
     Send,
     SetTimer,
 )
-from raftviz.protocols.description import Description, Timing
+from raftviz.engine.interface.description import Description, Timing
+from raftviz.errors import CommandError
 
 TIMING = Timing(150_000, 300_000, 50_000)
 

@@ -14,7 +14,7 @@ from raftviz.cli import replay, run
 from raftviz.server.app import DEFERRED_MODULES
 
 ROOT = Path(__file__).resolve().parent.parent
-HEAVY = {"raftviz.engine", "raftviz.lessons", "raftviz.narrate", "flask", "rich", "yaml"}
+HEAVY = {"raftviz.engine", "raftviz.course", "raftviz.explain", "flask", "rich", "yaml"}
 
 
 def modules_after(code: str) -> set[str]:
@@ -43,7 +43,7 @@ def test_lazy_names_and_submodules_resolve_after_a_plain_import() -> None:
     modules_after("""
 import raftviz
 assert {"Simulation", "analyze"} <= set(dir(raftviz))
-assert raftviz.session.Session
+assert raftviz.simulation.session.Session
 from raftviz import *
 assert Simulation is raftviz.simulation.Simulation and callable(analyze)
 """)
@@ -68,7 +68,7 @@ def test_the_cli_still_lists_its_formats() -> None:
 def test_the_home_page_loads_no_lesson_and_no_optional_package() -> None:
     loaded = modules_after("""
 import app, gc
-from raftviz.lessons.loader import load_builtin
+from raftviz.course.lessons.loader import load_builtin
 from raftviz.server import create_app
 assert gc.isenabled() and gc.get_freeze_count()
 client = create_app().test_client()

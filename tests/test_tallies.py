@@ -6,7 +6,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.engine.changes import copy_view, put
-from raftviz.story.steps import steps
+from raftviz.explain.story.steps import steps
 
 PROMISES = ("preparing", "promises", "Prepare", "term")
 TALLIES = {

@@ -14,7 +14,7 @@ from typing import (
     is_typeddict,
 )
 
-from raftviz.challenges.rules import Rules
+from raftviz.course.challenges.rules import Rules
 
 _DEFERRED = {"Rules": Rules}
 """The names that wire types import only for the type checker."""

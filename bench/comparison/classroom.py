@@ -15,7 +15,7 @@ from bench.comparison.rooms import SANDBOX
 from bench.comparison.versions import Pair, Version
 from bench.crowd import Viewer, connect_viewer, connect_viewers
 from bench.server import LocalServer
-from raftviz.protocols.command_types import Command
+from raftviz.engine.interface.command_types import Command
 
 VIEWERS = 25
 RATES = (0.05, 0.5)
@@ -66,7 +66,8 @@ def _cpu_seconds(server: LocalServer) -> float:
 
 def _play_request(version: Version, rate: float) -> dict[str, object]:
     """Return what the version's page sends. Since 0.8.0, its default speed is Narrated."""
-    narrates = rate == RATES[0] and (version.root / "raftviz/story/pace.py").exists()
+    has_narration = any((version.root / "raftviz").glob("**/story/pace.py"))
+    narrates = rate == RATES[0] and has_narration
     request: dict[str, object] = {"rate": rate, "narrated": True} if narrates else {"rate": rate}
     sources = (version.root / "raftviz/server").rglob("requests.py")
     if any("skips_ticks" in source.read_text("utf-8") for source in sources):

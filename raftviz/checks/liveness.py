@@ -14,9 +14,9 @@ from typing import Any, TypedDict
 
 from raftviz.checks.common.base import Expectation, Property, Violation
 from raftviz.engine.core.events import Event
+from raftviz.engine.interface import event_data as ev
 from raftviz.errors import ClusterError
 from raftviz.i18n.narration import Sentence, chained, sentence
-from raftviz.protocols import event_data as ev
 
 View = Mapping[str, Any]
 """The visible state of a cluster."""

@@ -9,7 +9,7 @@ from raftviz.checks.common.base import Violation
 from raftviz.checks.common.past import RunHistory, Snapshot
 from raftviz.checks.common.suite import CheckSuite, PendingGoals
 from raftviz.engine.core.events import Event
-from raftviz.protocols import event_data as ev
+from raftviz.engine.interface import event_data as ev
 
 
 class CommittedEntries:

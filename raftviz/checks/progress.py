@@ -11,8 +11,8 @@ from dataclasses import dataclass, field
 
 from raftviz.checks.common.base import Expectation, Property, Violation
 from raftviz.engine.core.events import Event
+from raftviz.engine.interface import event_data as ev
 from raftviz.i18n.narration import sentence
-from raftviz.protocols import event_data as ev
 
 WRITES_GO_THROUGH = Property(
     "Writes go through",

@@ -7,7 +7,7 @@ from pkgutil import resolve_name
 from typing import Any
 
 from raftviz.checks.common.suite import CheckSuite
-from raftviz.protocols.description import registered
+from raftviz.engine.interface.description import registered
 
 _NO_CHECKS: CheckSuite[Any] = CheckSuite(promises=())
 
@@ -16,7 +16,8 @@ CHECK_SUITES: Mapping[str, CheckSuite[Any]] = {
         protocol.check_suite: resolve_name(protocol.checks) if protocol.checks else _NO_CHECKS
         for protocol in registered().values()
     },
-    "program": resolve_name("raftviz.raft.checks.program:PROGRAM"),  # See `raftviz.lab`.
+    # See `raftviz.simulation.programs`.
+    "program": resolve_name("raftviz.protocols.raft.checks.program:PROGRAM"),
 }
 """Check suites, keyed by the `check_suite` name in a protocol's description."""
 

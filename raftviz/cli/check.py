@@ -7,14 +7,14 @@ import sys
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
-from raftviz import challenges, lessons
-from raftviz.challenges.authoring import as_written
-from raftviz.challenges.catalog import builtin_ids
 from raftviz.cli.exit_codes import FAILED, OK, USAGE
 from raftviz.cli.language import diagnostic_language
+from raftviz.course import challenges, lessons
+from raftviz.course.challenges.authoring import as_written
+from raftviz.course.challenges.catalog import builtin_ids
+from raftviz.course.lessons.loader import with_other_errors
 from raftviz.errors import Error, LessonError, Part
 from raftviz.i18n.console import console_text
-from raftviz.lessons.loader import with_other_errors
 from raftviz.utils import files
 
 

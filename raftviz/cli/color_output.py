@@ -10,7 +10,6 @@ from rich.rule import Rule
 from rich.table import Table
 from rich.text import Text
 
-from raftviz import narrate
 from raftviz.cli.plain_output import (
     changed_rules_label,
     lesson_text,
@@ -20,12 +19,13 @@ from raftviz.cli.plain_output import (
     still_waiting,
 )
 from raftviz.cli.side_by_side import ProtocolRun, protocol_name, runs_by_protocol
-from raftviz.drawing import text_art
-from raftviz.drawing.pen import PALETTE
-from raftviz.drawing.terminal import WIDTH as DRAWING
+from raftviz.course.lessons import Ask, Prediction, Run, StepResult
 from raftviz.engine.changes import View
-from raftviz.lessons import Ask, Prediction, Run, StepResult
-from raftviz.protocols.description import Description
+from raftviz.engine.interface.description import Description
+from raftviz.explain import narrate
+from raftviz.explain.drawing import text_art
+from raftviz.explain.drawing.pen import PALETTE
+from raftviz.explain.drawing.terminal import WIDTH as DRAWING
 from raftviz.simulation import Simulation
 
 #: Rich styles, by drawing color name and by narration tone.

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import json
 
-from raftviz import narrate
 from raftviz.errors import CommandError
+from raftviz.explain import narrate
+from raftviz.explain.trace import trace
 from raftviz.simulation import Simulation, require_raft
-from raftviz.trace import trace
 
 
 def print_events(simulation: Simulation, lang: str) -> None:
@@ -20,7 +20,7 @@ def print_events(simulation: Simulation, lang: str) -> None:
 
 
 def print_trace(simulation: Simulation, _lang: str) -> None:
-    """Print one JSON line per atomic step, for checking against raft.tla (see `raftviz.trace`)."""
+    """Print one JSON line per atomic step, for checking against raft.tla (see `raftviz.explain.trace`)."""
     require_raft(simulation.protocol, "trace")
     if simulation.description.program is not None:
         raise CommandError(kind="lab.unsupported", where="trace")

@@ -13,22 +13,23 @@ from typing import Any
 
 import yaml
 
-from raftviz import explore, narrate
+from raftviz import explore
 from raftviz.checks import property_label
 from raftviz.cli.explore_rules import find_rule_failure
 from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import MAX_WORKERS, available_cores, int_in_range
 from raftviz.cli.progress import ProgressLine
 from raftviz.engine.core.spelling import normalize_options
+from raftviz.engine.interface import cluster_options
 from raftviz.errors import Error, OptionError, format_user_value, suggestion_params
+from raftviz.explain import narrate
 from raftviz.explore import Report, SearchConfig
 from raftviz.explore.rule_search import DEFAULT_RUNS
 from raftviz.i18n.console import console_text
-from raftviz.protocols import cluster_options
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS, Simulation
 from raftviz.utils import files
 from raftviz.utils.program_name import program_name
-from raftviz.validation import match_name
+from raftviz.utils.validation import match_name
 
 FOUND, NOTHING = 1, 0
 DEFAULT_BUDGET = 6_000_000

@@ -10,14 +10,15 @@ from typing import Any, cast
 
 import yaml
 
-from raftviz import lessons, narrate
 from raftviz.cli.plain_output import display_width
 from raftviz.cli.progress import ProgressLine
+from raftviz.course import lessons
+from raftviz.course.lessons.syntax.yaml_writer import dumping
+from raftviz.engine.interface.cluster_options import RULES
 from raftviz.errors import Error, OptionError
+from raftviz.explain import narrate
 from raftviz.explore.rule_search import DEFAULT_RUNS, Verdict, search_rules
 from raftviz.i18n.console import console_text
-from raftviz.lessons.syntax.yaml_writer import dumping
-from raftviz.protocols.cluster_options import RULES
 from raftviz.simulation import Simulation
 from raftviz.utils import files
 from raftviz.utils.generators import finish

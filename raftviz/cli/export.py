@@ -5,12 +5,13 @@ from __future__ import annotations
 import argparse
 from pathlib import Path
 
-from raftviz import lessons, narrate
 from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import add_output
 from raftviz.cli.saved_session import errors_in_file, read_session
+from raftviz.course import lessons
 from raftviz.errors import Error, SessionError
+from raftviz.explain import narrate
 from raftviz.i18n.console import console_text
 from raftviz.i18n.locale import system_language
 from raftviz.utils import files

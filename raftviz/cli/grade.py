@@ -12,22 +12,22 @@ from contextlib import ExitStack, contextmanager, suppress
 from functools import partial
 from pathlib import Path
 
-from raftviz import challenges, lessons
-from raftviz.challenges.authoring import as_written
-from raftviz.challenges.downloads import open_download
-from raftviz.challenges.gradebook import PLATFORMS, gradebook_to_csv, homework_by_student
-from raftviz.challenges.grading import Grade, grade, grades_to_csv, printable
-from raftviz.challenges.rules import challenge_of
-from raftviz.challenges.students import ambiguous_paths, class_folders, group_submission
-from raftviz.challenges.submissions import Submission, find_submissions, is_single_solution
 from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import add_output
 from raftviz.cli.progress import ProgressLine
+from raftviz.course import challenges, lessons
+from raftviz.course.challenges.authoring import as_written
+from raftviz.course.challenges.downloads import open_download
+from raftviz.course.challenges.gradebook import PLATFORMS, gradebook_to_csv, homework_by_student
+from raftviz.course.challenges.grading import Grade, grade, grades_to_csv, printable
+from raftviz.course.challenges.rules import challenge_of
+from raftviz.course.challenges.students import ambiguous_paths, class_folders, group_submission
+from raftviz.course.challenges.submissions import Submission, find_submissions, is_single_solution
 from raftviz.errors import Error, LessonError, Part
 from raftviz.i18n.console import console_text
 from raftviz.utils import files
-from raftviz.validation import hint_with_suggestion
+from raftviz.utils.validation import hint_with_suggestion
 
 DEFAULT_POINTS = 100
 

@@ -11,7 +11,6 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from raftviz import narrate, session
 from raftviz.checks import property_label
 from raftviz.cli import export
 from raftviz.cli.exit_codes import FAILED, OK
@@ -21,12 +20,14 @@ from raftviz.cli.trace_files import read_logs
 from raftviz.engine.core.events import CheckResult
 from raftviz.engine.core.gc import pause_gc
 from raftviz.errors import Error
+from raftviz.explain import narrate
 from raftviz.i18n.console import console_text
+from raftviz.simulation import session
 from raftviz.utils import files
 from raftviz.utils.program_name import program_name
 
 if TYPE_CHECKING:
-    from raftviz.lab.importing import Finding, ImportedTrace
+    from raftviz.simulation.programs.importing import Finding, ImportedTrace
 
 MAX_BYTES = 100_000_000
 """Maximum size of all input files together, after unpacking."""
@@ -62,7 +63,7 @@ def configure(command: argparse.ArgumentParser) -> None:
 
 def _import(arguments: argparse.Namespace) -> int:
     """Import the files, write the results, and return FAILED if a property is violated."""
-    from raftviz.lab.importing import import_trace
+    from raftviz.simulation.programs.importing import import_trace
 
     lang, names = output_language(arguments), list(dict.fromkeys(arguments.files))
     path, page = arguments.output or _default_output(names), arguments.page

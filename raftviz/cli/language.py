@@ -25,7 +25,7 @@ def output_language(arguments: argparse.Namespace, human_readable: bool = True) 
     language, so that machine-readable output is the same on every system.
     """
     if arguments.lang is not None:
-        from raftviz.narrate import require_language  # Too slow to import for `--help`.
+        from raftviz.explain.narrate import require_language  # Too slow to import for `--help`.
 
         return require_language(arguments.lang)
     return system_language() if human_readable else DEFAULT_LANGUAGE

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import argparse
 
-from raftviz import lessons
 from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
-from raftviz.lessons.chapters import number_of
+from raftviz.course import lessons
+from raftviz.course.lessons.chapters import number_of
 
 
 def configure(listing: argparse.ArgumentParser) -> None:

@@ -6,10 +6,10 @@ import argparse
 import re
 import sys
 
-from raftviz import lessons
 from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import add_output
+from raftviz.course import lessons
 from raftviz.errors import LessonError
 from raftviz.i18n.console import console_text
 from raftviz.i18n.locale import system_language

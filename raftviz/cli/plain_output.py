@@ -8,19 +8,19 @@ import unicodedata
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
-from raftviz import narrate
 from raftviz.cli.side_by_side import ProtocolRun, protocol_name, runs_by_protocol
+from raftviz.course.lessons import Ask, Prediction, Run, StepResult
+from raftviz.course.lessons.format import template
 from raftviz.engine.core.events import Event
-from raftviz.lessons import Ask, Prediction, Run, StepResult
-from raftviz.lessons.format import template
-from raftviz.narrate.formatting import clip, format_rules
-from raftviz.protocols import event_data as ev
+from raftviz.engine.interface import event_data as ev
+from raftviz.explain import narrate
+from raftviz.explain.narrate.formatting import clip, format_rules
 from raftviz.simulation import Simulation
+from raftviz.simulation.variants import Skipped
 from raftviz.simulation.wait_text import explain_wait
-from raftviz.variants import Skipped
 
 if TYPE_CHECKING:
-    from raftviz.story import StoryMoment
+    from raftviz.explain.story import StoryMoment
 
 WIDTH = 88
 
@@ -134,7 +134,8 @@ def print_narration(
         indent = " " * len(time)
         print(_fill(time + narrate.text(sentence, lang), WIDTH + 12, "", indent))
         if fault := event.data_if(ev.PROGRAM_FAILED):
-            from raftviz.lab import fault_error  # `raftviz --help` must not import the lab.
+            # `raftviz --help` must not import the lab.
+            from raftviz.simulation.programs import fault_error
 
             print(_fill(clip(fault_error(fault).localize(lang), 4000), WIDTH + 12, indent, indent))
 

@@ -13,8 +13,7 @@ from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, diagnostic_language, output_language
 from raftviz.cli.options import add_output, int_in_range
 from raftviz.cli.progress import ProgressLine
-from raftviz.i18n.console import console_text
-from raftviz.practice.banks.bank import (
+from raftviz.course.practice.banks.bank import (
     DEFAULT_COUNT,
     MAX_BANK_SEED,
     MAX_COUNT,
@@ -24,10 +23,11 @@ from raftviz.practice.banks.bank import (
     random_seed,
     version_of,
 )
-from raftviz.practice.banks.formats import DEFAULT_FORMAT, FORMATS, Format, Writer
-from raftviz.practice.catalog import FIRST_VERSION, KINDS, VERSION
+from raftviz.course.practice.banks.formats import DEFAULT_FORMAT, FORMATS, Format, Writer
+from raftviz.course.practice.catalog import FIRST_VERSION, KINDS, VERSION
+from raftviz.i18n.console import console_text
 from raftviz.utils import files
-from raftviz.validation import match_name
+from raftviz.utils.validation import match_name
 
 
 def configure(command: argparse.ArgumentParser) -> None:

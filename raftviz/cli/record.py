@@ -9,11 +9,11 @@ import argparse
 import sys
 from pathlib import Path
 
-from raftviz import lessons
 from raftviz.cli.exit_codes import FAILED, OK
 from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import add_max_events, add_output
 from raftviz.cli.saved_session import errors_in_file, open_session
+from raftviz.course import lessons
 from raftviz.i18n.console import console_text
 from raftviz.i18n.locale import system_language
 from raftviz.utils import files

@@ -6,15 +6,16 @@ import argparse
 import json
 import sys
 
-from raftviz import lessons, session
 from raftviz.cli import export, plain_output
 from raftviz.cli.data_output import print_events, print_trace
 from raftviz.cli.exit_codes import FAILED, OK
 from raftviz.cli.language import add_lang, diagnostic_language, output_language
 from raftviz.cli.options import FORMAT_ALIASES, PROSE_FORMATS
 from raftviz.cli.side_by_side import other_protocols, protocol_name
+from raftviz.course import lessons
+from raftviz.course.lessons import Run
 from raftviz.i18n.console import console_text
-from raftviz.lessons import Run
+from raftviz.simulation import session
 from raftviz.utils import files
 
 FORMAT_NAMES = ("narration", "state-lines", "events", "states", "trace", "session", "html", "story")

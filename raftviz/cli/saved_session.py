@@ -6,13 +6,14 @@ import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from raftviz import lessons, session
 from raftviz.cli.options import DEFAULT_MAX_EVENTS
 from raftviz.cli.progress import ProgressLine
+from raftviz.course import lessons
 from raftviz.engine.core.gc import pause_gc
 from raftviz.errors import Error, Part, SessionError, nearest
 from raftviz.i18n.console import console_text
-from raftviz.session.schema import MAX_FILE_BYTES
+from raftviz.simulation import session
+from raftviz.simulation.session.schema import MAX_FILE_BYTES
 from raftviz.utils import files
 from raftviz.utils.program_name import program_name
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 import argparse
 import json
 
-from raftviz import lessons
 from raftviz.cli.exit_codes import OK
-from raftviz.session import schema as session_shape
+from raftviz.course import lessons
+from raftviz.simulation.session import schema as session_shape
 from raftviz.utils import files
 
 

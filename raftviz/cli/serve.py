@@ -66,8 +66,8 @@ def apply_app_arguments() -> None:
 
 def check_lessons(arguments: argparse.Namespace) -> list[str]:
     """Load the `--lesson` files and folders to report errors early, and return the files' names."""
-    from raftviz import lessons
     from raftviz.cli.check import lesson_files
+    from raftviz.course import lessons
 
     files: list[str] = []
     for name in arguments.lesson:

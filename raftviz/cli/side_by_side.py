@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from raftviz.course.lessons import Run
 from raftviz.i18n.errors import format_error
-from raftviz.lessons import Run
-from raftviz.variants import Skipped, under
+from raftviz.simulation.variants import Skipped, under
 
 
 @dataclass(frozen=True, slots=True)

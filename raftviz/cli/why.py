@@ -5,13 +5,14 @@ from __future__ import annotations
 import argparse
 from collections.abc import Iterator
 
-from raftviz import lessons, narrate
 from raftviz.cli import plain_output
 from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import add_max_events
 from raftviz.cli.saved_session import open_session
+from raftviz.course import lessons
 from raftviz.errors import Error
+from raftviz.explain import narrate
 from raftviz.simulation import Simulation
 from raftviz.simulation.wait_text import explain, wait_heading
 

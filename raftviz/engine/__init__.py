@@ -7,5 +7,5 @@ The engine maintains three invariants:
   `hash()`.
 - Every visible change is an event with a cause. Applying an event's changes gives the next state,
   and reversing them gives the previous one.
-- Protocols are accessed only through the interfaces in `raftviz.protocols`.
+- Protocols are accessed only through the interfaces in `raftviz.engine.interface`.
 """

@@ -11,8 +11,8 @@ from functools import lru_cache
 from typing import Any, TypeVar, cast
 
 from raftviz.engine.core.events import Event
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.notation import given_no_ops
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.notation import given_no_ops
 
 T = TypeVar("T")
 

@@ -12,7 +12,7 @@ from typing import Any
 
 from raftviz.engine.core import node_fields
 from raftviz.engine.core.events import Event
-from raftviz.protocols.base import Change
+from raftviz.engine.interface.base import Change
 
 View = dict[str, Any]
 

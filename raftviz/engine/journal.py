@@ -16,16 +16,16 @@ from raftviz.engine.core.cluster import NEVER, Cluster, StopReached
 from raftviz.engine.core.commands import COMMANDS, TIME_COMMANDS, ValidCommand
 from raftviz.engine.core.events import Event
 from raftviz.engine.core.loop import run_next, run_next_message, steps_until
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.command_types import Command
 from raftviz.errors import CommandError, translatable_name
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.command_types import Command
 from raftviz.utils.generators import finish
 from raftviz.utils.yielding import yield_point
 
 KEYFRAME_EVENTS = 1000
 """Approximate number of events between regular keyframes.
 
-Format 1 sessions depend on their exact positions (see `raftviz.session.migrations`).
+Format 1 sessions depend on their exact positions (see `raftviz.simulation.session.migrations`).
 """
 
 EXTRA_KEYFRAME_EVENTS = 400

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 
 from raftviz.engine.core.commands import COMMANDS, SELECTOR, Spec
 from raftviz.errors import UnknownCommandError, format_user_value, suggestion_params
-from raftviz.validation import Schema, expected_text
+from raftviz.utils.validation import Schema, expected_text
 
 _PLAIN_WORD = re.compile(r"(?!(?i:true|false|null)$)[A-Za-z][\w-]*")
 

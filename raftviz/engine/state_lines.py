@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Mapping
 from typing import Any
 
-from raftviz.protocols.fields import Field, ValueType
+from raftviz.engine.interface.fields import Field, ValueType
 
 
 def value_text(value: object) -> str:

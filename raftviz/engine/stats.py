@@ -11,9 +11,9 @@ from dataclasses import dataclass, field
 from typing import NotRequired
 
 from raftviz.engine.core.events import Event
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import NodeId
-from raftviz.protocols.description import Description, Purpose, RoleKind
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import NodeId
+from raftviz.engine.interface.description import Description, Purpose, RoleKind
 
 WRITES = ("log_appended", "log_truncated", "accepted", "proposed", "learned")
 """Event kinds that add or remove log entries."""

@@ -7,13 +7,13 @@ from collections.abc import Sequence
 
 from raftviz.engine.core.commands import COMMANDS, ValidCommand, available_commands, validate
 from raftviz.engine.core.spelling import normalize_command, normalize_name
+from raftviz.engine.interface import vocabulary
+from raftviz.engine.interface.base import NodeId
+from raftviz.engine.interface.cluster_options import TIMERS
+from raftviz.engine.interface.description import Description
+from raftviz.engine.interface.node import ELECTION
 from raftviz.engine.reference import inline_yaml
 from raftviz.errors import CommandError, UnknownCommandError, close_matches, nearest
-from raftviz.protocols import vocabulary
-from raftviz.protocols.base import NodeId
-from raftviz.protocols.cluster_options import TIMERS
-from raftviz.protocols.description import Description
-from raftviz.protocols.node import ELECTION
 
 _EXAMPLE_NODE = re.compile(r"\bnode([1-3])\b")
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
+from raftviz.engine.interface.cluster_options import RULES
+from raftviz.engine.interface.description import Description
 from raftviz.explore import moves
 from raftviz.explore.moves import WeightedMoves
-from raftviz.protocols.cluster_options import RULES
-from raftviz.protocols.description import Description
 from raftviz.simulation import PROTOCOLS
 
 OPTIONAL_COMMANDS = tuple(

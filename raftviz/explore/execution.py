@@ -5,9 +5,9 @@ from __future__ import annotations
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.commands import ValidCommand
 from raftviz.engine.core.events import Event
+from raftviz.engine.interface.command_types import Command
+from raftviz.engine.interface.node import ELECTION
 from raftviz.errors import Error
-from raftviz.protocols.command_types import Command
-from raftviz.protocols.node import ELECTION
 from raftviz.simulation import Simulation
 
 

@@ -10,6 +10,11 @@ from dataclasses import replace
 
 from raftviz.engine.core import settings
 from raftviz.engine.core.rng import Stream
+from raftviz.engine.interface import cluster_options
+from raftviz.engine.interface.base import NodeId
+from raftviz.engine.interface.cluster_options import NODE_LISTS, TIE_BREAK, TIE_BREAKS, TIMEOUTS
+from raftviz.engine.interface.description import Description
+from raftviz.engine.interface.quorums import SIZE_OPTIONS, Quorums
 from raftviz.errors import OptionError
 from raftviz.explore import moves, rounds
 from raftviz.explore.capabilities import usable_part
@@ -17,11 +22,6 @@ from raftviz.explore.moves import Move
 from raftviz.explore.plan import plan_for
 from raftviz.explore.sampling import one_of, some_of
 from raftviz.explore.swarm import ScheduleCluster, Swarm
-from raftviz.protocols import cluster_options
-from raftviz.protocols.base import NodeId
-from raftviz.protocols.cluster_options import NODE_LISTS, TIE_BREAK, TIE_BREAKS, TIMEOUTS
-from raftviz.protocols.description import Description
-from raftviz.protocols.quorums import SIZE_OPTIONS, Quorums
 from raftviz.simulation import DEFAULT_PROTOCOL, Simulation
 
 VOTER_OPTIONS = (*NODE_LISTS, *SIZE_OPTIONS)

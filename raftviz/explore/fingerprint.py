@@ -6,8 +6,8 @@ from collections.abc import Hashable, Sequence
 from typing import Any, NamedTuple
 
 from raftviz.engine.core.cluster import Cluster
-from raftviz.protocols.description import Description
-from raftviz.protocols.fields import ValueType
+from raftviz.engine.interface.description import Description
+from raftviz.engine.interface.fields import ValueType
 
 COMPARED_BY_VALUE = (
     ValueType.ROLE,

@@ -6,13 +6,13 @@ from typing import cast
 
 import yaml
 
-from raftviz import lessons
 from raftviz.checks import property_label
+from raftviz.course import lessons
+from raftviz.course.lessons.format.document import LessonDocument, StepDocument
 from raftviz.explore.extensions import quorums_of
 from raftviz.explore.recovery import LIVENESS_PROPERTIES, Stall
 from raftviz.explore.search import Finding
 from raftviz.i18n import narration
-from raftviz.lessons.format.document import LessonDocument, StepDocument
 from raftviz.simulation.inputs import LessonConfig
 
 

@@ -10,9 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 
 from raftviz.engine.core.rng import Stream
-from raftviz.explore.observed import ObservedState
-from raftviz.explore.sampling import one_of, some_of, weighted
-from raftviz.protocols.command_types import (
+from raftviz.engine.interface.command_types import (
     CasArgs,
     Command,
     LinkArgs,
@@ -20,6 +18,8 @@ from raftviz.protocols.command_types import (
     ReadArgs,
     RequestArgs,
 )
+from raftviz.explore.observed import ObservedState
+from raftviz.explore.sampling import one_of, some_of, weighted
 
 Move = Callable[[ObservedState, Stream], list[Command]]
 """A command generator. A move that issues a single kind of command is named after that command."""

@@ -10,8 +10,8 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from raftviz.engine.core.events import Dropped, Event, InFlightMessage, Timer
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.description import leading_roles, registered
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.description import leading_roles, registered
 
 
 @dataclass(slots=True)

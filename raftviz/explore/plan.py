@@ -10,8 +10,8 @@ from typing import Any
 
 from raftviz.checks import Property
 from raftviz.engine.core.rng import Stream
+from raftviz.engine.interface.description import Description
 from raftviz.explore.moves import Move, WeightedMoves
-from raftviz.protocols.description import Description
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -13,16 +13,16 @@ from typing import Any
 from raftviz.checks import PROGRESS
 from raftviz.checks.liveness import EVERYONE_CATCHES_UP, ONE_LEADER, PROPERTIES
 from raftviz.checks.progress import FEW_MESSAGES, WRITES_GO_THROUGH
+from raftviz.course.lessons.format.document import Expect, expect_nodes
 from raftviz.engine.core.events import Event
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.cluster_options import TIMEOUTS
+from raftviz.engine.interface.command_types import Command, LinkArgs, WriteArgs
+from raftviz.engine.interface.description import leading_roles
+from raftviz.engine.interface.quorums import Quorums
 from raftviz.explore.execution import as_valid
 from raftviz.explore.plan import plan_for
 from raftviz.i18n.narration import Sentence, sentence, text
-from raftviz.lessons.format.document import Expect, expect_nodes
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.cluster_options import TIMEOUTS
-from raftviz.protocols.command_types import Command, LinkArgs, WriteArgs
-from raftviz.protocols.description import leading_roles
-from raftviz.protocols.quorums import Quorums
 from raftviz.simulation import PROTOCOLS, Simulation
 
 LIVENESS_PROPERTIES = tuple(prop.name for prop in (*PROPERTIES, *PROGRESS))

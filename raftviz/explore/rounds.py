@@ -6,11 +6,11 @@ Single random commands rarely line up several such rounds. Only an extended sear
 from __future__ import annotations
 
 from raftviz.engine.core.rng import Stream
+from raftviz.engine.interface.command_types import Command
+from raftviz.engine.interface.quorums import majority
 from raftviz.explore import moves
 from raftviz.explore.observed import ObservedState
 from raftviz.explore.sampling import one_of, sample
-from raftviz.protocols.command_types import Command
-from raftviz.protocols.quorums import majority
 
 SETTLE: Command = {"settle": True}
 

@@ -11,13 +11,13 @@ from raftviz.checks import LINEARIZABILITY
 from raftviz.engine.core import gc, rng
 from raftviz.engine.core.events import CheckResult, Event
 from raftviz.engine.core.rng import Stream
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.command_types import Command
 from raftviz.explore import extensions, recovery, swarm, tree
 from raftviz.explore.execution import execute_generated, execute_validated
 from raftviz.explore.observed import ObservedState
 from raftviz.explore.swarm import ScheduleCluster
 from raftviz.i18n.narration import Sentence
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.command_types import Command
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS, Simulation
 
 MAX_EVENTS = 20_000

@@ -11,12 +11,12 @@ import json
 from collections.abc import Callable, Generator, Iterator, Sequence
 from typing import Generic, TypeVar
 
+from raftviz.engine.interface.command_types import Command
 from raftviz.errors import Error
 from raftviz.explore import simplify
 from raftviz.explore.extensions import quorums_of
 from raftviz.explore.fairness import is_fair
 from raftviz.explore.schedule import Schedule, Trial, play
-from raftviz.protocols.command_types import Command
 from raftviz.utils.generators import finish
 
 MAX_TRIES = 4000

@@ -8,12 +8,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, TypeVar, cast
 
 from raftviz.engine.core.commands import CLIENT_COMMANDS, SELECTOR_COMMANDS
+from raftviz.engine.interface.base import Value
+from raftviz.engine.interface.command_types import Command, MessageFilter, Selector
 from raftviz.explore.extensions import SIZED_OPTIONS
 from raftviz.explore.plan import plan_for
 from raftviz.explore.schedule import Schedule
 from raftviz.explore.swarm import ScheduleCluster
-from raftviz.protocols.base import Value
-from raftviz.protocols.command_types import Command, MessageFilter, Selector
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 
 SETTLE: Command = {"settle": True}

@@ -12,14 +12,14 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from raftviz.engine.core.rng import Stream
+from raftviz.engine.interface.command_types import Command
+from raftviz.engine.interface.description import Description
 from raftviz.explore import moves
 from raftviz.explore.capabilities import supported_options, supports, usable_part
 from raftviz.explore.moves import Move, WeightedMoves
 from raftviz.explore.observed import ObservedState
 from raftviz.explore.plan import plan_for
 from raftviz.explore.sampling import one_of, weighted
-from raftviz.protocols.command_types import Command
-from raftviz.protocols.description import Description
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 from raftviz.simulation.inputs import BaseConfig
 

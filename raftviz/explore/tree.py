@@ -22,12 +22,12 @@ from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import NEVER, Cluster
 from raftviz.engine.core.events import Event, InFlightMessage
 from raftviz.engine.core.rng import Stream
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.command_types import Command, MessageFilter
+from raftviz.engine.interface.description import leading_roles
 from raftviz.explore.execution import execute_generated, execute_validated, is_unarmed_timeout
 from raftviz.explore.fingerprint import Fingerprints
 from raftviz.explore.sampling import one_of
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.command_types import Command, MessageFilter
-from raftviz.protocols.description import leading_roles
 from raftviz.simulation import Simulation
 from raftviz.utils.immutable import Immutable
 

@@ -1,7 +1,7 @@
 """Catalog loading, plural selection and placeholder filling, shared by all message catalogs.
 
 A catalog is a folder with one JSON file per language, such as `errors/zh.json`. A protocol adds
-its own entries in a folder of the same name, such as `raftviz/zab/i18n/errors/zh.json`.
+its own entries in a folder of the same name, such as `raftviz/protocols/zab/i18n/errors/zh.json`.
 
 We do not use Babel or Fluent. The browser reads the same JSON catalogs without a library, our
 languages need only the plural forms `one` and `other`, and over 3,000 keys would have to be migrated.

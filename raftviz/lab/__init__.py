@@ -1,21 +1,14 @@
-"""Simulation of a Raft implementation that runs as a separate program.
+"""The parts of the lab that start a user's program. Only the command line may import them.
 
-A node of the program receives one JSON line per input and answers with its state and a list of
-actions (`wire`). `translate` turns each answer into ordinary effects, so the engine, the checks and
-the browser treat the program like the built-in Raft. A `Tree` stores every input with its answer,
-which makes forks possible and serves as the recording in a saved run.
-
-This package starts no process, so the server may import it.
+An import contract keeps this package out of reach of the server, lessons and saved sessions, so no
+input from a visitor can name a program.
 """
 
-from raftviz.lab.faults import ProgramFault, fault_error
-from raftviz.lab.program import InProcessProgram, Program, Response
-from raftviz.lab.rules import ProgramRules, describe
-from raftviz.lab.simulation import ProgramSimulation, from_config, simulate
-from raftviz.lab.tree import Tree
-from raftviz.lab.wire import WireError
+from typing import TYPE_CHECKING
 
-__all__ = [
+from raftviz.utils.lazy import lazy_exports
+
+_FORMER_EXPORTS = (
     "InProcessProgram",
     "Program",
     "ProgramFault",
@@ -28,4 +21,10 @@ __all__ = [
     "fault_error",
     "from_config",
     "simulate",
-]
+)
+"""Until 0.11.0, `raftviz.lab` was the name of the package that defines these."""
+
+if not TYPE_CHECKING:
+    __getattr__, __dir__ = lazy_exports(
+        __name__, dict.fromkeys(_FORMER_EXPORTS, "raftviz.simulation.programs")
+    )

@@ -5,11 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from html import escape
 
-from raftviz import lessons, narrate, session
+from raftviz.course import lessons
 from raftviz.errors import Error
+from raftviz.explain import narrate
 from raftviz.i18n.console import console_text
 from raftviz.i18n.locale import system_language
-from raftviz.simulation import Simulation
+from raftviz.simulation import Simulation, session
 
 _SANDBOX = "allow-scripts allow-downloads allow-forms allow-modals allow-popups"
 """It omits `allow-same-origin`: with the notebook's storage, a player resumes where another was."""

@@ -59,20 +59,20 @@ It is short so that a class learns quickly when the presenter's laptop goes to s
 """
 
 DEFERRED_MODULES = (
-    "raftviz.challenges.rules",
-    "raftviz.drawing",
-    "raftviz.lab",
-    "raftviz.lessons",
-    "raftviz.paxos.waiting",
-    "raftviz.possible.analysis",
-    "raftviz.practice.question",
+    "raftviz.course.challenges.rules",
+    "raftviz.explain.drawing",
+    "raftviz.simulation.programs",
+    "raftviz.course.lessons",
+    "raftviz.protocols.paxos.diagnosis",
+    "raftviz.course.possible.analysis",
+    "raftviz.course.practice.question",
     "raftviz.server.content.drafts",
     "raftviz.server.content.library",
     "raftviz.server.room.attempt",
     "raftviz.server.room.variants",
     "raftviz.server.sockets.class_requests",
-    "raftviz.variants",
-    "raftviz.zab.waiting",
+    "raftviz.simulation.variants",
+    "raftviz.protocols.zab.diagnosis",
     "yaml",
 )
 """Modules that room code imports on first use, so that a website's sandbox starts without them.

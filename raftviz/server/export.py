@@ -18,8 +18,7 @@ from typing import Any, cast
 
 import flask
 
-from raftviz import session
-from raftviz.lessons import Lesson, Run
+from raftviz.course.lessons import Lesson, Run
 from raftviz.server.content.library import LessonLibrary, lesson_title
 from raftviz.server.content.recordings import RECORDING_LIMITS, room_to_record
 from raftviz.server.content.saved_session import start_saved
@@ -36,7 +35,8 @@ from raftviz.server.room.programs import problems
 from raftviz.server.room.start import RoomStart
 from raftviz.server.wire.lessons import LessonInfo, LessonTexts
 from raftviz.server.wire.serialize import Encoded, Json, deflate, encode_long_lists
-from raftviz.session.schema import SessionDocument
+from raftviz.simulation import session
+from raftviz.simulation.session.schema import SessionDocument
 from raftviz.utils.generators import finish
 from raftviz.utils.yielding import yield_point
 

@@ -1,6 +1,6 @@
 """The `Simulation` class, and the protocols that it supports."""
 
-from raftviz.raft.options import NUMBER_OPTIONS
+from raftviz.protocols.raft.algorithm.options import NUMBER_OPTIONS
 from raftviz.simulation.simulation import Simulation
 from raftviz.simulation.supported import (
     CORRECTED,
@@ -14,7 +14,7 @@ from raftviz.utils.lazy import lazy_exports
 
 # Pickles of earlier versions look for their loaders here.
 __getattr__, _ = lazy_exports(
-    __name__, dict.fromkeys(("_again", "_unpickle"), "raftviz.session.pickles")
+    __name__, dict.fromkeys(("_again", "_unpickle"), "raftviz.simulation.session.pickles")
 )
 
 __all__ = [

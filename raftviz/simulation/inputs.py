@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, TypedDict
 
 from raftviz.engine.core.events import Event
-from raftviz.protocols import event_data as ev
+from raftviz.engine.interface import event_data as ev
 
 
 class BaseConfig(TypedDict, total=False):

@@ -27,6 +27,11 @@ from raftviz.engine.core.spelling import normalize_options
 from raftviz.engine.core.start import start_cluster
 from raftviz.engine.event_list import EventLists
 from raftviz.engine.event_log import EventLog
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import InputRefusedError, NodeId
+from raftviz.engine.interface.default_rules import DefaultRules
+from raftviz.engine.interface.description import Description, Timing
+from raftviz.engine.interface.rules import Rules
 from raftviz.engine.journal import CommandLogEntry, Journal
 from raftviz.engine.suggestions import parse_commands
 from raftviz.errors import (
@@ -37,12 +42,7 @@ from raftviz.errors import (
     format_user_value,
     suggestion_params,
 )
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import InputRefusedError, NodeId
-from raftviz.protocols.default_rules import DefaultRules
-from raftviz.protocols.description import Description, Timing
-from raftviz.protocols.rules import Rules
-from raftviz.raft.reachability import OMITTED_VOTES
+from raftviz.protocols.raft.user_input.reachability import OMITTED_VOTES
 from raftviz.simulation.inputs import ClusterConfig
 from raftviz.simulation.queries import CausedEvents, SimulationQueries
 from raftviz.simulation.supported import PROTOCOLS, require_known_protocol
@@ -514,7 +514,7 @@ class Simulation(SimulationQueries):
 
     def __reduce__(self) -> tuple[Callable[..., Simulation], tuple[object, ...]]:
         """Pickle the simulation as its configuration and command log, to be replayed on load."""
-        from raftviz.session import pickles
+        from raftviz.simulation.session import pickles
 
         return pickles.reduce(self, self._journal.entries)
 

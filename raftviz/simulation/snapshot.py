@@ -31,7 +31,7 @@ STATE_MODULES = {
     "engine": "journal",
     "engine.core": "clients cluster commands events network scheduler",
     "i18n": "narration",
-    "protocols": "base description machine options replica roles",
+    "engine.interface": "base description machine options replica roles",
 }
 """The allowlist, by package: a snapshot can hold only the records and enums of these modules,
 and of its protocol's `state_modules`. List a new module of state classes in one of the two."""

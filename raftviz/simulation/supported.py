@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from raftviz.engine.core import node_fields
+from raftviz.engine.interface.description import Description, registered
+from raftviz.engine.interface.fields import Field
 from raftviz.errors import (
     ClusterError,
     format_user_value,
     suggestion_params,
     translatable_name,
 )
-from raftviz.protocols.description import Description, registered
-from raftviz.protocols.fields import Field
-from raftviz.raft import RAFT
-from raftviz.validation import match_name
+from raftviz.protocols.raft import RAFT
+from raftviz.utils.validation import match_name
 
 PROTOCOLS: Mapping[str, Description] = registered()
 """Supported protocols by name."""

@@ -10,9 +10,9 @@ from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
-from raftviz.challenges.rules import prepare
+from raftviz.course.challenges.rules import prepare
+from raftviz.course.practice.catalog import KINDS, VERSION, VERSIONS
 from raftviz.explore.workers import map_in_order
-from raftviz.practice.catalog import KINDS, VERSION, VERSIONS
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.reload import LessonFiles
 from raftviz.server.content.wheel import build_wheel

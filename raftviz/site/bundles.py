@@ -12,7 +12,7 @@ import json
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
-from raftviz.lessons import load
+from raftviz.course.lessons import load
 from raftviz.server.content.builtin_notes import remove_builtin_notes
 from raftviz.server.core.paths import WEB
 from raftviz.server.core.sources import published_files
@@ -39,7 +39,7 @@ HTTP_LIBRARIES = {
 }
 """The package of each library that only forwarded routes import."""
 
-_UNUSED_PARTS = ("__main__.py", "cli", "command_line", "lab_runner", "notebook", "site", "web")
+_UNUSED_PARTS = ("__main__.py", "cli", "command_line.py", "lab", "notebook", "site", "web")
 _WEB_IN_BUNDLE = "raftviz/web"
 
 

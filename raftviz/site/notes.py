@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from raftviz.lessons import Lesson, load
-from raftviz.lessons.challenge_reader import has_default_step
-from raftviz.lessons.format.document import document_of
-from raftviz.lessons.loader import MAX_FILE_BYTES
-from raftviz.lessons.publishing import publishing
-from raftviz.lessons.syntax.yaml_tree import MAX_BYTES
-from raftviz.lessons.syntax.yaml_writer import dumping
-from raftviz.lessons.translations import parse_translation
+from raftviz.course.lessons import Lesson, load
+from raftviz.course.lessons.challenge_reader import has_default_step
+from raftviz.course.lessons.format.document import document_of
+from raftviz.course.lessons.loader import MAX_FILE_BYTES
+from raftviz.course.lessons.publishing import publishing
+from raftviz.course.lessons.syntax.yaml_tree import MAX_BYTES
+from raftviz.course.lessons.syntax.yaml_writer import dumping
+from raftviz.course.lessons.translations import parse_translation
 from raftviz.utils import files
 from raftviz.utils.generators import finish
 

@@ -10,12 +10,12 @@ from collections.abc import Sequence
 from itertools import islice, zip_longest
 from typing import NamedTuple, cast
 
+from raftviz.course.practice.banks.bank import distinct_questions
+from raftviz.course.practice.catalog import MAX_SEED, Kind
+from raftviz.course.practice.payload import question_payload
+from raftviz.course.practice.question import Question
 from raftviz.engine.core.gc import pause_gc
 from raftviz.i18n.practice_text import CATALOG
-from raftviz.practice.banks.bank import distinct_questions
-from raftviz.practice.catalog import MAX_SEED, Kind
-from raftviz.practice.payload import question_payload
-from raftviz.practice.question import Question
 from raftviz.server.content.proofs import record_proof
 from raftviz.server.wire.serialize import Encoded
 from raftviz.site.packs import pack

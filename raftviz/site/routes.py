@@ -6,10 +6,10 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from raftviz.bug_runs import PROTOCOLS_WITH_RUNS
-from raftviz.manual import Manual
-from raftviz.possible import grid
-from raftviz.practice.catalog import KINDS
+from raftviz.course.bug_runs import PROTOCOLS_WITH_RUNS
+from raftviz.course.manual import Manual
+from raftviz.course.possible import grid
+from raftviz.course.practice.catalog import KINDS
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import MAX_NODES, MIN_NODES
 from raftviz.server.core.paths import WEB

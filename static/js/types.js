@@ -357,7 +357,7 @@
  */
 
 /**
- * Who can commit, and the main fault (raftviz/diagnosis/summary.py).
+ * Who can commit, and the main fault (raftviz/explain/diagnosis/summary.py).
  * @typedef {object} Situation
  * @property {Say} say One or two sentences.
  * @property {Say} headline The first of them.

@@ -6,8 +6,7 @@ import json
 from pathlib import Path
 from typing import Any
 
-from raftviz import session
-from raftviz.simulation import Simulation
+from raftviz.simulation import Simulation, session
 from tests.browser.room import Room
 from tests.server.process import Client, Server
 

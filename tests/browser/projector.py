@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from raftviz import challenges
+from raftviz.course import challenges
 from tests.browser.layout import PROJECTOR, measure
 from tests.browser.room import Room
 

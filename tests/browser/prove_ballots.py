@@ -10,8 +10,8 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import BrowserContext
 
-from raftviz import lessons
-from raftviz.practice.catalog import KINDS
+from raftviz.course import lessons
+from raftviz.course.practice.catalog import KINDS
 from tests.browser.ballot import SMALL_PHONE, open_ballot
 from tests.server.process import Server
 

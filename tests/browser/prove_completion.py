@@ -8,8 +8,8 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from raftviz import challenges
-from raftviz.lessons.chapters import ORDER
+from raftviz.course import challenges
+from raftviz.course.lessons.chapters import ORDER
 from tests.browser.screen_fit import TOUCH_PHONE, Open, assert_completion_fits
 
 SHORT_CASE = "test_completion_screen_fits[election]"

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import challenges, lessons
+from raftviz.course import challenges, lessons
 from tests.browser.projector import assert_challenge_fits, assert_every_slide_fits
 from tests.browser.screen_fit import (
     VIEWS,

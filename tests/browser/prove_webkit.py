@@ -13,7 +13,8 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
+from raftviz.course import lessons
 from tests.browser.webkit import WebKit
 from tests.browser.window import LINES
 from tests.conventions.files import ROOT

@@ -7,7 +7,7 @@ from typing import Any
 
 from playwright.sync_api import BrowserContext, Locator, Page, expect
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.simulation import Simulation
 from tests.browser.layout import LAPTOP, PHONE, measure, room_path
 from tests.browser.projector import present_in_class

@@ -8,7 +8,7 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import BrowserContext, Route, expect
 
-from raftviz import lessons
+from raftviz.course import lessons
 from tests.browser.axe import axe_violations
 from tests.browser.room import VIEWS, Room, elected, follower_of
 from tests.campaigns import sweep

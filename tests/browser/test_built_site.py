@@ -13,8 +13,8 @@ from playwright.sync_api import BrowserContext, expect
 from run_pyodide import evaluate
 
 from raftviz.cli import main
-from raftviz.practice.catalog import KINDS
-from raftviz.practice.payload import question_payload
+from raftviz.course.practice.catalog import KINDS
+from raftviz.course.practice.payload import question_payload
 from tests.browser.challenge_pane import download_in_new_tab
 from tests.browser.old_browser import expect_notice, open_in_old_browser
 from tests.browser.room import Room
@@ -29,8 +29,8 @@ built_site = conftest.built_site
 IMPORTS = """
 import hashlib
 from raftviz import Simulation
-from raftviz.practice.catalog import KINDS
-from raftviz.practice.payload import question_payload
+from raftviz.course.practice.catalog import KINDS
+from raftviz.course.practice.payload import question_payload
 """
 
 

@@ -8,7 +8,7 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import expect
 
-from raftviz import lessons
+from raftviz.course import lessons
 from tests.browser.classroom import close_dialog
 from tests.browser.layout import LAPTOP, PHONE, measure
 from tests.browser.room import Room, elected, leader_of

@@ -8,8 +8,8 @@ from collections.abc import Callable
 
 from playwright.sync_api import BrowserContext, Page, expect
 
-from raftviz import challenges, lessons
-from raftviz.lessons.chapters import chapters
+from raftviz.course import challenges, lessons
+from raftviz.course.lessons.chapters import chapters
 from tests.server.process import Server
 
 Contexts = Callable[..., BrowserContext]

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import BrowserContext, Locator, Page, expect
 
-from raftviz import challenges
+from raftviz.course import challenges
 from tests.browser.axe import PHONE, axe_violations
 from tests.browser.challenge_pane import (
     download_in_new_tab,

@@ -8,8 +8,9 @@ from collections.abc import Callable
 
 from playwright.sync_api import BrowserContext, Page, expect
 
-from raftviz import lessons, narrate, session
-from raftviz.simulation import Simulation
+from raftviz.course import lessons
+from raftviz.explain import narrate
+from raftviz.simulation import Simulation, session
 from tests.browser.room import Room
 from tests.server.process import Server
 

@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 from playwright.sync_api import Locator, expect
 
-from raftviz import lessons
+from raftviz.course import lessons
 from tests.browser.room import Room
 
 Open = Callable[..., Room]

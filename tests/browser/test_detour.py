@@ -9,7 +9,8 @@ from pathlib import Path
 
 from playwright.sync_api import BrowserContext, expect
 
-from raftviz import Simulation, session
+from raftviz import Simulation
+from raftviz.simulation import session
 from tests.browser.classroom import PHONE, close_dialog, dispatch, start_class
 from tests.browser.room import Room
 from tests.server.process import Server

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from playwright.sync_api import BrowserContext, Page, expect
 
-from raftviz import lessons
+from raftviz.course import lessons
 from tests.browser.room import Room
 from tests.lessons.samples import SEVEN_ERRORS
 from tests.server.process import Server

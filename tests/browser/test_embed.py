@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, BrowserContext, expect
 
-from raftviz import lessons
+from raftviz.course import lessons
 from tests.browser.pool import create_context
 from tests.browser.room import Room
 from tests.conventions.files import ROOT

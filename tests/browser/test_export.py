@@ -14,7 +14,7 @@ from typing import Any
 
 from playwright.sync_api import BrowserContext, Page, expect
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.server.wire.requests import Do
 from tests.browser.room import Room
 from tests.browser.sharing import choose, dialog, save

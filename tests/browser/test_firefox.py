@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
 from tests.browser.firefox import Firefox
 from tests.browser.sharing import page_sizes
 from tests.server.process import Server

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from playwright.sync_api import BrowserContext, expect
 
-from raftviz import lessons
+from raftviz.course import lessons
 from tests.browser.room import Room
 from tests.browser.walkthrough import STEPS, expect_shown
 from tests.server.process import Server

@@ -4,7 +4,7 @@ import re
 
 from playwright.sync_api import expect
 
-from raftviz.lessons.course.glossary import glossary
+from raftviz.course.lessons.material.glossary import glossary
 
 TERMS = {term["id"]: term for term in glossary("en")}
 

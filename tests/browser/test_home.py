@@ -8,7 +8,7 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import BrowserContext, Locator, Page, expect
 
-from raftviz.lessons.loader import ORDER
+from raftviz.course.lessons.loader import ORDER
 from tests.browser.room import POLL, Room
 from tests.server.process import Server
 

@@ -13,9 +13,9 @@ from zipfile import ZipFile
 import pytest
 from playwright.sync_api import BrowserContext, expect
 
-from raftviz import lessons
 from raftviz.cli.lab.new import SKELETONS
-from raftviz.lab_runner.mit.workspace import DRIVER
+from raftviz.course import lessons
+from raftviz.lab.mit.workspace import DRIVER
 from tests.browser.room import Room
 from tests.server.process import ROOT, Server
 

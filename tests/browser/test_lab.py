@@ -10,10 +10,10 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import BrowserContext, expect
 
-from raftviz.lab import ProgramFault
-from raftviz.lab_runner import failure_file, reports
+from raftviz.lab import failure_file, reports
 from raftviz.server.export import run_page, session_page
-from raftviz.session import Session
+from raftviz.simulation.programs import ProgramFault
+from raftviz.simulation.session import Session
 from tests.browser.room import CLOSED_ROOM, Room
 from tests.lab_tests.samples import NODE, RECORDING, TRACE, read
 from tests.lab_tests.scenes import failing
@@ -23,7 +23,7 @@ from tests.server.process import Server
 
 SERVE_PROGRAM = """
 import app
-from raftviz.lab_runner.process import ProcessProgram
+from raftviz.lab.process import ProcessProgram
 from raftviz.server.content.program import LocalProgram
 program = LocalProgram(ProcessProgram([{path!r}]), watched=({path!r},))
 app.run(app.wsgi.server, find_addresses=None, program=program)

@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 from playwright.sync_api import expect
 
-from raftviz import lessons
-from raftviz.lessons.chapters import ORDER, number_of
+from raftviz.course import lessons
+from raftviz.course.lessons.chapters import ORDER, number_of
 from tests.browser.axe import axe_violations
 from tests.browser.room import Room
 from tests.browser.screen_fit import TOUCH_PHONE, assert_completion_fits, completion

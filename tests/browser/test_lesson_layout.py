@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
 from tests.browser.layout import LAPTOP, PHONE
 from tests.browser.room import Room
 from tests.browser.screen_fit import assert_every_step_fits, walk

@@ -7,9 +7,10 @@ from pathlib import Path
 
 from playwright.sync_api import BrowserContext, expect
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
 from raftviz.cli import main
-from raftviz.session import Moment, SavedBranch, Session, dumps
+from raftviz.course import lessons
+from raftviz.simulation.session import Moment, SavedBranch, Session, dumps
 from tests.browser.room import Room
 
 

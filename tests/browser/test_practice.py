@@ -6,7 +6,7 @@ import re
 
 from playwright.sync_api import Page, Route, expect
 
-from raftviz.practice.catalog import KINDS
+from raftviz.course.practice.catalog import KINDS
 from tests.browser.axe import axe_violations
 from tests.browser.layout import PHONE
 

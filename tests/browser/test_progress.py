@@ -9,7 +9,8 @@ from collections.abc import Callable
 
 from playwright.sync_api import BrowserContext, Page, expect
 
-from raftviz import Simulation, session
+from raftviz import Simulation
+from raftviz.simulation import session
 from tests.server.process import Server
 
 

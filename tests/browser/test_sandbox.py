@@ -9,8 +9,8 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import BrowserContext, expect
 
-from raftviz.session import Session, save
 from raftviz.simulation import Simulation
+from raftviz.simulation.session import Session, save
 from tests.browser.layout import LAPTOP, PHONE
 from tests.browser.proxy import Proxy
 from tests.browser.room import CLOSED_ROOM, Room, elected, follower_of, leader_of

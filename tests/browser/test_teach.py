@@ -8,8 +8,8 @@ from collections.abc import Callable, Iterator
 import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
-from raftviz.lessons.course.lectures import lecture_plans
-from raftviz.lessons.format.starter import starter_challenge, starter_lesson
+from raftviz.course.lessons.format.starter import starter_challenge, starter_lesson
+from raftviz.course.lessons.material.lectures import lecture_plans
 from tests.browser.axe import axe_violations
 from tests.browser.classroom import PHONE, forward_button, open_projector
 from tests.browser.room import Room

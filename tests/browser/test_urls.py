@@ -8,7 +8,7 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import BrowserContext, expect
 
-from raftviz import lessons
+from raftviz.course import lessons
 from tests.browser.room import Room
 from tests.campaigns import sweep
 from tests.server.process import Server

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 
-from raftviz import lessons
+from raftviz.course import lessons
 from tests.browser.room import Room
 
 STEPS = lessons.run(lessons.find("partition")).steps

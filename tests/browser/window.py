@@ -7,7 +7,7 @@ import time
 from abc import ABC, abstractmethod
 from typing import Any
 
-from raftviz.lessons.model import Run
+from raftviz.course.lessons.model import Run
 from tests.server.process import DEADLINE
 
 LINES = "[...document.querySelectorAll('[data-node-line]')].map((each) => each.textContent)"

@@ -8,13 +8,13 @@ from functools import cache
 import pytest
 
 from raftviz import Simulation
-from raftviz.bug_runs import PROTOCOLS_WITH_RUNS, bugs_without_run
-from raftviz.bug_runs.runs import PlayedRun, load_runs
 from raftviz.checks import uncounted_majority
+from raftviz.course.bug_runs import PROTOCOLS_WITH_RUNS, bugs_without_run
+from raftviz.course.bug_runs.runs import PlayedRun, load_runs
 from raftviz.engine.core.events import Event
+from raftviz.explain.story.steps import steps
 from raftviz.simulation import PROTOCOLS
-from raftviz.story.steps import steps
-from raftviz.variants.rerun import Variant, under
+from raftviz.simulation.variants.rerun import Variant, under
 from tests.narrate.stories import narrated_events
 
 each_run = pytest.mark.parametrize(

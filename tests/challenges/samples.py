@@ -5,8 +5,8 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from raftviz import lessons
-from raftviz.challenges import Solution
+from raftviz.course import lessons
+from raftviz.course.challenges import Solution
 
 SETTLE = {"settle": True}
 

@@ -6,8 +6,8 @@ from typing import Any
 
 import yaml
 
-from raftviz import challenges
-from raftviz.challenges.rules import challenge_of
+from raftviz.course import challenges
+from raftviz.course.challenges.rules import challenge_of
 
 BUILTIN = challenges.builtin()
 SETTLE = {"settle": True}

@@ -7,12 +7,12 @@ from importlib.resources import files
 
 import pytest
 
-from raftviz import challenges, lessons
-from raftviz.challenges.authoring import without_bugs
-from raftviz.challenges.rules import challenge_of, count_moves, prepare
-from raftviz.lessons.chapters import CHALLENGE_ORDER, chapters, places
-from raftviz.lessons.course.exercises import exercises
-from raftviz.lessons.model import ChallengeTexts
+from raftviz.course import challenges, lessons
+from raftviz.course.challenges.authoring import without_bugs
+from raftviz.course.challenges.rules import challenge_of, count_moves, prepare
+from raftviz.course.lessons.chapters import CHALLENGE_ORDER, chapters, places
+from raftviz.course.lessons.material.exercises import exercises
+from raftviz.course.lessons.model import ChallengeTexts
 from tests.challenges.solutions import (
     BUILTIN,
     OTHER_SOLUTIONS,
@@ -185,7 +185,7 @@ def test_every_exercise_is_also_a_challenge() -> None:
 
 
 def test_every_challenge_is_in_one_chapter() -> None:
-    folder = files("raftviz.lessons") / "challenges"
+    folder = files("raftviz.course.lessons") / "challenges"
     assert sorted(CHALLENGE_ORDER) == sorted({file.name.split(".")[0] for file in folder.iterdir()})
 
 

@@ -6,9 +6,9 @@ from itertools import combinations
 
 import pytest
 
-from raftviz import challenges
-from raftviz.challenges.judge import Judge
-from raftviz.challenges.rules import prepare
+from raftviz.course import challenges
+from raftviz.course.challenges.judge import Judge
+from raftviz.course.challenges.rules import prepare
 from tests.challenges.solutions import (
     BUILTIN,
     OTHER_SOLUTIONS,

@@ -8,10 +8,10 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-from raftviz import challenges, lessons
-from raftviz.challenges.grading import grade
-from raftviz.challenges.rules import solution_fixes
-from raftviz.challenges.submissions import Submission
+from raftviz.course import challenges, lessons
+from raftviz.course.challenges.grading import grade
+from raftviz.course.challenges.rules import solution_fixes
+from raftviz.course.challenges.submissions import Submission
 from tests.server.room.attempts import goals, open_room
 
 FOLDER = Path(__file__).parents[1] / "fixtures" / "solutions"

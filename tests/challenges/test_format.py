@@ -7,13 +7,13 @@ from pathlib import Path
 import pytest
 from jsonschema import Draft202012Validator
 
-from raftviz import challenges, lessons
-from raftviz.challenges.catalog import challenge_after
 from raftviz.cli import main
+from raftviz.course import challenges, lessons
+from raftviz.course.challenges.catalog import challenge_after
+from raftviz.course.lessons.publishing import publishing
+from raftviz.course.lessons.syntax.yaml_tree import parse
+from raftviz.course.lessons.translations import with_translations
 from raftviz.errors import LessonError
-from raftviz.lessons.publishing import publishing
-from raftviz.lessons.syntax.yaml_tree import parse
-from raftviz.lessons.translations import with_translations
 from raftviz.utils.generators import finish
 from tests.challenges.samples import LEADERS, LEADERS_ZH, SETTLE, VOTES, source
 

@@ -8,9 +8,9 @@ from typing import Any
 
 import pytest
 
-from raftviz import challenges, lessons
-from raftviz.challenges.judge import Judge
-from raftviz.challenges.rules import prepare
+from raftviz.course import challenges, lessons
+from raftviz.course.challenges.judge import Judge
+from raftviz.course.challenges.rules import prepare
 from raftviz.errors import Error
 from tests.challenges.samples import SETTLE, source, with_goals
 from tests.tables import for_each

@@ -8,9 +8,10 @@ from typing import Any
 
 import pytest
 
-from raftviz import Simulation, challenges
-from raftviz.challenges.linearizability import LinearizabilityTracker
+from raftviz import Simulation
 from raftviz.checks.linearizability import check_linearizability
+from raftviz.course import challenges
+from raftviz.course.challenges.linearizability import LinearizabilityTracker
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error
 from tests.challenges.samples import SETTLE, with_goals

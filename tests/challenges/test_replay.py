@@ -10,9 +10,15 @@ from typing import Any
 
 import pytest
 
-from raftviz import challenges, lessons
-from raftviz.challenges import MAX_COMMANDS, MAX_SOLUTION_BYTES, Solution, SolutionError, replay
-from raftviz.challenges.rules import prepare
+from raftviz.course import challenges, lessons
+from raftviz.course.challenges import (
+    MAX_COMMANDS,
+    MAX_SOLUTION_BYTES,
+    Solution,
+    SolutionError,
+    replay,
+)
+from raftviz.course.challenges.rules import prepare
 from raftviz.errors import LessonError
 from tests.challenges.samples import BUSY, LEADERS, LEADERS_SOLUTION, SETTLE, VOTES, VOTES_ANSWERS
 from tests.engine.timer_switches import AUTO

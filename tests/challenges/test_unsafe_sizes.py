@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from raftviz import challenges, lessons
+from raftviz.course import challenges, lessons
 
 CHALLENGE = """
 id: two-leaders

@@ -8,7 +8,7 @@ from typing import Any
 
 from raftviz.checks import Monitor, Violation
 from raftviz.engine.core.events import Event, InFlightMessage, Payload
-from raftviz.protocols.base import Message
+from raftviz.engine.interface.base import Message
 
 
 def entry(index: int, term: int, value: object = "v", **more: object) -> dict[str, Any]:

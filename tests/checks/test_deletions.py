@@ -6,7 +6,8 @@ import random
 
 import pytest
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
+from raftviz.course import lessons
 from raftviz.engine import journal
 from raftviz.errors import Error
 from raftviz.simulation import snapshot

@@ -8,9 +8,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from raftviz.protocols.base import Message
-from raftviz.raft.log import Snapshot
-from raftviz.raft.messages import (
+from raftviz.engine.interface.base import Message
+from raftviz.protocols.raft.algorithm.log import Snapshot
+from raftviz.protocols.raft.algorithm.messages import (
     AppendEntries,
     AppendEntriesReply,
     InstallSnapshot,

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import lessons
 from raftviz.checks import CHECK_SUITES, LINEARIZABILITY, property_label
+from raftviz.course import lessons
+from raftviz.course.lessons.execution.expect import normalize_property
+from raftviz.explain.narrate.formatting import property_name
+from raftviz.explain.narrate.verdicts import FIGURE_3
 from raftviz.explore.recovery import LIVENESS_PROPERTIES
 from raftviz.i18n import narration
-from raftviz.lessons.execution.expect import normalize_property
-from raftviz.narrate.formatting import property_name
-from raftviz.narrate.verdicts import FIGURE_3
 
 NAMES = sorted(
     {

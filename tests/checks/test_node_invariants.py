@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from raftviz.checks import Monitor
-from raftviz.raft.messages import AppendEntries, RequestVoteReply
+from raftviz.protocols.raft.algorithm.messages import AppendEntries, RequestVoteReply
 from tests.checks.stream import Stream, assert_one_violation
 
 

@@ -9,7 +9,7 @@ import pytest
 
 from raftviz.checks import CHECK_SUITES, Monitor, Violation
 from raftviz.checks.common.prefixes import EMPTY, UNKNOWN, Prefixes
-from raftviz.zab.checks.rules import PROPERTIES
+from raftviz.protocols.zab.checks.rules import PROPERTIES
 from tests.checks.stream import Stream
 
 

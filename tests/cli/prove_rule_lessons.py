@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 import yaml
 
-from raftviz import lessons
 from raftviz.cli import main
+from raftviz.course import lessons
 from raftviz.explore.rule_search.harm import is_harm
 from tests.conventions.files import ROOT
 

@@ -8,8 +8,10 @@ import json
 import zipfile
 from functools import cache
 
-from raftviz import Simulation, challenges, session
-from raftviz.challenges import Solution
+from raftviz import Simulation
+from raftviz.course import challenges
+from raftviz.course.challenges import Solution
+from raftviz.simulation import session
 
 SETUP = [{"timeout": "node1"}, {"settle": True}]
 MOVES = [{"isolate": "node1"}, {"timeout": "node2"}, {"settle": True}]

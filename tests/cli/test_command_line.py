@@ -13,13 +13,14 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import Simulation, lessons, server
+from raftviz import Simulation, server
 from raftviz.cli import main
-from raftviz.lessons import lesson_schema
-from raftviz.lessons.loader import ORDER
+from raftviz.course import lessons
+from raftviz.course.lessons import lesson_schema
+from raftviz.course.lessons.loader import ORDER
 
 ROOT = Path(__file__).resolve().parents[2]
-LIBRARY = ROOT / "raftviz" / "lessons" / "library"
+LIBRARY = ROOT / "raftviz" / "course" / "lessons" / "library"
 
 LESSON = """\
 id: small

@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import lessons
 from raftviz.cli import main
+from raftviz.course import lessons
+from raftviz.explain.narrate import text
 from raftviz.explore.rule_search import search_rules
-from raftviz.narrate import text
 from raftviz.utils.generators import finish
 
 Capture = pytest.CaptureFixture[str]

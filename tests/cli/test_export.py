@@ -11,10 +11,11 @@ from typing import Any
 
 import pytest
 
-from raftviz import Error, lessons
+from raftviz import Error
 from raftviz.cli import main
+from raftviz.course import lessons
 from raftviz.server.room.diagnosis import serialize_wait
-from raftviz.session import Moment, SavedBranch, Session, dumps
+from raftviz.simulation.session import Moment, SavedBranch, Session, dumps
 from tests.server.room_helpers import wire
 
 Capture = pytest.CaptureFixture[str]

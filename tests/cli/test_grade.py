@@ -15,10 +15,10 @@ from urllib.parse import quote
 
 import pytest
 
-from raftviz import challenges, lessons
-from raftviz.challenges import MAX_SOLUTION_BYTES, extraction, grading, submissions
-from raftviz.challenges.students import student_names
 from raftviz.cli import main
+from raftviz.course import challenges, lessons
+from raftviz.course.challenges import MAX_SOLUTION_BYTES, extraction, grading, submissions
+from raftviz.course.challenges.students import student_names
 from tests.cli.submissions import (
     ADDRESS,
     CHALLENGE,

@@ -13,14 +13,14 @@ from urllib.parse import quote
 
 import pytest
 
-from raftviz import challenges, lessons
-from raftviz.challenges import replay
-from raftviz.challenges.grading import Grade, grade
-from raftviz.challenges.runs import branch_commands
-from raftviz.challenges.submissions import Submission
+from raftviz.course import challenges, lessons
+from raftviz.course.challenges import replay
+from raftviz.course.challenges.grading import Grade, grade
+from raftviz.course.challenges.runs import branch_commands
+from raftviz.course.challenges.submissions import Submission
 from raftviz.errors import Error
 from raftviz.server.wire.requests import Decide, Do, Fork, HistoryPoint, Play
-from raftviz.session import Moment
+from raftviz.simulation.session import Moment
 from tests.challenges.samples import LEADERS, LEADERS_SOLUTION, SETTLE, VOTES, with_goals
 from tests.server.room.attempts import goals, open_room, start_of
 from tests.server.room_helpers import RoomHarness

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.challenges import downloads
 from raftviz.cli import main
+from raftviz.course.challenges import downloads
 from raftviz.errors import Error
 from tests.cli.submissions import CHALLENGE, LINK, MOVES, WRONG, runs, solution, word, zipped
 

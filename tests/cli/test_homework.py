@@ -14,9 +14,10 @@ from unicodedata import normalize
 
 import pytest
 
-from raftviz import Error, challenges
-from raftviz.challenges.students import student_names
+from raftviz import Error
 from raftviz.cli import main
+from raftviz.course import challenges
+from raftviz.course.challenges.students import student_names
 from raftviz.i18n.console import console_text
 from tests.cli.submissions import (
     CHALLENGE,

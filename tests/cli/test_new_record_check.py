@@ -12,11 +12,12 @@ from queue import Queue
 import pytest
 import yaml
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
 from raftviz.cli import main
+from raftviz.course import lessons
 from raftviz.engine.core.commands import TIME_COMMANDS
 from raftviz.errors import LessonError
-from raftviz.session import Moment, SavedBranch, Session, dumps
+from raftviz.simulation.session import Moment, SavedBranch, Session, dumps
 from tests.errors import is_error
 from tests.lessons.cached_runs import played as played_lesson
 

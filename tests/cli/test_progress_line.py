@@ -12,7 +12,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.cli import main
 from raftviz.cli.progress import LOG_INTERVAL_SECONDS, REDRAW_INTERVAL_SECONDS, ProgressLine
-from raftviz.session import Session, save
+from raftviz.simulation.session import Session, save
 
 Capture = pytest.CaptureFixture[str]
 

@@ -11,9 +11,9 @@ from pathlib import Path
 import pytest
 
 from raftviz.cli import main
-from raftviz.practice.banks.bank import MAX_COUNT
-from raftviz.practice.banks.formats import FORMATS
-from raftviz.practice.catalog import KINDS, VERSION, Kind
+from raftviz.course.practice.banks.bank import MAX_COUNT
+from raftviz.course.practice.banks.formats import FORMATS
+from raftviz.course.practice.catalog import KINDS, VERSION, Kind
 from tests.tables import for_each
 
 

@@ -6,8 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import lessons, session
 from raftviz.cli import main
+from raftviz.course import lessons
+from raftviz.simulation import session
 
 FAILING = """
 id: failing

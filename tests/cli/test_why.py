@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from raftviz.cli import main
-from raftviz.session import Session, dumps
 from raftviz.simulation import Simulation
+from raftviz.simulation.session import Session, dumps
 
 Capture = pytest.CaptureFixture[str]
 

@@ -49,11 +49,13 @@ def source_files() -> list[Path]:
 @cache
 def files_in(folder: Path) -> list[Path]:
     """Return a source folder's files without asking Git, which the default suite must not need."""
-    return [
+    files = [
         path
         for path in sorted(folder.rglob("*"))
         if path.is_file() and path.parent.name != "__pycache__" and not path.name.startswith(".")
     ]
+    assert files, f"{folder} is missing or empty, so this test would check nothing"
+    return files
 
 
 def python_files(folder: Path) -> list[Path]:
@@ -62,12 +64,12 @@ def python_files(folder: Path) -> list[Path]:
 
 def protocol_files(*parts: str) -> list[Path]:
     """Return the files of some parts of every protocol, such as its "checks"."""
-    return [
-        path
-        for folder in protocol_folders()
-        for path in python_files(folder)
-        if path.relative_to(folder).parts[0].removesuffix(".py") in parts
-    ]
+    files = []
+    for folder in protocol_folders():
+        for part in parts:
+            module = folder / f"{part}.py"
+            files += [module] if module.is_file() else python_files(folder / part)
+    return files
 
 
 @cache

@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 from raftviz.cli import COMMANDS, command_module
-from raftviz.practice.catalog import KINDS
-from raftviz.registry import protocol_folders
+from raftviz.course.practice.catalog import KINDS
+from raftviz.moved import MOVED, current_name
 from raftviz.simulation import PROTOCOLS
 from tests.conventions.files import (
     PACKAGE,
@@ -27,12 +27,11 @@ from tests.conventions.files import (
 )
 
 DETERMINISTIC = (
-    *(folder.name for folder in protocol_folders()),
     "protocols",
     "engine",
     "checks",
-    "diagnosis",
-    "simulation",
+    "explain/diagnosis",
+    "explore/plans",
 )
 
 TEST_IMPORT = re.compile(r"^\s*(?:from|import) tests\b.*\b(?:test|prove)_\w+")
@@ -55,6 +54,29 @@ def test_nothing_imports_from_a_test_or_a_proof() -> None:
     """Such an import breaks when the test changes, and it runs the other file's setup."""
     files = [path for name in ("tests", "bench", "scripts") for path in python_files(ROOT / name)]
     assert_no_violations(matches(TEST_IMPORT, files, "move the shared code to a helper module"))
+
+
+MAY_USE_FORMER_NAMES = (
+    "tests/test_earlier_calls.py",
+    "tests/test_moved.py",
+    "tests/test_public_names.py",
+    "tests/test_public_signatures.py",
+)
+
+
+def test_nothing_imports_a_module_by_its_former_name() -> None:
+    """The import hook would hide the mistake, and import-linter would miss the import."""
+    exempt = [ROOT / name for name in MAY_USE_FORMER_NAMES]
+    assert_no_violations(
+        [
+            format_violation(path, line, f"import {current_name(name)} instead")
+            for folder in ("raftviz", "tests", "bench", "scripts")
+            for path in python_files(ROOT / folder)
+            if path not in exempt
+            for line, name in imports_of(path)
+            if current_name(name)
+        ]
+    )
 
 
 def test_every_proof_says_when_to_run_it() -> None:
@@ -91,8 +113,14 @@ def files_in(*packages: str) -> list[Path]:
 
 
 def deterministic_files() -> list[Path]:
-    """Return the simulation code. The subpackage of `possible` only parses histories."""
-    return [*files_in(*DETERMINISTIC), *sorted((PACKAGE / "possible").glob("*.py"))]
+    """Return the simulation code, which excludes the subpackages of `simulation` and `possible`."""
+    top_level = [
+        path
+        for package in ("simulation", "course/possible")
+        for path in files_in(package)
+        if path.parent == PACKAGE / package
+    ]
+    return [*files_in(*DETERMINISTIC), *top_level]
 
 
 PATCHES = PACKAGE / "server" / "patches"
@@ -207,12 +235,12 @@ KEY_TAKEN_APART = re.compile(
 
 
 def test_no_code_takes_a_catalog_key_apart() -> None:
+    exempt = PACKAGE / "explain/narrate/waits.py"  # Its public argument `prefix` is a namespace.
     assert_no_violations(
         [
             format_violation(path, number, "compare whole keys, or add a fact to the catalog entry")
             for path in python_files(PACKAGE)
-            if path
-            != PACKAGE / "narrate" / "waits.py"  # Its public argument `prefix` is a namespace.
+            if path != exempt
             for number, line in enumerate(path.read_text("utf-8").splitlines(), 1)
             if KEY_TAKEN_APART.search(line)
         ]
@@ -300,7 +328,7 @@ def test_checks_and_explore_have_no_hardcoded_messages() -> None:
     assert_no_violations(
         [
             rule
-            for path in (*files_in("checks", "explore"), *protocol_files("checks", "search"))
+            for path in (*files_in("checks", "explore"), *protocol_files("checks"))
             for rule in hardcoded_messages(path, declared)
         ]
     )
@@ -322,11 +350,10 @@ def test_no_python_module_is_unused() -> None:
         "raftviz",
         "raftviz.__main__",
         "raftviz.command_line",
-        "raftviz.command_line.main",
-        "raftviz.lab.traces",  # Old pickles import it.
+        *MOVED,  # A public former name has a file for type checkers.
         *map(command_module, COMMANDS),
-        "raftviz.practice.kinds",
-        *(f"raftviz.practice.kinds.{kind.replace('-', '_')}" for kind in KINDS),
+        "raftviz.course.practice.kinds",
+        *(f"raftviz.course.practice.kinds.{kind.replace('-', '_')}" for kind in KINDS),
     }
     used = {
         part.partition(":")[0]

@@ -142,7 +142,7 @@ def test_files_named_in_docs_exist() -> None:
     for path in source_files():
         if path.suffix == ".md" and path.name != "CHANGELOG.md":
             folders = [path.parent, ROOT, ROOT / "raftviz", ROOT / "static" / "js", ROOT / "tests"]
-            folders += [ROOT / "raftviz" / name for name in ("checks", "narrate", "server")]
+            folders += [ROOT / "raftviz" / name for name in ("checks", "explain/narrate", "server")]
             for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
                 missing += [
                     format_violation(path, number, f"{name} does not exist")

@@ -7,7 +7,7 @@ import random
 import pytest
 
 from raftviz import Simulation
-from raftviz.narrate import languages
+from raftviz.explain.narrate import languages
 from raftviz.simulation import PROTOCOLS
 from tests.diagnosis.waits import SETTLE, diagnosis_text, random_diagnoses, write
 

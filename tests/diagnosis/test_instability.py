@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation
-from raftviz.diagnosis.answers import WaitAnswer
+from raftviz.explain.diagnosis.answers import WaitAnswer
 from tests.explanations.facts import Facts
 from tests.explanations.oracle import check_claims
 

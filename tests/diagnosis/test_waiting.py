@@ -9,7 +9,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.errors import CommandError
-from raftviz.narrate import describe_resolution
+from raftviz.explain.narrate import describe_resolution
 from tests.campaigns import campaign
 from tests.diagnosis.waits import (
     SETTLE,

@@ -11,8 +11,15 @@ import re
 
 from raftviz import Simulation
 from raftviz.errors import Error
-from raftviz.narrate import Sentence, catalog, describe_resolution, describe_wait, languages, text
-from raftviz.narrate.waits import describe_advice
+from raftviz.explain.narrate import (
+    Sentence,
+    catalog,
+    describe_resolution,
+    describe_wait,
+    languages,
+    text,
+)
+from raftviz.explain.narrate.waits import describe_advice
 
 SETTLE = {"settle": True}
 

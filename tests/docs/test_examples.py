@@ -20,9 +20,10 @@ from urllib.request import Request, urlopen
 import pytest
 import yaml
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
 from raftviz.cli import main
-from raftviz.variants import RULE_SETS
+from raftviz.course import lessons
+from raftviz.simulation.variants import RULE_SETS
 from tests.campaigns import swept
 from tests.conventions.files import ROOT
 from tests.docs.example_setup import ASKED, HEAD, SETUP_COMMANDS, WRITTEN

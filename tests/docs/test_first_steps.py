@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from textwrap import dedent
 
-from raftviz.lessons import library
+from raftviz.course.lessons import library
 from raftviz.server.app import create_http_app
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits

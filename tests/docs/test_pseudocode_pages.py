@@ -7,8 +7,8 @@ from pkgutil import resolve_name
 
 import pytest
 
-from raftviz.manual import Manual
-from raftviz.protocols.pseudocode import Page
+from raftviz.course.manual import Manual
+from raftviz.engine.interface.pseudocode import Page
 from raftviz.simulation import PROTOCOLS
 from tests.conventions.files import ROOT
 

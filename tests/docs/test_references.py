@@ -10,14 +10,15 @@ from typing import get_args, get_type_hints
 
 import write_references
 
-from raftviz import Simulation, checks, lessons
+from raftviz import Simulation, checks
+from raftviz.course import lessons
+from raftviz.course.lessons.chapters import chapters, number_of
 from raftviz.engine.core.commands import COMMANDS
 from raftviz.engine.core.events import KINDS, DropReason
-from raftviz.lab.faults import REASONS
-from raftviz.lessons.chapters import chapters, number_of
-from raftviz.protocols import event_data
-from raftviz.raft.rulebook import RULES
+from raftviz.engine.interface import event_data
+from raftviz.protocols.raft.algorithm.rulebook import RULES
 from raftviz.simulation import PROTOCOLS
+from raftviz.simulation.programs.faults import REASONS
 from tests.conventions.files import ROOT
 from tests.docs.pages import anchors, rows, section
 from tests.engine.runs import DIGESTS, faulty_run

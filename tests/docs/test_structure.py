@@ -13,20 +13,21 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import VERSION, challenges
+from raftviz import VERSION
 from raftviz.checks import property_label
 from raftviz.cli import _parser
+from raftviz.course import challenges
+from raftviz.course.lessons import library
+from raftviz.engine.interface import cluster_options
+from raftviz.engine.interface.bugs import BugTable
 from raftviz.engine.reference import reference
-from raftviz.lessons import library
-from raftviz.paxos.bugs import MULTI_PAXOS_BUGS
-from raftviz.protocols import cluster_options
-from raftviz.protocols.bugs import BugTable
-from raftviz.raft.bugs import BUGS
-from raftviz.raft.checks.suite import PROPERTIES
+from raftviz.protocols.paxos.algorithm.bugs import MULTI_PAXOS_BUGS
+from raftviz.protocols.raft.algorithm.bugs import BUGS
+from raftviz.protocols.raft.checks.suite import PROPERTIES
+from raftviz.protocols.zab import ZAB
 from raftviz.server.content.sandbox import MAX_NODES
 from raftviz.server.core.limits import Limits
 from raftviz.simulation import PROTOCOLS
-from raftviz.zab import ZAB
 from tests.conventions.files import ROOT, assert_no_violations, source_files
 from tests.docs.pages import MANUAL, anchors, links, prose, section
 

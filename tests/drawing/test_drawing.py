@@ -12,11 +12,12 @@ from typing import Any
 import pytest
 from rich.console import Console
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
 from raftviz.cli import color_output, main
-from raftviz.drawing import Frame, card, svg, text_art
-from raftviz.drawing.pen import PALETTE, Box, Pen
-from raftviz.drawing.terminal import HEIGHT, WIDTH
+from raftviz.course import lessons
+from raftviz.explain.drawing import Frame, card, svg, text_art
+from raftviz.explain.drawing.pen import PALETTE, Box, Pen
+from raftviz.explain.drawing.terminal import HEIGHT, WIDTH
 from tests.lessons.cached_runs import played
 from tests.tables import for_each
 

@@ -6,8 +6,8 @@ import re
 from typing import Any
 
 from raftviz import Simulation
-from raftviz.drawing import svg, text_art
-from raftviz.drawing.scene import fitted_fields, term_color
+from raftviz.explain.drawing import svg, text_art
+from raftviz.explain.drawing.scene import fitted_fields, term_color
 from raftviz.server.content.worksheets import scene
 from raftviz.simulation import PROTOCOLS
 

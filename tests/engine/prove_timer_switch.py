@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
 from tests.engine.timer_switches import check_leaders_survive
 
 SHORT_CASE = "test_switch_deposes_no_leader[election]"

@@ -5,8 +5,8 @@ from typing import Any, Literal, Union, get_args, get_origin, get_type_hints, is
 
 from raftviz.engine.actions import ACTIONS
 from raftviz.engine.core.commands import COMMANDS, MESSAGE_TYPES
-from raftviz.protocols.command_types import Command
-from raftviz.validation import Schema
+from raftviz.engine.interface.command_types import Command
+from raftviz.utils.validation import Schema
 from tests.tables import for_each
 
 ARGUMENT_TYPES = get_type_hints(Command)

@@ -10,9 +10,9 @@ import pytest
 from raftviz import Simulation
 from raftviz.checks import CHECK_SUITES, LINEARIZABILITY
 from raftviz.engine.core.commands import COMMANDS, MESSAGE_TYPES
+from raftviz.engine.interface.description import LEADER, Description, Purpose, RoleKind
 from raftviz.errors import CommandError
-from raftviz.protocols.description import LEADER, Description, Purpose, RoleKind
-from raftviz.raft import RAFT
+from raftviz.protocols.raft import RAFT
 from raftviz.simulation import PROTOCOLS
 
 EACH = pytest.mark.parametrize("protocol", PROTOCOLS.values(), ids=PROTOCOLS)

@@ -14,11 +14,11 @@ import pytest
 import raftviz
 from raftviz import Error, Simulation
 from raftviz.engine.core.events import KINDS
+from raftviz.engine.interface import cluster_options, command_types
+from raftviz.engine.interface import event_data as ev
+from raftviz.explain.narrate.context import Start
 from raftviz.i18n.narration import Phrase
-from raftviz.narrate.context import Start
-from raftviz.protocols import cluster_options, command_types
-from raftviz.protocols import event_data as ev
-from tests.conventions.files import protocol_files
+from tests.conventions.files import protocol_files, python_files
 from tests.engine import runs
 from tests.lab_tests.scripted import every_kind_of_event
 from tests.narrate import stories
@@ -27,7 +27,11 @@ from tests.typed_data import conforms, field_types
 PACKAGE = Path(raftviz.__file__).parent
 CONSUMERS = [
     PACKAGE / "engine/stats.py",
-    *(path for name in ("checks", "narrate", "trace") for path in (PACKAGE / name).rglob("*.py")),
+    *(
+        path
+        for name in ("checks", "explain/narrate", "explain/trace")
+        for path in python_files(PACKAGE / name)
+    ),
     *protocol_files("checks", "narration"),
 ]
 OTHER_KEYS = {

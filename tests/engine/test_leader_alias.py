@@ -6,9 +6,11 @@ import json
 
 import pytest
 
-from raftviz import Simulation, lessons, session
+from raftviz import Simulation
+from raftviz.course import lessons
 from raftviz.errors import CommandError, Error
 from raftviz.server.core.limits import Limits
+from raftviz.simulation import session
 from tests.errors import is_error
 from tests.server.room_helpers import sandbox
 

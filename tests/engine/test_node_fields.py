@@ -7,8 +7,8 @@ import re
 import pytest
 
 from raftviz import Simulation
-from raftviz.protocols.fields import Field, ValueType
-from raftviz.raft.given import GIVEN_SCHEMA
+from raftviz.engine.interface.fields import Field, ValueType
+from raftviz.protocols.raft.user_input.given import GIVEN_SCHEMA
 from raftviz.simulation import VISIBLE
 from tests.conventions.files import ROOT, assert_no_violations
 from tests.lab_tests.scripted import Puppets

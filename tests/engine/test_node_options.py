@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import Simulation, variants
+from raftviz import Simulation
 from raftviz.errors import Error
-from raftviz.session import Session, dumps, loads
+from raftviz.simulation import variants
+from raftviz.simulation.session import Session, dumps, loads
 from tests.engine.runs import dump
 from tests.errors import is_error
 

@@ -11,11 +11,11 @@ from typing import Any
 
 import pytest
 
-from raftviz import Error, Simulation, session
-from raftviz.protocols import cluster_options
-from raftviz.protocols.option_spec import OptionSpec
-from raftviz.simulation import PROTOCOLS
-from raftviz.two_phase_commit.coordinator import SAVE
+from raftviz import Error, Simulation
+from raftviz.engine.interface import cluster_options
+from raftviz.engine.interface.option_spec import OptionSpec
+from raftviz.protocols.two_phase_commit.coordinator import SAVE
+from raftviz.simulation import PROTOCOLS, session
 from tests.engine.runs import dump
 
 Options = dict[str, Any]

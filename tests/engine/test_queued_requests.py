@@ -7,7 +7,8 @@ import pickle
 
 import pytest
 
-from raftviz import Simulation, session, variants
+from raftviz import Simulation
+from raftviz.simulation import session, variants
 
 PROTOCOLS = pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
 SAMPLE = pathlib.Path(__file__).parents[1] / "fixtures/sessions/format-2/queued-requests.json"

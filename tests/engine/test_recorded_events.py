@@ -15,7 +15,7 @@ from raftviz import Simulation
 from raftviz.checks import Monitor
 from raftviz.engine.core.clients import Client
 from raftviz.engine.core.events import Event
-from raftviz.protocols.base import ClientRequest, Reply
+from raftviz.engine.interface.base import ClientRequest, Reply
 from tests.engine.runs import DIGESTS, digest, faulty_run
 
 

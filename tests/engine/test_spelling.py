@@ -5,10 +5,11 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from raftviz import Error, Simulation, lessons
+from raftviz import Error, Simulation
 from raftviz.cli import main
+from raftviz.course import lessons
 from raftviz.errors import LessonError
-from raftviz.variants import under
+from raftviz.simulation.variants import under
 
 NODES = ["A", "B", "C"]
 HEAD = "id: a\ntitle: A\nsummary: A.\n"

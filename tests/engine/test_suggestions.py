@@ -11,11 +11,11 @@ import pytest
 import yaml
 
 from raftviz import Error, Simulation
+from raftviz.course.lessons.loader import loads
 from raftviz.engine.core.commands import COMMANDS, available_commands
+from raftviz.engine.interface import vocabulary
+from raftviz.engine.interface.fields import ValueType
 from raftviz.engine.suggestions import example_of
-from raftviz.lessons.loader import loads
-from raftviz.protocols import vocabulary
-from raftviz.protocols.fields import ValueType
 from raftviz.simulation import PROTOCOLS
 
 pytestmark = [pytest.mark.slow, pytest.mark.parametrize("protocol", PROTOCOLS)]

@@ -6,9 +6,9 @@ import pickle
 
 import pytest
 
-from raftviz import Simulation, session, variants
+from raftviz import Simulation
 from raftviz.errors import CommandError, OptionError
-from raftviz.simulation import PROTOCOLS, snapshot
+from raftviz.simulation import PROTOCOLS, session, snapshot, variants
 from tests.engine.timer_switches import AUTO, MANUAL, check_leaders_survive
 from tests.errors import is_error
 

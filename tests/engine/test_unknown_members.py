@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from raftviz import Simulation, narrate
+from raftviz import Simulation
+from raftviz.explain import narrate
 
 
 def test_messages_to_an_unknown_member_are_lost() -> None:

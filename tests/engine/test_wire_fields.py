@@ -4,11 +4,11 @@ from dataclasses import fields
 from typing import Annotated, get_args
 from unittest.mock import MagicMock
 
-from raftviz.paxos.messages import PaxosMessage
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.wire_fields import BaseMessage, Wire
-from raftviz.raft.messages import RaftMessage
-from raftviz.zab.messages import ZabMessage
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.wire_fields import BaseMessage, Wire
+from raftviz.protocols.paxos.algorithm.messages import PaxosMessage
+from raftviz.protocols.raft.algorithm.messages import RaftMessage
+from raftviz.protocols.zab.algorithm.messages import ZabMessage
 from tests.tables import for_each
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from raftviz import Simulation
-from raftviz.narrate import describe_event
+from raftviz.explain.narrate import describe_event
 from tests.explanations.scenarios import SETTLE
 
 ELECT = ({"timeout": "node1"}, SETTLE)

@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 
 from raftviz import Simulation
-from raftviz.narrate import describe_wait, text
+from raftviz.explain.narrate import describe_wait, text
 from tests.explanations.claims import keys_without_claim
 from tests.explanations.facts import Facts
 from tests.explanations.oracle import Fault, find_faults, find_faults_inside_step, undecided_doubts

@@ -13,8 +13,8 @@ from importlib import import_module
 from typing import Any
 
 from raftviz import Simulation
-from raftviz.diagnosis.answers import WaitAnswer
-from raftviz.narrate import catalog
+from raftviz.explain.diagnosis.answers import WaitAnswer
+from raftviz.explain.narrate import catalog
 from tests.explanations.facts import Facts, challengers
 
 PREFIXES = ("waits.", "paxos.waits.", "zab.waits.", "peer.", "timer.")

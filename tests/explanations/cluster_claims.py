@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from itertools import permutations
 
 from raftviz.engine.core.timers import arm
-from raftviz.protocols.base import SetTimer
+from raftviz.engine.interface.base import SetTimer
 from tests.explanations.claims import Claim, Said, all_of, each_peer
 from tests.explanations.continuations import Future
 from tests.explanations.facts import Facts

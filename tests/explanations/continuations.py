@@ -14,7 +14,7 @@ from raftviz import Error, Simulation
 from raftviz.engine.actions import ACTIONS
 from raftviz.engine.core.commands import validate
 from raftviz.engine.core.view import node_view
-from raftviz.protocols.quorums import SIZE_OPTIONS
+from raftviz.engine.interface.quorums import SIZE_OPTIONS
 from tests.explanations.scenarios import SETTLE, Command
 
 OPENINGS = ("drop", "deliver", "crash", "hold")

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import combinations
 
-from raftviz.diagnosis.answers import WaitAnswer
-from raftviz.protocols.waits import WaitPhrase
+from raftviz.engine.interface.waits import WaitPhrase
+from raftviz.explain.diagnosis.answers import WaitAnswer
 from tests.explanations.cluster_claims import automatic_future, cuts, is_lossy, sides
 from tests.explanations.facts import Facts, challengers
 from tests.explanations.scenarios import Command, attempt

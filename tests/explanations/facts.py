@@ -7,7 +7,7 @@ from functools import cached_property
 from typing import Any
 
 from raftviz import Simulation
-from raftviz.diagnosis.answers import WaitAnswer
+from raftviz.explain.diagnosis.answers import WaitAnswer
 from raftviz.simulation import CORRECTED
 
 Entry = dict[str, Any]

@@ -7,9 +7,9 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 
 from raftviz import Simulation
-from raftviz.diagnosis.answers import WaitAnswer
-from raftviz.diagnosis.situation import situation
 from raftviz.engine.core import loop
+from raftviz.explain.diagnosis.answers import WaitAnswer
+from raftviz.explain.diagnosis.situation import situation
 from tests.explanations.claims import FLAGS, Said, find_claim, table_for
 from tests.explanations.cluster_claims import (
     CLAIMS,

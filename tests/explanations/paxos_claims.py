@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from itertools import product
 
-from raftviz.narrate import catalog
-from raftviz.protocols.roles import Roles
+from raftviz.engine.interface.roles import Roles
+from raftviz.explain.narrate import catalog
 from tests.explanations.claims import Claim, Said, all_of, each_peer, subject, verdict
 from tests.explanations.continuations import Future
 from tests.explanations.facts import entry_at

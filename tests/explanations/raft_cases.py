@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
-from raftviz.protocols.waits import Topic, Verdict
+from raftviz.engine.interface.waits import Topic, Verdict
 from tests.explanations.scenarios import SETTLE, Command, Scenario
 
 DROP = {"drop": "all"}

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import replace
 from typing import Any
 
-from raftviz.raft.waiting.quorum_wording import COMMIT_KEYS, ELECTION_KEYS
+from raftviz.protocols.raft.diagnosis.quorum_wording import COMMIT_KEYS, ELECTION_KEYS
 from tests.explanations.claims import Claim, Said, all_of, each_peer, rule, subject, verdict
 from tests.explanations.continuations import Future
 from tests.explanations.routine_claims import ROUTINE, outlasts_heartbeats

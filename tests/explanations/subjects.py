@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from raftviz.narrate import languages
+from raftviz.explain.narrate import languages
 from raftviz.simulation import Simulation
 from raftviz.simulation.wait_text import explain
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from raftviz.diagnosis.answers import WaitAnswer
-from raftviz.diagnosis.summary import Summary
+from raftviz.explain.diagnosis.answers import WaitAnswer
+from raftviz.explain.diagnosis.summary import Summary
 from tests.explanations.claims import FLAGS
 from tests.explanations.cluster_claims import (
     cannot_commit,

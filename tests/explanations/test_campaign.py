@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from raftviz.protocols.waits import Reason, phrase
+from raftviz.engine.interface.waits import Reason, phrase
 from tests.campaigns import sweep
 from tests.explanations.campaign import findings
 from tests.explanations.claims import keys_without_claim

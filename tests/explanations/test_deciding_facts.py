@@ -7,7 +7,7 @@ from itertools import combinations
 import pytest
 
 from raftviz import Simulation
-from raftviz.narrate import describe_resolution
+from raftviz.explain.narrate import describe_resolution
 from tests.explanations.facts import Facts
 from tests.explanations.oracle import check_claims, check_resolutions, check_situation
 from tests.explanations.situations import FIRST_MEMBERS_SEED, false_claims

@@ -7,7 +7,7 @@ import re
 import pytest
 
 from raftviz import Simulation
-from raftviz.narrate import catalog, text
+from raftviz.explain.narrate import catalog, text
 from tests.explanations.answers import narration
 from tests.paxos.hard_states import DROP, LED, STATES, build, write
 from tests.tables import for_each

@@ -9,8 +9,8 @@ from itertools import combinations, groupby
 import pytest
 
 from raftviz import Simulation
-from raftviz.narrate import catalog, describe_resolution, text
-from raftviz.protocols.waits import Reason, phrase
+from raftviz.engine.interface.waits import Reason, phrase
+from raftviz.explain.narrate import catalog, describe_resolution, text
 from raftviz.server.room.diagnosis import serialize_wait
 from raftviz.simulation import PROTOCOLS
 from raftviz.simulation.wait_text import explain_wait
@@ -478,8 +478,8 @@ def test_oracle_finds_false_summaries(lie, kind, monkeypatch):
 def test_summary_without_a_leader_simulates_no_election(protocol, monkeypatch):
     sim = led(protocol, {"crash": "node1"})
     (answer,) = (each for each in sim.waiting() if each.about == ("cluster",))
-    for module in ("raft.waiting.elections", "paxos.waiting.leaders"):
-        monkeypatch.delattr(f"raftviz.{module}.simulate_exchange")
+    for module in ("raft.diagnosis.elections", "paxos.diagnosis.leaders"):
+        monkeypatch.delattr(f"raftviz.protocols.{module}.simulate_exchange")
     assert sim.summary().said[0] == answer.reason.said[0]
 
 

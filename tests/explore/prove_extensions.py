@@ -9,9 +9,9 @@ import itertools
 
 import pytest
 
+from raftviz.engine.interface.quorums import Quorums
 from raftviz.explore import SearchConfig, properties_violated_by, search
 from raftviz.explore.lesson import replay, text
-from raftviz.protocols.quorums import Quorums
 from raftviz.simulation import PROTOCOLS
 
 SHORT_CASE = "test_violation_is_found_exactly_for_unsafe_sizes[1-1-paxos]"

@@ -9,12 +9,12 @@ from typing import Any
 
 from raftviz import Error, Simulation
 from raftviz.engine.core.events import Event
+from raftviz.explain.narrate import Sentence, context, languages, text
 from raftviz.explore import Schedule
 from raftviz.explore.rule_search import StoryLine, Verdict
 from raftviz.explore.rule_search.run import differs
 from raftviz.explore.rule_search.story import MAX_LINES
-from raftviz.narrate import Sentence, context, languages, text
-from raftviz.raft.rulebook import parse_rule
+from raftviz.protocols.raft.algorithm.rulebook import parse_rule
 
 HARMFUL = ("Election Safety", "Leader Completeness", "State Machine Safety", "Linearizability")
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from raftviz import lessons
-from raftviz.bug_runs.runs import load_runs
+from raftviz.course import lessons
+from raftviz.course.bug_runs.runs import load_runs
 from raftviz.explore import Finding, Schedule, Trial, lesson_text, play, properties_violated_by
 from raftviz.explore.fairness import is_fair
 from raftviz.simulation import PROTOCOLS

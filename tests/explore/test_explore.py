@@ -7,8 +7,9 @@ import re
 import pytest
 import yaml
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
 from raftviz.cli import main
+from raftviz.course import lessons
 from raftviz.engine.core import rng
 from raftviz.explore import (
     FAULTS,
@@ -26,7 +27,7 @@ from raftviz.explore.fairness import is_fair
 from raftviz.explore.recovery import LIVENESS_PROPERTIES, check_liveness
 from raftviz.explore.schedule import TREE_INTERVAL, explore
 from raftviz.explore.shrink import shrink, size
-from raftviz.raft.bugs import FIXED_IN_0_2
+from raftviz.protocols.raft.algorithm.bugs import FIXED_IN_0_2
 from raftviz.simulation import PROTOCOLS
 from tests.campaigns import campaign
 from tests.explore.stories import without_bugs

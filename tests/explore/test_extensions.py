@@ -8,15 +8,16 @@ from typing import Any
 
 import pytest
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
 from raftviz.cli import main
+from raftviz.course import lessons
+from raftviz.engine.interface.cluster_options import DEFAULTS
 from raftviz.errors import OptionError
 from raftviz.explore import Schedule, SearchConfig, Trial, lesson_text, play, search
 from raftviz.explore.extensions import quorums_of
 from raftviz.explore.recovery import check_liveness
 from raftviz.explore.schedule import TREE_INTERVAL, explore
 from raftviz.explore.shrink import shrink
-from raftviz.protocols.cluster_options import DEFAULTS
 from raftviz.simulation import PROTOCOLS
 from tests.errors import is_error
 from tests.explore.stories import SETTLE, assert_finding, isolate, lead, without_bugs

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from raftviz import lessons
 from raftviz.cli import main
+from raftviz.course import lessons
 from raftviz.explore import (
     SearchConfig,
     faults,

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from raftviz.explain.narrate import languages, text
 from raftviz.explore.rule_search import search_rules
 from raftviz.explore.rule_search.hints import find_hints
-from raftviz.narrate import languages, text
 from raftviz.utils.generators import finish
 
 

@@ -9,13 +9,13 @@ import pytest
 
 from raftviz import Error, Simulation
 from raftviz.engine.core.events import Event
+from raftviz.explain.narrate import languages, text, why
 from raftviz.explore.rule_search import Verdict, search_rules
 from raftviz.explore.rule_search.harm import is_harm
 from raftviz.explore.rule_search.story import MAX_LINES, tell_story
 from raftviz.explore.rule_search.story_turns import Turns
-from raftviz.narrate import languages, text, why
-from raftviz.raft.core import Core
-from raftviz.raft.rule_suggestions import SUGGESTIONS
+from raftviz.protocols.raft.algorithm.core import Core
+from raftviz.protocols.raft.rule_suggestions import SUGGESTIONS
 from raftviz.utils.generators import finish
 from tests.explore.rule_findings import assert_story, choice_in, parts_of, replay
 

@@ -15,7 +15,7 @@ from raftviz.engine.core.commands import ValidCommand, validate
 from raftviz.explore import Schedule, SearchConfig, faults, play, tree
 from raftviz.explore.fingerprint import Fingerprints
 from raftviz.explore.schedule import explore
-from raftviz.raft.messages import RequestVote
+from raftviz.protocols.raft.algorithm.messages import RequestVote
 from raftviz.simulation import PROTOCOLS
 
 

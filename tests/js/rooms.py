@@ -7,8 +7,8 @@ import sys
 
 from msgspec.structs import replace
 
-from raftviz import lessons
-from raftviz.bug_runs.runs import BugRun, load_runs
+from raftviz.course import lessons
+from raftviz.course.bug_runs.runs import BugRun, load_runs
 from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.auth import ClientRole

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 
-from raftviz.manual import Manual
+from raftviz.course.manual import Manual
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.search import manual_document, search_documents
 from raftviz.server.core.paths import WEB

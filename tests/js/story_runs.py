@@ -1,9 +1,9 @@
-"""Record how `raftviz/story` reads the runs of tests/narrate, for `story_agreement.test.js`."""
+"""Record how `raftviz/explain/story` reads the runs of tests/narrate, for `story_agreement.test.js`."""
 
 from __future__ import annotations
 
+from raftviz.explain.story.steps import steps
 from raftviz.server.wire.serialize import wire_event
-from raftviz.story.steps import steps
 from tests.narrate.stories import STORIES, run
 
 

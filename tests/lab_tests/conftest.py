@@ -10,7 +10,7 @@ import pytest
 from find_go import find_recent_go
 
 from raftviz.cli import main
-from raftviz.lab_runner.mit import cache
+from raftviz.lab.mit import cache
 
 
 @pytest.fixture

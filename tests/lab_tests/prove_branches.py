@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz.lab_runner import stages
+from raftviz.lab import stages
 from tests.lab_tests.nodes import clocked
 from tests.lab_tests.nodes.raft import Json
 from tests.lab_tests.nodes.snapshots import SnapshotNode

@@ -7,9 +7,9 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import lab
-from raftviz.lab_runner import stages
-from raftviz.lab_runner.grading import Settings, run_stages
+from raftviz.lab import stages
+from raftviz.lab.grading import Settings, run_stages
+from raftviz.simulation import programs
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes import clocked
 
@@ -20,7 +20,7 @@ UNREPEATABLE = ("start-remembers", "unseeded-random")
 """Variants whose only bug in stage 0 is allowed with a clock."""
 
 
-def first_failure(program: lab.Program, settings: Settings) -> stages.Failure | None:
+def first_failure(program: programs.Program, settings: Settings) -> stages.Failure | None:
     results = run_stages(program, settings=settings)
     return next((each.finding.failure for each in results if each.finding), None)
 

@@ -10,11 +10,11 @@ from unittest import mock
 
 import pytest
 
-from raftviz import lab
-from raftviz.lab_runner import stages
-from raftviz.lab_runner.diagnosis import diagnose
-from raftviz.lab_runner.grading import SEARCH_STAGE
-from raftviz.lab_runner.schedules import ProgramTarget, ProgramTrial
+from raftviz.lab import stages
+from raftviz.lab.diagnosis import diagnose
+from raftviz.lab.grading import SEARCH_STAGE
+from raftviz.lab.schedules import ProgramTarget, ProgramTrial
+from raftviz.simulation import programs
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes.clocked import Clocked
 from tests.lab_tests.scenes import TruncatesEagerly, VotesForLeader, program
@@ -25,7 +25,9 @@ SHORT_CASE = "test_legal_node_is_never_blamed[correct-1]"
 SCHEDULES = 15
 
 
-def runs(subject: lab.Program, seed: int, schedules: int = SCHEDULES) -> Iterator[stages.Result]:
+def runs(
+    subject: programs.Program, seed: int, schedules: int = SCHEDULES
+) -> Iterator[stages.Result]:
     """Yield the result of each scene, and of some random schedules."""
     for scene in stages.SCENES:
         if scene.stage <= SEARCH_STAGE or stages.has_snapshots(subject):
@@ -38,7 +40,7 @@ def runs(subject: lab.Program, seed: int, schedules: int = SCHEDULES) -> Iterato
         yield convert.call_args.args[0]
 
 
-def assert_never_blamed(subject: lab.Program, seed: int) -> None:
+def assert_never_blamed(subject: programs.Program, seed: int) -> None:
     for failure, simulation in runs(subject, seed):
         assert failure is None, failure.text()
         mistake = diagnose(simulation.event_log, SEARCH_STAGE, len(simulation.event_log))
@@ -53,4 +55,4 @@ def test_legal_node_is_never_blamed(node: str | type[nodes.Node], seed: int) -> 
 
 @pytest.mark.parametrize("name", ["correct", "one-entry+no-op", "lazy+conflict-hints"])
 def test_node_with_a_clock_is_never_blamed(name: str) -> None:
-    assert_never_blamed(lab.InProcessProgram(lambda: Clocked(nodes.make(name)).handle), seed=3)
+    assert_never_blamed(programs.InProcessProgram(lambda: Clocked(nodes.make(name)).handle), seed=3)

@@ -10,7 +10,7 @@ import shutil
 
 import pytest
 
-from raftviz.lab.importing import import_trace
+from raftviz.simulation.programs.importing import import_trace
 from tests.lab_tests import etcd_cluster
 from tests.lab_tests.trace_lines import rows, text
 from tests.lab_tests.traced_cluster import TracedCluster, partial_trace

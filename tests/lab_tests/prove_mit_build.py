@@ -18,10 +18,10 @@ from find_go import find_recent_go
 
 from raftviz.cli import main
 from raftviz.errors import Error
-from raftviz.lab_runner.mit import cache, language
-from raftviz.lab_runner.mit.build import build
-from raftviz.lab_runner.mit.hints import HINT_FILE
-from raftviz.lab_runner.mit.sources import read_sources
+from raftviz.lab.mit import cache, language
+from raftviz.lab.mit.build import build
+from raftviz.lab.mit.hints import HINT_FILE
+from raftviz.lab.mit.sources import read_sources
 from tests.server.process import ROOT, Client, Server
 
 SHORT_CASE = "test_concurrent_builds_share_one_result"

@@ -17,8 +17,8 @@ from typing import Any
 
 import pytest
 
-from raftviz.lab_runner import mit
-from raftviz.lab_runner.mit.toolchain import find_go
+from raftviz.lab import mit
+from raftviz.lab.mit.toolchain import find_go
 
 SHORT_CASE = "test_layout_is_read_in_the_papers_terms[textbook]"
 

@@ -13,12 +13,12 @@ from find_go import find_recent_go
 
 from raftviz.cli import main
 from raftviz.i18n.console import console_text
-from raftviz.lab_runner import reports, stages
-from raftviz.lab_runner.mit import cache
-from raftviz.lab_runner.mit.build import build
-from raftviz.lab_runner.mit.sources import read_sources
-from raftviz.lab_runner.reproduce import Reproduction, shorten
-from raftviz.lab_runner.stages.slow_service import SCENES
+from raftviz.lab import reports, stages
+from raftviz.lab.mit import cache
+from raftviz.lab.mit.build import build
+from raftviz.lab.mit.sources import read_sources
+from raftviz.lab.reproduce import Reproduction, shorten
+from raftviz.lab.stages.slow_service import SCENES
 from tests.lab_tests.mit_appliers import LEGAL, MISTAKES, write_solution
 
 SHORT_CASE = "test_appliers_that_keep_the_order_pass[under-lock]"

@@ -17,9 +17,9 @@ import yaml
 from find_go import find_recent_go
 
 from raftviz.cli import main
-from raftviz.lab_runner.grading import Settings
-from raftviz.lab_runner.mit import cache
-from raftviz.lab_runner.mit.hints import HINT_FILE
+from raftviz.lab.grading import Settings
+from raftviz.lab.mit import cache
+from raftviz.lab.mit.hints import HINT_FILE
 from tests.seeds import seed_count
 
 SHORT_CASE = "test_a_vote_that_is_saved_only_in_a_new_term_fails_a_scene"

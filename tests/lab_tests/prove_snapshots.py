@@ -7,10 +7,10 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import lab
-from raftviz.lab_runner import stages
-from raftviz.lab_runner.grading import Settings, run_stages
-from raftviz.lab_runner.schedules import ProgramTarget
+from raftviz.lab import stages
+from raftviz.lab.grading import Settings, run_stages
+from raftviz.lab.schedules import ProgramTarget
+from raftviz.simulation import programs
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes.snapshots import BUGS, VARIATIONS
 
@@ -21,8 +21,8 @@ SCENES = {scene.name: scene for scene in stages.SCENES if scene.stage == stages.
 STYLES = ["every-3+everything+whole-log", "conditional+low-commit+reapplies+lazy+no-op"]
 
 
-def program(name: str) -> lab.Program:
-    return lab.InProcessProgram(lambda: nodes.make(name).handle)
+def program(name: str) -> programs.Program:
+    return programs.InProcessProgram(lambda: nodes.make(name).handle)
 
 
 def failures(name: str, numbers: list[int] | None, settings: Settings) -> list[str]:

@@ -7,10 +7,10 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import lab
-from raftviz.lab_runner import stages
-from raftviz.lab_runner.grading import Settings, run_stages
-from raftviz.lab_runner.reproduce import Reproduction, shorten
+from raftviz.lab import stages
+from raftviz.lab.grading import Settings, run_stages
+from raftviz.lab.reproduce import Reproduction, shorten
+from raftviz.simulation import programs
 from tests.lab_tests import nodes
 from tests.seeds import seed_count
 
@@ -27,8 +27,8 @@ LONGER = {
 """The limits for harm that takes one duplicated message after another, or several leaders."""
 
 
-def program(name: str) -> lab.Program:
-    return lab.InProcessProgram(lambda: nodes.make(name).handle)
+def program(name: str) -> programs.Program:
+    return programs.InProcessProgram(lambda: nodes.make(name).handle)
 
 
 def first_failure(name: str, settings: Settings) -> stages.Failure | None:

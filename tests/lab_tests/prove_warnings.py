@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.lab_runner.grading import Settings, run_stages
+from raftviz.lab.grading import Settings, run_stages
 from tests.lab_tests.nodes import clocked, departing
 from tests.lab_tests.nodes.raft import Node
 from tests.lab_tests.scenes import program

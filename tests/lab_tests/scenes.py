@@ -6,9 +6,9 @@ from pathlib import Path
 
 import yaml
 
-from raftviz import lab
-from raftviz.lab_runner import stages
-from raftviz.lab_runner.reproduce import Reproduction
+from raftviz.lab import stages
+from raftviz.lab.reproduce import Reproduction
+from raftviz.simulation import programs
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes.raft import Json, Node
 
@@ -16,10 +16,10 @@ SCENES = {scene.name: scene for scene in stages.SCENES}
 CLUSTER = {"nodes": 3, "seed": 1, "timers": "auto", "timing": {"latency": [3, 6]}}
 
 
-def program(node: str | type[Node]) -> lab.Program:
+def program(node: str | type[Node]) -> programs.Program:
     if isinstance(node, str):
-        return lab.InProcessProgram(lambda: nodes.make(node).handle)
-    return lab.InProcessProgram(lambda: node().handle)
+        return programs.InProcessProgram(lambda: nodes.make(node).handle)
+    return programs.InProcessProgram(lambda: node().handle)
 
 
 class KeepsVote(Node):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from raftviz import lab
+from raftviz.simulation import programs
 
 ELECTION = {"timer": "election", "ms": [150, 300]}
 
@@ -17,7 +17,7 @@ def entry(term: int, value: object = 1) -> dict[str, Any]:
     return {"term": term, "command": {"op": "set", "key": "x", "value": value}}
 
 
-class Puppets(lab.Program):
+class Puppets(programs.Program):
     """A cluster whose nodes give the answer that `play` hands them, and otherwise repeat their state."""
 
     def __init__(self, nodes: int = 3, **settings: Any) -> None:
@@ -25,10 +25,10 @@ class Puppets(lab.Program):
         self.inputs: list[tuple[str, dict[str, Any]]] = []
         self.next: dict[str, Any] = {}
         self.states: dict[str, dict[str, Any]] = {}
-        self.sim = lab.simulate(self, nodes, **settings)
+        self.sim = programs.simulate(self, nodes, **settings)
 
-    def exchange(self, node: str, line: str) -> lab.Response:
-        received = lab.wire.decode(line)
+    def exchange(self, node: str, line: str) -> programs.Response:
+        received = programs.wire.decode(line)
         self.inputs.append((node, received))
         if received["in"] == "start":
             disk = received["disk"] or {"term": 0, "votedFor": None}
@@ -37,10 +37,10 @@ class Puppets(lab.Program):
         if isinstance(given, Exception):
             raise given
         if not isinstance(given, dict):
-            return given if isinstance(given, lab.Response) else lab.Response(given)
+            return given if isinstance(given, programs.Response) else programs.Response(given)
         self.states[node] = {name: given["state"][name] for name in ("role", "term", "votedFor")}
         cue = {"timer": "cue", "ms": [1000, 1000]}
-        return lab.Response(lab.wire.encode({**given, "do": [*given.get("do", ()), cue]}))
+        return programs.Response(programs.wire.encode({**given, "do": [*given.get("do", ()), cue]}))
 
     def close(self) -> None:
         pass
@@ -68,7 +68,7 @@ def kinds(events: list[Any]) -> list[str]:
     return [event.kind for event in events if event.kind != "first_reported"]
 
 
-def every_kind_of_event() -> lab.ProgramSimulation:
+def every_kind_of_event() -> programs.ProgramSimulation:
     """Return a short run with every kind of event and message that only programs cause."""
     puppets = Puppets()
     log = [
@@ -81,7 +81,7 @@ def every_kind_of_event() -> lab.ProgramSimulation:
         {"send": "node2", "body": {"type": "Hello", "bytes": "AAEC"}},
     ]
     given = answer("candidate", 1, "node1", do, log=log, show={"votes": 1})
-    puppets.play("node1", lab.Response(lab.wire.encode(given), "campaigning"))
+    puppets.play("node1", programs.Response(programs.wire.encode(given), "campaigning"))
     puppets.play("node2", "{oops", {"deliver": "all"})
     puppets.sim.do({"restart": "node2"})
     install = {"install": {"index": 1}}

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 from raftviz.cli import main
-from raftviz.lab import ProgramFault
-from raftviz.lab_runner.process import ProcessProgram
+from raftviz.lab.process import ProcessProgram
+from raftviz.simulation.programs import ProgramFault
 
 START = {"in": "start", "version": 1, "node": "node1", "nodes": ["node1", "node2"], "seed": 1}
 ELECTION = {"timer": "election", "ms": [150, 300]}

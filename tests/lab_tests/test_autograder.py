@@ -14,9 +14,9 @@ import pytest
 
 from raftviz.cli import main
 from raftviz.errors import Error
-from raftviz.lab_runner.command import WRAPPER
-from raftviz.lab_runner.mit.probe import probe
-from raftviz.lab_runner.process import ProcessProgram
+from raftviz.lab.command import WRAPPER
+from raftviz.lab.mit.probe import probe
+from raftviz.lab.process import ProcessProgram
 from tests.conventions.files import ROOT
 from tests.errors import is_error
 

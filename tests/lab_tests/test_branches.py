@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz.lab_runner import reports, stages
-from raftviz.lab_runner.grading import Settings, run_stages
+from raftviz.lab import reports, stages
+from raftviz.lab.grading import Settings, run_stages
 from tests.lab_tests.nodes.departing import SavesTermLazily
 from tests.lab_tests.nodes.raft import Json
 from tests.lab_tests.nodes.snapshots import SnapshotNode

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import lab, variants
 from raftviz.checks import PROPERTIES
 from raftviz.errors import OptionError
-from raftviz.raft.checks.history import History
-from raftviz.raft.checks.program import PROGRAM, not_checked
+from raftviz.protocols.raft.checks.history import History
+from raftviz.protocols.raft.checks.program import PROGRAM, not_checked
+from raftviz.simulation import programs, variants
 from tests.errors import is_error
 from tests.lab_tests import nodes
 from tests.lab_tests.scripted import Puppets, answer, entry
@@ -248,7 +248,7 @@ def test_program_run_cannot_be_replayed_under_other_rules():
 
 
 def test_queued_request_waits_for_the_save_of_the_request_before_it():
-    sim = lab.simulate(lab.InProcessProgram(lambda: nodes.make("correct").handle))
+    sim = programs.simulate(programs.InProcessProgram(lambda: nodes.make("correct").handle))
     for command in (
         {"timeout": "node1"}, {"settle": True}, {"pause": "node1"}, {"pause": {"disk": "node1"}},
         {"write": {"key": "x", "value": 1, "client": "ann", "to": "node1"}},
@@ -264,7 +264,7 @@ def test_queued_request_waits_for_the_save_of_the_request_before_it():
 
 
 def test_request_that_replaces_a_queued_one_arrives_once():
-    sim = lab.simulate(lab.InProcessProgram(lambda: nodes.make("correct").handle))
+    sim = programs.simulate(programs.InProcessProgram(lambda: nodes.make("correct").handle))
     for command in (
         {"timeout": "node1"}, {"settle": True}, {"pause": "node1"},
         {"write": {"key": "x", "value": 1, "to": "node1"}}, {"resume": "node1"},

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from raftviz import lab, session
 from raftviz.errors import Error
+from raftviz.simulation import programs, session
 from tests.errors import is_error
 from tests.lab_tests.nodes import clocked
 from tests.lab_tests.scripted import ELECTION, answer
@@ -22,7 +22,7 @@ WRITE = {"write": {"key": "x", "value": 1, "to": "node1"}}
 
 def idle(
     react: Callable[[Json], Any] = lambda event: None, timers: str = "auto", nodes: int = 1
-) -> tuple[lab.ProgramSimulation, list[Json]]:
+) -> tuple[programs.ProgramSimulation, list[Json]]:
     """Start nodes that do nothing unless `react` gives an answer. Also return their inputs."""
     inputs: list[Json] = []
 
@@ -31,7 +31,9 @@ def idle(
             inputs.append(event)
         return react(event) or {**answer(), "clock": CLOCK}
 
-    return lab.simulate(lab.InProcessProgram(lambda: handle), nodes, timers=timers), inputs
+    return programs.simulate(
+        programs.InProcessProgram(lambda: handle), nodes, timers=timers
+    ), inputs
 
 
 def times(inputs: list[Json]) -> list[tuple[str, float | None]]:
@@ -99,7 +101,7 @@ def test_settle_holds_back_the_clock() -> None:
 
 
 def test_step_skips_idle_wake_ups() -> None:
-    sim = lab.simulate(clocked.program(), timers="auto")
+    sim = programs.simulate(clocked.program(), timers="auto")
     assert "term_changed" in kinds(sim.do({"step": 1}))
 
 
@@ -112,7 +114,7 @@ def test_node_that_never_acts_ends_step_and_can_time_out_again() -> None:
 
 
 def test_timeout_and_heartbeat_follow_the_role() -> None:
-    sim = lab.simulate(clocked.program())
+    sim = programs.simulate(clocked.program())
     sim.do({"timeout": "node2"})
     sim.do({"settle": True})
     assert sim.leader == "node2"
@@ -123,7 +125,7 @@ def test_timeout_and_heartbeat_follow_the_role() -> None:
 
 def test_output_of_idle_wake_ups_appears_with_the_next_step() -> None:
     line = json.dumps({**answer(), "clock": CLOCK})
-    sim, _ = idle(lambda event: lab.Response(line, event["in"]))
+    sim, _ = idle(lambda event: programs.Response(line, event["in"]))
     assert kinds(sim.do({"advance": 80})) == ["command"]
     (output,) = (each for each in sim.do(WRITE) if each.kind == "program_output")
     assert output.data["text"].split() == ["clock", "clock", "request"]
@@ -151,7 +153,7 @@ def test_other_field_named_clock_is_still_ignored(value: object) -> None:
 
 
 def test_run_with_a_fork_replays_without_the_program() -> None:
-    sim = lab.simulate(clocked.program(), timers="auto")
+    sim = programs.simulate(clocked.program(), timers="auto")
     sim.do({"run_until": {"leader": True}})
     sim.do({"write": {"key": "x", "value": 1}})
     for _ in range(20):
@@ -169,7 +171,7 @@ def test_run_with_a_fork_replays_without_the_program() -> None:
 
 
 def test_going_back_in_a_run_that_does_not_repeat_is_refused_without_a_fault() -> None:
-    sim = lab.simulate(clocked.program(repeats=False), timers="auto")
+    sim = programs.simulate(clocked.program(repeats=False), timers="auto")
     sim.do({"advance": 1000})
     fork = sim.fork(at=len(sim.events) - 20)
     with pytest.raises(Error, check=is_error("lab.diverged.clock")):

@@ -11,12 +11,12 @@ from xml.etree import ElementTree
 
 import pytest
 
-from raftviz import lab, session
 from raftviz.cli import main
 from raftviz.cli.lab import reporter
-from raftviz.lab_runner import failure_file, stages
-from raftviz.lab_runner.grading import run_stages
-from raftviz.lab_runner.reproduce import Reproduction, shorten
+from raftviz.lab import failure_file, stages
+from raftviz.lab.grading import run_stages
+from raftviz.lab.reproduce import Reproduction, shorten
+from raftviz.simulation import programs, session
 from tests.lab_tests.nodes import clocked, make
 from tests.lab_tests.nodes.raft import Json, Node
 
@@ -155,7 +155,7 @@ def test_program_that_cannot_be_checked_neither_passes_nor_fails(
         return lambda event: {"unchecked": REASON} if event["in"] == "message" else handle(event)
 
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(reporter, "program_from", lambda _: lab.InProcessProgram(make_node))
+    monkeypatch.setattr(reporter, "program_from", lambda _: programs.InProcessProgram(make_node))
     assert main(["lab", command, "--workers", "1", "--json", "--junit", "out.xml", "node"]) == 4
     report = json.loads(capsys.readouterr().out)
     stage = report["stages"][0]

@@ -7,18 +7,12 @@ from typing import Any
 
 import pytest
 
-from raftviz import lab
-from raftviz.lab_runner import course_network, stages
-from raftviz.lab_runner.course_network import (
-    DUPLICATE,
-    ONE_WAY,
-    PARTIAL,
-    excuse_stall,
-    needed_faults,
-)
-from raftviz.lab_runner.grading import Settings, explore_program
-from raftviz.lab_runner.reproduce import Reproduction
-from raftviz.lab_runner.schedules import SEARCH, ProgramTarget
+from raftviz.lab import course_network, stages
+from raftviz.lab.course_network import DUPLICATE, ONE_WAY, PARTIAL, excuse_stall, needed_faults
+from raftviz.lab.grading import Settings, explore_program
+from raftviz.lab.reproduce import Reproduction
+from raftviz.lab.schedules import SEARCH, ProgramTarget
+from raftviz.simulation import programs
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes import clocked
 from tests.lab_tests.nodes.raft import Json, Node
@@ -46,25 +40,25 @@ class CrashesOnRequest(Node):
         super().receive(sender, body)
 
 
-def program_of(node: str | type[Node]) -> lab.Program:
-    return lab.InProcessProgram(
+def program_of(node: str | type[Node]) -> programs.Program:
+    return programs.InProcessProgram(
         lambda: (nodes.make(node) if isinstance(node, str) else node()).handle
     )
 
 
-def failure_of(program: lab.Program, commands: list[Any]) -> Reproduction:
+def failure_of(program: programs.Program, commands: list[Any]) -> Reproduction:
     found = Reproduction.of(stages.judge(program, 1, "first-leader", CLUSTER, commands))
     assert found
     return found
 
 
-def failure_in(program: lab.Program, scene: str) -> Reproduction:
+def failure_in(program: programs.Program, scene: str) -> Reproduction:
     found = Reproduction.of(stages.play_scene(program, SCENES[scene]))
     assert found
     return found
 
 
-def as_warning(program: lab.Program, found: Reproduction) -> stages.Failure | None:
+def as_warning(program: programs.Program, found: Reproduction) -> stages.Failure | None:
     result = excuse_stall(program, stages.Result(found.failure, found.simulation))
     assert result.failure == (None if result.warnings else found.failure)
     return result.warnings[0] if result.warnings else None
@@ -92,7 +86,7 @@ def test_search_goes_on_only_if_the_shrunk_stall_needs_the_fault(
     shrunk = found if shrunk_needs_it else failure_in(program_of("no-heartbeats"), "first-leader")
     monkeypatch.setattr(ProgramTarget, "run", lambda *_: stalled)
     monkeypatch.setattr(course_network, "shorten", lambda *_: shrunk)
-    monkeypatch.setattr("raftviz.lab_runner.grading.shorten", lambda *_: shrunk)
+    monkeypatch.setattr("raftviz.lab.grading.shorten", lambda *_: shrunk)
     assert explore_program(program, 1, Settings(schedules=1, is_mit=True)).status == status
 
 

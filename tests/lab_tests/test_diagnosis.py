@@ -8,17 +8,17 @@ from typing import Any
 
 import pytest
 
-from raftviz import lab
 from raftviz.errors import SessionError
-from raftviz.lab_runner import failure_file, reports, stages
-from raftviz.lab_runner.diagnosis import diagnose
-from raftviz.lab_runner.grading import Settings, StageResult
-from raftviz.lab_runner.reproduce import Reproduction
-from raftviz.lab_runner.retry import retry
+from raftviz.lab import failure_file, reports, stages
+from raftviz.lab.diagnosis import diagnose
+from raftviz.lab.grading import Settings, StageResult
+from raftviz.lab.reproduce import Reproduction
+from raftviz.lab.retry import retry
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.recordings import RECORDING_LIMITS
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.wire.responses import SessionInfo
+from raftviz.simulation import programs
 from raftviz.utils.generators import finish
 from tests.lab_tests.nodes.faulty import AlwaysTruncate
 from tests.lab_tests.nodes.raft import Json, Node
@@ -264,7 +264,7 @@ def test_invalid_diagnosis_in_a_file_is_rejected() -> None:
 def test_failure_saved_without_a_diagnosis_opens_and_is_retried() -> None:
     content = OLD_FAILURE.read_text("utf-8")
     assert opened(content)["replayed"] == {"differs": []}
-    subject: lab.Program = program("vote-twice")
+    subject: programs.Program = program("vote-twice")
     again = retry(subject, failure_file.loads(content), Settings())
     assert again.verdict == "still_fails"
     assert again.result.finding and again.result.finding.mistake

@@ -5,13 +5,13 @@ from __future__ import annotations
 import pytest
 
 from raftviz.i18n.console import console_text
-from raftviz.lab import ProgramFault
-from raftviz.lab.faults import failure
-from raftviz.lab_runner import reports
-from raftviz.lab_runner.go_exit import explain_exit
-from raftviz.lab_runner.go_notes import read_notes
-from raftviz.lab_runner.reproduce import Reproduction
-from raftviz.lab_runner.stages.failure import Failure, Message
+from raftviz.lab import reports
+from raftviz.lab.go_exit import explain_exit
+from raftviz.lab.go_notes import read_notes
+from raftviz.lab.reproduce import Reproduction
+from raftviz.lab.stages.failure import Failure, Message
+from raftviz.simulation.programs import ProgramFault
+from raftviz.simulation.programs.faults import failure
 from tests.lab_tests.scripted import Puppets
 
 UNEXPORTED = "labgob: 投票.granted is not exported"

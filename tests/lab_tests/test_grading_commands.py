@@ -10,14 +10,15 @@ from xml.etree import ElementTree
 
 import pytest
 
-from raftviz import Simulation, lab, session
+from raftviz import Simulation
 from raftviz.cli import main
 from raftviz.cli.lab import reporter
 from raftviz.i18n.console import console_text
-from raftviz.lab_runner.doubts import Doubt
-from raftviz.lab_runner.grading import Settings, Skip
-from raftviz.lab_runner.stages.failure import Message
+from raftviz.lab.doubts import Doubt
+from raftviz.lab.grading import Settings, Skip
+from raftviz.lab.stages.failure import Message
 from raftviz.server import export
+from raftviz.simulation import programs, session
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes.departing import CampaignsAsLeader
 from tests.lab_tests.nodes.raft import Node
@@ -32,12 +33,12 @@ class Idle(Node):
 
 class Noisy(Node):
     def on_election_timeout(self) -> None:
-        raise lab.ProgramFault("exit", "1", "\x1b[2J<broken>\x00")
+        raise programs.ProgramFault("exit", "1", "\x1b[2J<broken>\x00")
 
 
 class Flooding(Node):
     def on_election_timeout(self) -> None:
-        raise lab.ProgramFault("flood")
+        raise programs.ProgramFault("flood")
 
 
 class Interrupted(Node):
@@ -52,9 +53,9 @@ OWN = {each.__name__: each for each in (Idle, Noisy, Flooding, Interrupted, Camp
 def run(monkeypatch, tmp_path, capsys) -> Callable[..., tuple[int, str, str]]:
     """Return a function that runs a `lab` command on a node in this process, with a stub page."""
 
-    def program_from(arguments) -> lab.Program:
+    def program_from(arguments) -> programs.Program:
         (name,) = arguments.command
-        return lab.InProcessProgram(
+        return programs.InProcessProgram(
             lambda: (OWN[name]() if name in OWN else nodes.make(name)).handle
         )
 
@@ -310,8 +311,8 @@ def test_again_gives_a_verdict(run, saved, name: str, verdict: str, code: int) -
 
 def test_again_does_not_claim_a_fix_if_commands_no_longer_apply(run, saved) -> None:
     document = json.loads(saved.read_text("utf-8"))
-    program = lab.InProcessProgram(lambda: nodes.make("small-quorum").handle)
-    simulation = lab.simulate(program)
+    program = programs.InProcessProgram(lambda: nodes.make("small-quorum").handle)
+    simulation = programs.simulate(program)
     for command in ({"timeout": "node1"}, {"heartbeat": "node1"}):
         simulation.do(command)
     early_leader = {**session.save(session.Session.of(simulation)), "failure": document["failure"]}

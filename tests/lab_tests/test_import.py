@@ -13,12 +13,12 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import session
 from raftviz.cli import import_trace as command
 from raftviz.cli import main
 from raftviz.cli.trace_files import read_logs
 from raftviz.errors import CommandError, Error, SessionError
-from raftviz.lab.importing import Trace, TraceSimulation, import_trace
+from raftviz.simulation import session
+from raftviz.simulation.programs.importing import Trace, TraceSimulation, import_trace
 from tests.errors import is_error
 from tests.lab_tests.trace_lines import SAMPLES, load, state, text
 from tests.lab_tests.traced_cluster import TracedCluster

@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import lab
 from raftviz.cli import main
+from raftviz.simulation import programs
 from tests.conventions.files import ROOT
 from tests.lab_tests import nodes
 
@@ -45,7 +45,7 @@ def test_tutorial_code_makes_the_skeleton_start_an_election() -> None:
     file.write_text(re.sub(handler, code, file.read_text("utf-8")), "utf-8")
     node = runpy.run_path(str(file))["Node"]
 
-    simulation = lab.simulate(lab.InProcessProgram(lambda: node().handle))
+    simulation = programs.simulate(programs.InProcessProgram(lambda: node().handle))
     events = simulation.do({"timeout": "node1"}) + simulation.do({"settle": True})
     assert not simulation.faults
     assert not simulation.violations
@@ -79,7 +79,7 @@ def test_wire_example_elects_a_leader() -> None:
         received.append(event)
         return (first, second, third)[len(received) - 1]
 
-    simulation = lab.simulate(lab.InProcessProgram(lambda: handle), nodes=2)
+    simulation = programs.simulate(programs.InProcessProgram(lambda: handle), nodes=2)
     simulation.do({"timeout": "node1"})
     simulation.do({"settle": True})
     assert received == [{**start, "seed": received[0]["seed"]}, timer, vote]

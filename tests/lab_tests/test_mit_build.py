@@ -13,18 +13,18 @@ import pytest
 
 from raftviz.cli import main
 from raftviz.errors import Error
-from raftviz.lab import InProcessProgram, Program, ProgramFault, simulate
-from raftviz.lab_runner.doubts import Doubt
-from raftviz.lab_runner.mit import cache, hints, toolchain
-from raftviz.lab_runner.mit.build import Solution
-from raftviz.lab_runner.mit.go_file import GoFile
-from raftviz.lab_runner.mit.live import LiveSolution
-from raftviz.lab_runner.mit.parts import doubts, skips
-from raftviz.lab_runner.mit.probe import Finding, Probe, probe
-from raftviz.lab_runner.mit.sources import Sources, find_package, read_sources
-from raftviz.lab_runner.mit.workspace import workspace_files
-from raftviz.lab_runner.process import ProcessProgram
+from raftviz.lab.doubts import Doubt
+from raftviz.lab.mit import cache, hints, toolchain
+from raftviz.lab.mit.build import Solution
+from raftviz.lab.mit.go_file import GoFile
+from raftviz.lab.mit.live import LiveSolution
+from raftviz.lab.mit.parts import doubts, skips
+from raftviz.lab.mit.probe import Finding, Probe, probe
+from raftviz.lab.mit.sources import Sources, find_package, read_sources
+from raftviz.lab.mit.workspace import workspace_files
+from raftviz.lab.process import ProcessProgram
 from raftviz.server.content.program import LocalProgram
+from raftviz.simulation.programs import InProcessProgram, Program, ProgramFault, simulate
 
 RAFT = "package raft\n{imports}\ntype Raft struct{{ persister *Persister }}\n"
 SNAPSHOT = "package raft\nfunc (rf *Raft) Snapshot(index int, data []byte) {}\n"

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.lab_runner.mit import cache
-from raftviz.lab_runner.mit.build import build
-from raftviz.lab_runner.mit.sources import find_package, read_sources
+from raftviz.lab.mit import cache
+from raftviz.lab.mit.build import build
+from raftviz.lab.mit.sources import find_package, read_sources
 
 pytestmark = pytest.mark.integration
 

@@ -13,12 +13,12 @@ from typing import Any
 
 import pytest
 
-from raftviz.lab import ProgramFault
-from raftviz.lab_runner.go_notes import read_notes
-from raftviz.lab_runner.mit.build import Solution, build
-from raftviz.lab_runner.mit.sources import read_sources
-from raftviz.lab_runner.mit.toolchain import find_go
-from raftviz.lab_runner.stages.slow_service import SLOW, STALL
+from raftviz.lab.go_notes import read_notes
+from raftviz.lab.mit.build import Solution, build
+from raftviz.lab.mit.sources import read_sources
+from raftviz.lab.mit.toolchain import find_go
+from raftviz.lab.stages.slow_service import SLOW, STALL
+from raftviz.simulation.programs import ProgramFault
 
 pytestmark = pytest.mark.integration
 

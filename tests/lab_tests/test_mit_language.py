@@ -9,13 +9,13 @@ import pytest
 
 from raftviz.cli import main
 from raftviz.cli.lab import mit
-from raftviz.lab import InProcessProgram
-from raftviz.lab_runner.mit.build import Solution
-from raftviz.lab_runner.mit.compile_errors import compile_error
-from raftviz.lab_runner.mit.probe import Probe
-from raftviz.lab_runner.mit.sources import Sources, read_sources
-from raftviz.lab_runner.mit.workspace import workspace_files
+from raftviz.lab.mit.build import Solution
+from raftviz.lab.mit.compile_errors import compile_error
+from raftviz.lab.mit.probe import Probe
+from raftviz.lab.mit.sources import Sources, read_sources
+from raftviz.lab.mit.workspace import workspace_files
 from raftviz.server import export
+from raftviz.simulation.programs import InProcessProgram
 
 IMPORTS = """import (
     "context"

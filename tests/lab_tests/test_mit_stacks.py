@@ -8,10 +8,10 @@ from dataclasses import replace
 
 import pytest
 
-from raftviz.lab import ProgramFault, Response
-from raftviz.lab_runner import reports, reproduce, stages
-from raftviz.lab_runner.process import ProcessProgram
-from raftviz.lab_runner.reproduce import Reproduction, shorten
+from raftviz.lab import reports, reproduce, stages
+from raftviz.lab.process import ProcessProgram
+from raftviz.lab.reproduce import Reproduction, shorten
+from raftviz.simulation.programs import ProgramFault, Response
 from tests.lab_tests.nodes import clocked
 from tests.lab_tests.scenes import SCENES
 

@@ -13,10 +13,11 @@ from typing import Any
 import pytest
 import requests
 
-from raftviz import lessons, session
 from raftviz.cli import main
+from raftviz.course import lessons
 from raftviz.errors import Error
 from raftviz.server.wire.requests import MESSAGE_KINDS, PROTOCOL
+from raftviz.simulation import session
 from tests.server.process import DEADLINE, Client, Server
 
 ROOT = Path(__file__).parents[2]
@@ -118,11 +119,11 @@ def test_no_socket_message_has_a_field_for_a_program() -> None:
 def test_server_never_loads_the_code_that_starts_programs() -> None:
     script = (
         "import sys, raftviz.cli\n"
-        "assert 'raftviz.lab' not in sys.modules\n"
+        "assert 'raftviz.simulation.programs' not in sys.modules\n"
         "from raftviz import server, session\n"
         "server.create_app()\n"
         "session.loads(sys.stdin.read())\n"
-        "assert 'raftviz.lab_runner' not in sys.modules\n"
+        "assert 'raftviz.lab' not in sys.modules\n"
     )
     text = json.dumps(RECORDING).encode()
     subprocess.run([sys.executable, "-c", script], input=text, cwd=ROOT, check=True)

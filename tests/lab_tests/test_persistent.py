@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import random
 
-from raftviz.lab.persistent import Table, Vector
+from raftviz.simulation.programs.persistent import Table, Vector
 
 
 def test_every_version_of_a_vector_matches_its_list():

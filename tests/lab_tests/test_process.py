@@ -12,13 +12,13 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import lab
 from raftviz.errors import Error
-from raftviz.lab import ProgramFault
-from raftviz.lab.wire import MAX_ANSWER_BYTES, MAX_OUTPUT_BYTES
-from raftviz.lab_runner import child, pipes
-from raftviz.lab_runner.output import Log, StepOutput
-from raftviz.lab_runner.process import ProcessProgram
+from raftviz.lab import child, pipes
+from raftviz.lab.output import Log, StepOutput
+from raftviz.lab.process import ProcessProgram
+from raftviz.simulation import programs
+from raftviz.simulation.programs import ProgramFault
+from raftviz.simulation.programs.wire import MAX_ANSWER_BYTES, MAX_OUTPUT_BYTES
 
 pytestmark = pytest.mark.slow
 
@@ -31,14 +31,14 @@ Shell = Callable[..., ProcessProgram]
 def shell(request, monkeypatch) -> Iterator[Shell]:
     """Create programs from shell scripts, in which `$1` is a valid answer."""
     monkeypatch.setattr(pipes, "open_pipes", request.param)
-    programs = []
+    started = []
 
     def create(script: str, timeout: float | None = 60) -> ProcessProgram:
-        programs.append(ProcessProgram(["sh", "-c", script, "sh", ANSWER], timeout, 60))
-        return programs[-1]
+        started.append(ProcessProgram(["sh", "-c", script, "sh", ANSWER], timeout, 60))
+        return started[-1]
 
     yield create
-    for program in programs:
+    for program in started:
         program.close()
 
 
@@ -230,7 +230,7 @@ def test_program_that_ignores_ctrl_c_still_times_out(shell: Shell, monkeypatch) 
 def test_timeout_is_retried_in_a_new_process(shell: Shell) -> None:
     program = shell('read l; echo "$1"; exec sleep 600', timeout=0.02)
     for _ in range(2):
-        assert not lab.simulate(program, nodes=1).faults
+        assert not programs.simulate(program, nodes=1).faults
 
 
 def test_interrupt_ends_an_exchange_without_a_timeout(shell: Shell, monkeypatch) -> None:

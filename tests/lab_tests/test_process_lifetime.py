@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.lab_runner.process import ProcessProgram
+from raftviz.lab.process import ProcessProgram
 
 pytestmark = pytest.mark.slow
 
@@ -36,7 +36,7 @@ HOST = """
 import multiprocessing, os, signal, sys
 
 def ask():
-    from raftviz.lab_runner.process import ProcessProgram
+    from raftviz.lab.process import ProcessProgram
     command = [sys.executable, "-S", "-c", *sys.argv[2:], str(os.getpid())]
     ProcessProgram(command, None, None).exchange("node1", "{}")
 
@@ -102,8 +102,8 @@ GREEN = """
 import eventlet
 eventlet.monkey_patch()
 import os, signal, sys
-from raftviz.lab_runner import pipes
-from raftviz.lab_runner.process import ProcessProgram
+from raftviz.lab import pipes
+from raftviz.lab.process import ProcessProgram
 
 def reply():
     while not os.path.exists("asked"):

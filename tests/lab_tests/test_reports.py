@@ -14,19 +14,19 @@ from xml.etree import ElementTree
 
 import pytest
 
-from raftviz import lab
 from raftviz.cli import main
 from raftviz.cli.lab import reporter
 from raftviz.errors import Error
 from raftviz.i18n.console import console_text
 from raftviz.i18n.narration import sentence as narrated
-from raftviz.lab_runner import grading, reports, retry, stages, triage
-from raftviz.lab_runner.mit import hints, parts
-from raftviz.lab_runner.mit.probe import Finding, Probe
-from raftviz.lab_runner.reproduce import Reproduction
-from raftviz.lab_runner.stages.failure import finding
-from raftviz.raft.checks.node_invariants import COMMIT_WITHIN_LOG
+from raftviz.lab import grading, reports, retry, stages, triage
+from raftviz.lab.mit import hints, parts
+from raftviz.lab.mit.probe import Finding, Probe
+from raftviz.lab.reproduce import Reproduction
+from raftviz.lab.stages.failure import finding
+from raftviz.protocols.raft.checks.node_invariants import COMMIT_WITHIN_LOG
 from raftviz.server import export
+from raftviz.simulation import programs
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes import clocked
 from tests.lab_tests.nodes.faulty import FAULTY
@@ -43,18 +43,18 @@ class Crashes(Node):
 
 class Unchecked(Node):
     def on_election_timeout(self) -> None:
-        raise lab.ProgramFault("unchecked", "raft.go:42 holds a lock")
+        raise programs.ProgramFault("unchecked", "raft.go:42 holds a lock")
 
 
 class TwoBugs(FAULTY["fixed-timeout"], FAULTY["count-duplicate-votes"]):
     """Stalls after a split vote, and counts a duplicated vote twice."""
 
 
-def in_process(node: Callable[[], Node]) -> lab.Program:
-    return lab.InProcessProgram(lambda: node().handle)
+def in_process(node: Callable[[], Node]) -> programs.Program:
+    return programs.InProcessProgram(lambda: node().handle)
 
 
-PROGRAMS: dict[str, Callable[[], lab.Program]] = {
+PROGRAMS: dict[str, Callable[[], programs.Program]] = {
     "correct": partial(in_process, Node),
     "crashes": partial(in_process, Crashes),
     "unchecked": partial(in_process, Unchecked),
@@ -126,7 +126,7 @@ def test_panics_differ_by_cause_and_line(first: str, second: str, is_same: bool)
     def identity(detail: str) -> object:
         class Panics(Node):
             def on_election_timeout(self) -> None:
-                raise lab.ProgramFault("panic", detail)
+                raise programs.ProgramFault("panic", detail)
 
         found = Reproduction.of(stages.play_scene(in_process(Panics), SCENES["first-leader"]))
         return found and triage.identity(found)

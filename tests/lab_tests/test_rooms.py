@@ -8,7 +8,6 @@ from typing import Any
 
 import pytest
 
-from raftviz import lab, session
 from raftviz.cli import main
 from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
@@ -20,6 +19,7 @@ from raftviz.server.room.reload import Reload
 from raftviz.server.room.room import StartLesson
 from raftviz.server.room.start import copy_of
 from raftviz.server.wire.requests import Fork, HistoryPoint, Play
+from raftviz.simulation import programs, session
 from raftviz.utils.generators import finish
 from tests.errors import is_error
 from tests.lab_tests.nodes import make
@@ -42,7 +42,7 @@ class Workbench:
 
     def __init__(self, source: Any = "correct", **config: Any) -> None:
         self.source = source
-        self.local = LocalProgram(lab.InProcessProgram(self._make, "my_raft.py"))
+        self.local = LocalProgram(programs.InProcessProgram(self._make, "my_raft.py"))
         start = self.local.start(config, LIMITS)
         self.harness = make_harness(start.branch, start.session, LIMITS)
         self.room = self.harness.room

@@ -8,15 +8,16 @@ from typing import Any
 
 import pytest
 
-from raftviz import Simulation, lab, session
+from raftviz import Simulation
 from raftviz.cli import main
 from raftviz.errors import Error, SessionError
-from raftviz.lab.wire import MAX_ANSWER_BYTES, MAX_OUTPUT_BYTES
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core.limits import Limits
 from raftviz.server.manager.registry import RoomRegistry
-from raftviz.session import parsing, schema, validation
+from raftviz.simulation import programs, session
+from raftviz.simulation.programs.wire import MAX_ANSWER_BYTES, MAX_OUTPUT_BYTES
+from raftviz.simulation.session import parsing, schema, validation
 from raftviz.utils.generators import finish
 from tests.errors import is_error
 from tests.lab_tests import nodes
@@ -32,8 +33,8 @@ def events(run: session.Session) -> list[list[dict[str, Any]]]:
 
 
 def test_run_with_a_branch_replays_without_the_program() -> None:
-    program = lab.InProcessProgram(lambda: nodes.make("correct").handle, "my_raft.py")
-    first = lab.simulate(program, timers="auto", ordered=True)
+    program = programs.InProcessProgram(lambda: nodes.make("correct").handle, "my_raft.py")
+    first = programs.simulate(program, timers="auto", ordered=True)
     first.do({"run_until": {"leader": True}})
     fork = first.fork(at=len(first.events) - 5)
     branch = session.SavedBranch("b1", "b1", fork, "main", len(fork.events), fork.command_log)

@@ -6,9 +6,9 @@ from dataclasses import replace
 
 import pytest
 
-from raftviz import lab
-from raftviz.lab_runner import stages
-from raftviz.lab_runner.stages.scene import Director
+from raftviz.lab import stages
+from raftviz.lab.stages.scene import Director
+from raftviz.simulation import programs
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes import clocked
 from tests.lab_tests.nodes.departing import CampaignsAsLeader
@@ -17,7 +17,7 @@ SCENES = {scene.name: scene for scene in stages.SCENES}
 
 
 def program(name):
-    return lab.InProcessProgram(lambda: nodes.make(name).handle)
+    return programs.InProcessProgram(lambda: nodes.make(name).handle)
 
 
 class Exacting(Director):
@@ -67,7 +67,9 @@ def test_scene_that_misses_its_situation_neither_passes_nor_fails(name, scene, o
 )
 def test_situation_does_not_depend_on_the_seed(make, scene):
     for seed in (1, 2, 3):
-        result = stages.play_scene(lab.InProcessProgram(lambda: make().handle), SCENES[scene], seed)
+        result = stages.play_scene(
+            programs.InProcessProgram(lambda: make().handle), SCENES[scene], seed
+        )
         assert not isinstance(result, stages.Inapplicable), seed
 
 

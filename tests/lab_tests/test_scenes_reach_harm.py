@@ -6,10 +6,10 @@ from typing import Any
 
 import pytest
 
-from raftviz import lab
-from raftviz.lab_runner import stages
-from raftviz.lab_runner.reproduce import Reproduction
-from raftviz.lab_runner.stages.scene import Director
+from raftviz.lab import stages
+from raftviz.lab.reproduce import Reproduction
+from raftviz.lab.stages.scene import Director
+from raftviz.simulation import programs
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes import clocked
 
@@ -28,10 +28,10 @@ class Heedless(Director):
         return done
 
 
-def program(name: str, has_clock: bool) -> lab.Program:
+def program(name: str, has_clock: bool) -> programs.Program:
     if has_clock:
         return clocked.program(name)
-    return lab.InProcessProgram(lambda: nodes.make(name).handle)
+    return programs.InProcessProgram(lambda: nodes.make(name).handle)
 
 
 def start(name: str, scene: str, has_clock: bool) -> stages.CheckedRun:

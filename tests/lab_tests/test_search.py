@@ -11,13 +11,14 @@ from typing import Any
 
 import pytest
 
-from raftviz import Error, lab
+from raftviz import Error
 from raftviz.explore.schedule import Schedule
 from raftviz.explore.search import Report, first_failure
-from raftviz.lab_runner import grading, reproduce, stages
-from raftviz.lab_runner.grading import Settings, explore_program, run_stages
-from raftviz.lab_runner.reproduce import Reproduction, shorten
-from raftviz.lab_runner.schedules import ProgramTarget, ProgramTrial
+from raftviz.lab import grading, reproduce, stages
+from raftviz.lab.grading import Settings, explore_program, run_stages
+from raftviz.lab.reproduce import Reproduction, shorten
+from raftviz.lab.schedules import ProgramTarget, ProgramTrial
+from raftviz.simulation import programs
 from tests.errors import is_error
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes.raft import Json, Node
@@ -36,8 +37,8 @@ class Named:
         return nodes.make(self.name).handle
 
 
-def named(name: str) -> lab.Program:
-    return lab.InProcessProgram(Named(name))
+def named(name: str) -> programs.Program:
+    return programs.InProcessProgram(Named(name))
 
 
 def search(target: ProgramTarget, count: int, workers: int = 1) -> tuple[int, Reproduction | None]:
@@ -134,7 +135,7 @@ def test_killed_worker_ends_the_search() -> None:
         search(KilledTarget(named("correct"), 1), 200, workers=2)
 
 
-def failing_when(is_due: Callable[[Node, Json], bool], fault: Exception) -> lab.Program:
+def failing_when(is_due: Callable[[Node, Json], bool], fault: Exception) -> programs.Program:
     """Return a correct program, except that it raises `fault` for the inputs that `is_due` picks."""
 
     class Failing(Node):
@@ -143,7 +144,7 @@ def failing_when(is_due: Callable[[Node, Json], bool], fault: Exception) -> lab.
                 raise fault
             return super().handle(event)
 
-    return lab.InProcessProgram(lambda: Failing().handle)
+    return programs.InProcessProgram(lambda: Failing().handle)
 
 
 def in_term_two(node: Node, event: Json) -> bool:
@@ -175,7 +176,7 @@ def test_failure_that_does_not_repeat_is_reported_as_nondeterminism() -> None:
 def test_shrinker_waits_for_few_hangs(monkeypatch) -> None:
     monkeypatch.setattr(reproduce, "SHORT_ENOUGH", 0)
     program = failing_when(
-        lambda _, event: event["in"] == "timer", lab.ProgramFault("timeout", "5")
+        lambda _, event: event["in"] == "timer", programs.ProgramFault("timeout", "5")
     )
     cluster = {"nodes": 3, "timers": "manual", "seed": 1}
     commands = [*[{"isolate": "node2"}, {"heal": True}] * 20, {"timeout": "node1"}]
@@ -186,7 +187,7 @@ def test_shrinker_waits_for_few_hangs(monkeypatch) -> None:
 
 def test_program_that_hangs_at_start_is_awaited_only_twice() -> None:
     inputs: list[Json] = []
-    hang = lab.ProgramFault("timeout", "30")
+    hang = programs.ProgramFault("timeout", "30")
     first, *rest = run_stages(failing_when(lambda _, event: not inputs.append(event), hang))
     assert first.finding and first.finding.fault == "timeout"
     assert len(inputs) == 2

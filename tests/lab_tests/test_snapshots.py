@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import lab
 from raftviz.errors import CommandError
-from raftviz.lab_runner import stages
-from raftviz.lab_runner.grading import run_stages
+from raftviz.lab import stages
+from raftviz.lab.grading import run_stages
+from raftviz.simulation import programs
 from tests.lab_tests import nodes
 from tests.lab_tests.nodes.snapshots import BUGS, KeepsConflictingSuffix, RollsBack
 from tests.lab_tests.scripted import Puppets, answer, entry, kinds
@@ -34,7 +34,7 @@ def install(index):
 
 
 def program(name):
-    return lab.InProcessProgram(lambda: nodes.make(name).handle)
+    return programs.InProcessProgram(lambda: nodes.make(name).handle)
 
 
 @pytest.fixture
@@ -136,7 +136,7 @@ def test_stage_6_does_not_apply_without_the_capability():
 
 
 def test_stage_6_fails_a_program_that_does_not_start():
-    (result,) = run_stages(lab.InProcessProgram(lambda: lambda _: {}), [stages.SNAPSHOTS])
+    (result,) = run_stages(programs.InProcessProgram(lambda: lambda _: {}), [stages.SNAPSHOTS])
     assert result.outcome == "failed"
 
 
@@ -160,7 +160,7 @@ def test_scene_shows_the_harm_of_a_bug(name, check):
 
 
 def test_unused_stale_suffix_is_a_warning_unless_strict():
-    subject = lab.InProcessProgram(lambda: KeepsConflictingSuffix().handle)
+    subject = programs.InProcessProgram(lambda: KeepsConflictingSuffix().handle)
     scene = SCENES["snapshot-over-conflict"]
     result = stages.play_scene(subject, scene)
     assert result.failure is None
@@ -185,6 +185,6 @@ class SendsSnapshotOnlyOnWrite(RollsBack):
 
 
 def test_late_snapshot_is_tested_although_heartbeats_repair_nothing():
-    subject = lab.InProcessProgram(lambda: SendsSnapshotOnlyOnWrite().handle)
+    subject = programs.InProcessProgram(lambda: SendsSnapshotOnlyOnWrite().handle)
     failure = stages.run_scene(subject, SCENES["late-snapshot"])
     assert failure is not None and "reverted" in failure.text()

@@ -6,12 +6,12 @@ import ast
 
 import pytest
 
-from raftviz import lab
-from raftviz.lab.faults import REASONS
-from raftviz.lab_runner import failure_file, stages
-from raftviz.lab_runner.reproduce import Reproduction
-from raftviz.lab_runner.stages.failure import Finding, Message
-from raftviz.lab_runner.stages.grave import mistake_kind
+from raftviz.lab import failure_file, stages
+from raftviz.lab.reproduce import Reproduction
+from raftviz.lab.stages.failure import Finding, Message
+from raftviz.lab.stages.grave import mistake_kind
+from raftviz.simulation import programs
+from raftviz.simulation.programs.faults import REASONS
 from tests.conventions.files import PACKAGE, nodes_of, python_files
 from tests.lab_tests import nodes
 
@@ -39,7 +39,7 @@ FAULTS = {
 def test_released_checks_keep_their_names() -> None:
     literals = {
         node.value
-        for path in python_files(PACKAGE / "lab_runner" / "stages")
+        for path in python_files(PACKAGE / "lab" / "stages")
         for node in nodes_of(path)
         if isinstance(node, ast.Constant)
     }
@@ -84,7 +84,7 @@ def test_kind_of_mistake_does_not_depend_on_the_catalog_key(check: str, kind: st
     ],
 )
 def test_bug_keeps_its_check_and_file_name(name: str, strict: bool, check: str, stem: str) -> None:
-    program = lab.InProcessProgram(lambda: nodes.make(name).handle)
+    program = programs.InProcessProgram(lambda: nodes.make(name).handle)
     scenes = (scene for scene in stages.SCENES if scene.stage == nodes.FAULTY[name].stage)
     results = (stages.play_scene(program, scene, strict=strict) for scene in scenes)
     found = next(filter(None, map(Reproduction.of, results)))

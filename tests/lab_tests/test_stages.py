@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from raftviz.lab_runner import stages
+from raftviz.lab import stages
 from tests.lab_tests.nodes.departing import VotesInOldTerms
 from tests.lab_tests.nodes.raft import Json, Node
 from tests.lab_tests.scenes import (

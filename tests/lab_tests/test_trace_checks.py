@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz.lab.importing import import_trace
+from raftviz.simulation.programs.importing import import_trace
 from tests.lab_tests.trace_lines import load, sent, state
 from tests.lab_tests.traced_cluster import partial_trace
 

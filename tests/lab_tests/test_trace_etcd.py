@@ -11,8 +11,8 @@ import textwrap
 
 import pytest
 
-from raftviz.lab.importing import TraceError, import_trace
-from raftviz.narrate.commands import describe_command
+from raftviz.explain.narrate.commands import describe_command
+from raftviz.simulation.programs.importing import TraceError, import_trace
 from tests.errors import is_error
 from tests.lab_tests.trace_lines import SAMPLES, rows, warnings
 

@@ -6,7 +6,7 @@ import json
 
 import pytest
 
-from raftviz.lab.importing import TraceError, import_trace, importer, records
+from raftviz.simulation.programs.importing import TraceError, import_trace, importer, records
 from tests.errors import is_error
 from tests.lab_tests.trace_lines import (
     error_of,

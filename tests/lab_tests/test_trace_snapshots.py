@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import session
 from raftviz.cli import main
-from raftviz.lab.importing.evidence import LOG_PROPERTIES
+from raftviz.simulation import session
+from raftviz.simulation.programs.importing.evidence import LOG_PROPERTIES
 from tests.lab_tests.trace_lines import load, received, rows, sent, state, text
 
 BLANK = {"term": 1, "command": None}

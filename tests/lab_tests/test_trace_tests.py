@@ -6,7 +6,7 @@ import json
 
 import pytest
 
-from raftviz.lab.importing import TraceError, import_trace
+from raftviz.simulation.programs.importing import TraceError, import_trace
 from tests.lab_tests.trace_lines import error_of, load, state, text
 
 A, B, C = (state(node, "leader", 1, node) for node in "abc")

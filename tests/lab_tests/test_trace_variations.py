@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import session
 from raftviz.cli import main
-from raftviz.lab.importing import import_trace
+from raftviz.simulation import session
+from raftviz.simulation.programs.importing import import_trace
 from tests.lab_tests.trace_lines import load, received, sent, state, text
 
 ONE_VOTE, WITHIN_LOG = "One vote a term", "commitIndex within the log"

@@ -6,11 +6,11 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.engine.changes import advance, empty_view
+from raftviz.engine.interface.base import Note
 from raftviz.errors import CommandError
-from raftviz.lab import wire
-from raftviz.lab.state import NodeState
-from raftviz.lab.translate import translate
-from raftviz.protocols.base import Note
+from raftviz.simulation.programs import wire
+from raftviz.simulation.programs.state import NodeState
+from raftviz.simulation.programs.translate import translate
 from tests.errors import is_error
 from tests.lab_tests.scripted import ELECTION, Puppets, answer, entry, every_kind_of_event, kinds
 

@@ -8,10 +8,10 @@ import pickle
 
 import pytest
 
-from raftviz import lab
 from raftviz.errors import CommandError, SessionError
-from raftviz.lab import wire
+from raftviz.simulation import programs
 from raftviz.simulation.inputs import initial_config
+from raftviz.simulation.programs import wire
 from tests.errors import is_error
 from tests.lab_tests.scripted import ELECTION, answer, every_kind_of_event
 
@@ -19,7 +19,7 @@ TIMEOUT = {"timeout": "node1"}
 WRITE = {"write": {"key": "x", "value": 1, "to": "node1"}}
 
 
-class Counter(lab.Program):
+class Counter(programs.Program):
     """A lone node whose term counts its inputs since `start`. `tweak` may alter each answer."""
 
     def __init__(self, tweak=lambda given: given) -> None:
@@ -28,18 +28,18 @@ class Counter(lab.Program):
         self.inputs: list[str] = []
         self.term = 0
 
-    def exchange(self, node: str, line: str) -> lab.Response:
+    def exchange(self, node: str, line: str) -> programs.Response:
         self.inputs.append(json.loads(line)["in"])
         self.term = 0 if self.inputs[-1] == "start" else self.term + 1
         given = self.tweak(answer(term=self.term, do=[ELECTION]))
-        return lab.Response(json.dumps(given), f"call {len(self.inputs)}")
+        return programs.Response(json.dumps(given), f"call {len(self.inputs)}")
 
     def close(self) -> None:
         self.term = -100
 
 
-def run(source, *commands, **settings) -> lab.ProgramSimulation:
-    sim = lab.simulate(source, nodes=1, **settings)
+def run(source, *commands, **settings) -> programs.ProgramSimulation:
+    sim = programs.simulate(source, nodes=1, **settings)
     for command in commands:
         sim.do(command)
     return sim
@@ -90,7 +90,7 @@ def test_another_answer_is_a_fault_that_shows_both_and_stops_branching():
     assert '"now": 0}\n< ' in fault.data["message"] and '"now": 3}' in fault.data["message"]
     with pytest.raises(CommandError, match="nondeterministic"):
         sim.fork(middle).do({"delete": {"key": "x", "to": "node1"}})
-    replayed = run(lab.Tree.from_json(sim.tree.to_json()), TIMEOUT, WRITE)
+    replayed = run(programs.Tree.from_json(sim.tree.to_json()), TIMEOUT, WRITE)
     assert replayed.events == branch.events
 
 
@@ -117,7 +117,7 @@ def test_order_of_keys_and_of_consecutive_sends_is_not_compared():
 def test_timeout_is_retried_once(hangs, reasons):
     def tweak(given):
         if len(program.inputs) in hangs:
-            raise lab.ProgramFault("timeout", "5")
+            raise programs.ProgramFault("timeout", "5")
         return given
 
     program = Counter(tweak)
@@ -128,8 +128,8 @@ def test_timeout_is_retried_once(hangs, reasons):
 
 def test_recording_and_pickle_play_without_the_program():
     sim = every_kind_of_event()
-    recording = lab.Tree.from_json(json.loads(json.dumps(sim.tree.to_json())))
-    replayed = lab.from_config(recording, initial_config(sim.events))
+    recording = programs.Tree.from_json(json.loads(json.dumps(sim.tree.to_json())))
+    replayed = programs.from_config(recording, initial_config(sim.events))
     for item in sim.command_log:
         replayed.redo(item["command"])
     assert replayed.events == sim.events == pickle.loads(pickle.dumps(sim)).events
@@ -137,7 +137,7 @@ def test_recording_and_pickle_play_without_the_program():
 
 @pytest.mark.parametrize("command", [WRITE, TIMEOUT, {"advance": 1000}])
 def test_step_outside_a_recording_is_refused_and_changes_nothing(command):
-    recording = lab.Tree.from_json(run(Counter(), TIMEOUT, timers="auto").tree.to_json())
+    recording = programs.Tree.from_json(run(Counter(), TIMEOUT, timers="auto").tree.to_json())
     sim = run(recording, TIMEOUT, timers="auto")
     events, view = list(sim.events), sim.view()
     with pytest.raises(CommandError, check=is_error("lab.unrecorded")):
@@ -164,10 +164,10 @@ def test_step_outside_a_recording_is_refused_and_changes_nothing(command):
 )
 def test_malformed_recording_is_rejected(steps):
     with pytest.raises(SessionError, match="recording"):
-        lab.Tree.from_json({"steps": steps})
+        programs.Tree.from_json({"steps": steps})
 
 
 def test_recorded_answers_are_validated_like_live_ones():
     recording = run(Counter()).tree.to_json()
     recording["steps"][0][2] = json.dumps(answer(vote="node9"))
-    assert run(lab.Tree.from_json(recording)).faults[0].data["field"] == "state.votedFor"
+    assert run(programs.Tree.from_json(recording)).faults[0].data["field"] == "state.votedFor"

@@ -6,7 +6,7 @@ import json
 
 import pytest
 
-from raftviz import lab, session
+from raftviz.simulation import programs, session
 from tests.lab_tests.scripted import Puppets, answer
 from tests.lab_tests.trace_lines import SAMPLES
 
@@ -177,7 +177,7 @@ def test_run_from_before_these_variations_replays_unchanged(name):
     saved = json.loads((SAMPLES / name).read_text("utf-8"))
     loaded = session.load(saved)
     simulation = loaded.line().simulation
-    assert isinstance(simulation, lab.ProgramSimulation)
+    assert isinstance(simulation, programs.ProgramSimulation)
     assert loaded.differs == ()
     assert [each.data["property"] for each in simulation.violations] == [ONE_VOTE]
     assert session.save(loaded) == saved

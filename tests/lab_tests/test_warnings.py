@@ -7,11 +7,11 @@ from typing import Any
 
 import pytest
 
-from raftviz import lab
-from raftviz.lab_runner import failure_file, grading, stages
-from raftviz.lab_runner.grading import Settings, run_stages
-from raftviz.lab_runner.reproduce import Reproduction
-from raftviz.lab_runner.retry import retry
+from raftviz.lab import failure_file, grading, stages
+from raftviz.lab.grading import Settings, run_stages
+from raftviz.lab.reproduce import Reproduction
+from raftviz.lab.retry import retry
+from raftviz.simulation import programs
 from tests.lab_tests.nodes import FAULTY, clocked, departing
 from tests.lab_tests.nodes.raft import Json, Node
 from tests.lab_tests.nodes.snapshots import BUGS
@@ -280,7 +280,9 @@ def test_leftover_vote_is_not_used_by_denying_its_candidate() -> None:
 
 @pytest.mark.parametrize("own_names", [False, True])
 def test_node_may_lose_a_term_and_a_vote_that_nobody_relies_on(own_names: bool) -> None:
-    subject = lab.InProcessProgram(lambda: departing.SavesTermLazily(own_names=own_names).handle)
+    subject = programs.InProcessProgram(
+        lambda: departing.SavesTermLazily(own_names=own_names).handle
+    )
     run = stages.CheckedRun(subject, 3, "search", MANUAL)
     run.play([{"timeout": "node3"}, {"settle": True}])
     run.play([{"timeout": "node1"}, {"drop": {"from": "node1"}}, {"crash": "node1"}])
@@ -351,7 +353,7 @@ def test_search_keeps_the_warning_of_an_earlier_task(monkeypatch: pytest.MonkeyP
     assert [each.check for each in result.warnings] == ["lab.commit_lowered"]
 
 
-def saved_failure(subject: lab.Program, scene: str, strict: bool) -> dict[str, Any]:
+def saved_failure(subject: programs.Program, scene: str, strict: bool) -> dict[str, Any]:
     found = Reproduction.of(stages.play_scene(subject, SCENES[scene], strict=strict))
     assert found is not None
     return dict(json.loads(failure_file.dumps(found, "title", 1, 0)))

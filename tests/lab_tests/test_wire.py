@@ -6,11 +6,11 @@ import json
 
 import pytest
 
-from raftviz import lab
 from raftviz.cli.data_output import print_trace
 from raftviz.errors import CommandError
-from raftviz.lab import wire
-from raftviz.lab.faults import REASONS
+from raftviz.simulation import programs
+from raftviz.simulation.programs import wire
+from raftviz.simulation.programs.faults import REASONS
 from tests.errors import is_error
 from tests.lab_tests.scripted import Puppets, answer, entry, kinds
 
@@ -157,7 +157,7 @@ def test_invalid_answer_stops_the_node_and_names_the_field(given, field, text):
     assert text in data["message"].splitlines()[0]
     assert '\n> {"in":"request"' in data["message"]
     assert f"\n< {line[:500]}" in data["message"]
-    assert lab.fault_error(data).localize("zh") != data["message"]
+    assert programs.fault_error(data).localize("zh") != data["message"]
     assert events[2].data["outcome"] == "unknown"
 
 
@@ -180,7 +180,9 @@ def test_answer_over_one_megabyte_is_a_fault_and_is_not_recorded():
 def test_fault_is_an_event_and_the_node_can_restart(reason):
     puppets = Puppets()
     sim = puppets.sim
-    output, failed, crashed = puppets.play("node2", lab.ProgramFault(reason, "7", "last words"))
+    output, failed, crashed = puppets.play(
+        "node2", programs.ProgramFault(reason, "7", "last words")
+    )
     assert output.data == {"text": "last words"}
     assert (sim.faults, crashed.cause) == ([failed], failed.seq)
     assert (sim.state("node2")["crashed"], sim.state("node2")["fault"]) == (True, reason)
@@ -192,16 +194,18 @@ def test_fault_is_an_event_and_the_node_can_restart(reason):
 
 
 def test_program_that_fails_or_violates_a_property_at_once_still_gives_a_run():
-    broken = lab.simulate(lab.InProcessProgram(lambda: lambda _: 1 / 0))
+    broken = programs.simulate(programs.InProcessProgram(lambda: lambda _: 1 / 0))
     assert [event.data["reason"] for event in broken.faults] == ["exit"] * 3
     assert "ZeroDivisionError" in broken.faults[0].data["output"]
-    assert lab.simulate(lab.InProcessProgram(lambda: lambda _: answer("leader"))).violations
+    assert programs.simulate(
+        programs.InProcessProgram(lambda: lambda _: answer("leader"))
+    ).violations
 
 
 def test_log_output_belongs_to_its_input_and_is_limited():
     puppets = Puppets()
     given = json.dumps(doing({"timer": "a", "ms": [1, 1]}))
-    output, timer = puppets.play("node1", lab.Response(given, "字" * 5000))
+    output, timer = puppets.play("node1", programs.Response(given, "字" * 5000))
     assert output.cause == timer.cause == output.seq - 1
     assert 4090 < len(output.data["text"].encode()) <= 4096
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from raftviz.lab.importing import ImportedTrace, TraceError, import_trace
+from raftviz.simulation.programs.importing import ImportedTrace, TraceError, import_trace
 
 Json = dict[str, Any]
 SAMPLES = Path(__file__).parent / "traces"

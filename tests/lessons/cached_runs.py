@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import cache
 
-from raftviz import lessons
+from raftviz.course import lessons
 
 
 @cache

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
+from raftviz.course import lessons
 
 LIBRARY = {lesson.id: lesson for lesson in lessons.library()}
 

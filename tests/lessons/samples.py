@@ -7,8 +7,8 @@ from typing import Any
 
 import yaml
 
-from raftviz import lessons
-from raftviz.lessons.publishing import publishing
+from raftviz.course import lessons
+from raftviz.course.lessons.publishing import publishing
 from raftviz.utils.generators import finish
 
 VALID_LESSON = """\

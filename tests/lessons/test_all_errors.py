@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import lessons
 from raftviz.cli import main
+from raftviz.course import lessons
+from raftviz.course.lessons.diagnostics import recovery
+from raftviz.course.lessons.diagnostics.error_list import MAX_ERRORS
+from raftviz.course.lessons.format.starter import starter_challenge, starter_steps
 from raftviz.errors import LessonError
-from raftviz.lessons.diagnostics import recovery
-from raftviz.lessons.diagnostics.error_list import MAX_ERRORS
-from raftviz.lessons.format.starter import starter_challenge, starter_steps
 from tests.lessons.samples import CASES, SEVEN_ERRORS, VALID_LESSON, Case, changed
 from tests.tables import for_each
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
+from raftviz.course.lessons.format.choice_order import count_pinned
+from raftviz.course.lessons.translations import with_translations
 from raftviz.errors import LessonError
-from raftviz.lessons.format.choice_order import count_pinned
-from raftviz.lessons.translations import with_translations
 from raftviz.server.content.worksheets import build_worksheet
 from raftviz.server.room.polls import step_poll
 from raftviz.server.wire.lessons import step_texts

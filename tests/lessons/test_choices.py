@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import lessons
-from raftviz.lessons.format.choices import choice_labels
+from raftviz.course import lessons
+from raftviz.course.lessons.format.choices import choice_labels
 
 
 @pytest.mark.parametrize(

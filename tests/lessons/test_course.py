@@ -7,8 +7,8 @@ import re
 import pytest
 
 from raftviz import Simulation
-from raftviz.lessons import Lesson
-from raftviz.lessons.loader import ORDER
+from raftviz.course.lessons import Lesson
+from raftviz.course.lessons.loader import ORDER
 from tests.lessons.cached_runs import played
 from tests.lessons.course import LIBRARY, applied, at, elected, leaders, step
 from tests.tables import for_each

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation
-from raftviz.variants import under
+from raftviz.simulation.variants import under
 from tests.lessons.course import at, step
 from tests.primary_backup.runs import SETTLE, outcome, play, primaries, write
 

@@ -6,8 +6,9 @@ from typing import Any
 
 import pytest
 
-from raftviz import Simulation, lessons
-from raftviz.variants import under
+from raftviz import Simulation
+from raftviz.course import lessons
+from raftviz.simulation.variants import under
 from tests.lessons.course import LIBRARY, step
 
 XZ = ["x", "z"]

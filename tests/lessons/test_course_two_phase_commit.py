@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from raftviz import Simulation, challenges
-from raftviz.variants import under
+from raftviz import Simulation
+from raftviz.course import challenges
+from raftviz.simulation.variants import under
 from tests.lessons.course import at, step
 
 LESSON = "two-phase-commit"

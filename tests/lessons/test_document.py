@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
 from tests.lessons.cached_runs import played
 from tests.lessons.partition_example import document_lines, missing
 

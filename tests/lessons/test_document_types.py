@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from raftviz.course.lessons.format import document
+from raftviz.course.lessons.format.schema import loader_schema
 from raftviz.engine.journal import CommandLogItem
-from raftviz.lessons.format import document
-from raftviz.lessons.format.schema import loader_schema
-from raftviz.session import schema as session
-from raftviz.validation import Schema
+from raftviz.simulation.session import schema as session
+from raftviz.utils.validation import Schema
 
 LESSON = loader_schema()["properties"]
 STEP = LESSON["steps"]["items"]["properties"]

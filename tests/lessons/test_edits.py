@@ -6,7 +6,7 @@ import random
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.errors import LessonError
 from tests.campaigns import campaign
 from tests.lessons.samples import VALID_LESSON

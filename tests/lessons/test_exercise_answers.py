@@ -6,9 +6,9 @@ from textwrap import indent
 
 import pytest
 
-from raftviz import challenges, lessons
-from raftviz.lessons.course.exercises import exercise_file, exercises
-from raftviz.lessons.course.lectures import lecture_plans
+from raftviz.course import challenges, lessons
+from raftviz.course.lessons.material.exercises import exercise_file, exercises
+from raftviz.course.lessons.material.lectures import lecture_plans
 
 ELECT = "- timeout: node1\n- settle: true\n"
 WRITE_1 = (

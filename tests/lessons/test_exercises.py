@@ -8,13 +8,13 @@ from typing import Any
 
 import pytest
 
-from raftviz import lessons
-from raftviz.lessons.chapters import CHALLENGE_ORDER
-from raftviz.lessons.course.exercises import EXERCISES, exercise_file, exercises
-from raftviz.lessons.course.lectures import lecture_plans
-from raftviz.lessons.loader import ORDER
+from raftviz.course import lessons
+from raftviz.course.lessons.chapters import CHALLENGE_ORDER
+from raftviz.course.lessons.loader import ORDER
+from raftviz.course.lessons.material.exercises import EXERCISES, exercise_file, exercises
+from raftviz.course.lessons.material.lectures import lecture_plans
 
-FOLDER = importlib.resources.files("raftviz.lessons") / "exercises"
+FOLDER = importlib.resources.files("raftviz.course.lessons") / "exercises"
 
 
 def test_every_file_belongs_to_an_exercise() -> None:

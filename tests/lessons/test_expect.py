@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from raftviz.lessons.execution.expect import (
+from raftviz.course.lessons.execution.expect import (
     StepState,
     differences,
     leader_of,

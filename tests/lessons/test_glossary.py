@@ -4,8 +4,8 @@ import re
 
 import pytest
 
-from raftviz.lessons.chapters import ORDER
-from raftviz.lessons.course.glossary import glossary
+from raftviz.course.lessons.chapters import ORDER
+from raftviz.course.lessons.material.glossary import glossary
 from tests.lessons.cached_runs import played_in
 
 LANGUAGES = pytest.mark.parametrize("language", ["en", "zh"])

@@ -8,8 +8,8 @@ from statistics import mean
 
 import pytest
 
-from raftviz import lessons
-from raftviz.lessons.model import Ask
+from raftviz.course import lessons
+from raftviz.course.lessons.model import Ask
 from tests.lessons.cached_runs import played_in
 from tests.tables import for_each
 

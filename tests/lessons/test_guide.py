@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 import yaml
 
-from raftviz import lessons
-from raftviz.lessons import lesson_schema
-from raftviz.lessons.format.schema_parts import node_schema_for
+from raftviz.course import lessons
+from raftviz.course.lessons import lesson_schema
+from raftviz.course.lessons.format.schema_parts import node_schema_for
 from tests.conventions.files import ROOT
 from tests.docs.pages import examples, rows, section
 

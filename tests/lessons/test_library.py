@@ -10,13 +10,14 @@ from unittest.mock import patch
 
 import pytest
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
 from raftviz.cli import main
-from raftviz.lessons import Lesson
-from raftviz.lessons.chapters import ORDER, chapters, number_of, places
-from raftviz.lessons.format.template import placeholders
-from raftviz.lessons.syntax import yaml_tree
-from raftviz.lessons.syntax.yaml_tree import parse
+from raftviz.course import lessons
+from raftviz.course.lessons import Lesson
+from raftviz.course.lessons.chapters import ORDER, chapters, number_of, places
+from raftviz.course.lessons.format.template import placeholders
+from raftviz.course.lessons.syntax import yaml_tree
+from raftviz.course.lessons.syntax.yaml_tree import parse
 from tests.lessons.cached_runs import played, played_in
 from tests.tables import for_each
 
@@ -39,7 +40,7 @@ def test_every_lesson_is_in_one_chapter() -> None:
         for name in (main, *deeper)
     ]
     assert sorted(listed) == sorted(set(listed))
-    folder = importlib.resources.files("raftviz.lessons") / "library"
+    folder = importlib.resources.files("raftviz.course.lessons") / "library"
     files = {file.name.split(".")[0] for file in folder.iterdir() if file.name.endswith(".yaml")}
     assert files == set(listed), "add new lessons to lessons/course.yaml"
     assert all(chapter.lessons for chapter in chapters()[:-1])

@@ -10,10 +10,11 @@ from typing import Any
 
 import pytest
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
+from raftviz.course import lessons
+from raftviz.course.lessons import Lesson
+from raftviz.course.lessons.format.links import MESSAGE, find_links
 from raftviz.engine.core.events import Event
-from raftviz.lessons import Lesson
-from raftviz.lessons.format.links import MESSAGE, find_links
 from tests.lessons.cached_runs import played_in
 from tests.tables import for_each
 

@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
+from raftviz.course.lessons.format import template
+from raftviz.course.lessons.format.links import escape_links
+from raftviz.course.lessons.model import Screen
+from raftviz.course.lessons.translations import translate_run
 from raftviz.errors import LessonError
-from raftviz.lessons.format import template
-from raftviz.lessons.format.links import escape_links
-from raftviz.lessons.model import Screen
-from raftviz.lessons.translations import translate_run
 from raftviz.server.wire.lessons import wire_step
 
 HEAD = "id: links\ntitle: Links\nsummary: Links.\n"

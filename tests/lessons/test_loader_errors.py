@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
+from raftviz.course.lessons.loader import ORDER
 from raftviz.errors import LessonError
-from raftviz.lessons.loader import ORDER
 from tests.errors import ErrorCheck, is_error
 from tests.lessons.samples import CASES, VALID_LESSON, Case, changed
 from tests.tables import for_each

@@ -6,10 +6,11 @@ import pytest
 import yaml
 from jsonschema import Draft202012Validator
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
+from raftviz.course import lessons
+from raftviz.course.lessons import lesson_schema
+from raftviz.course.lessons.execution.record import recorded
 from raftviz.errors import LessonError
-from raftviz.lessons import lesson_schema
-from raftviz.lessons.execution.record import recorded
 
 GAP = [
     {"timeout": "node1"},

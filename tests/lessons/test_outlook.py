@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.errors import LessonError
 from tests.challenges.samples import with_goals
 from tests.errors import ErrorCheck, is_error

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import VERSION, lessons
+from raftviz import VERSION
+from raftviz.course import lessons
+from raftviz.course.lessons.publishing import publishing
 from raftviz.errors import LessonError
-from raftviz.lessons.publishing import publishing
 from raftviz.utils.generators import finish
 from tests.lessons.samples import publish
 

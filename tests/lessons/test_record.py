@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import Simulation, lessons
-from raftviz.lessons.execution import waits
+from raftviz import Simulation
+from raftviz.course import lessons
+from raftviz.course.lessons.execution import waits
 from tests.engine.timer_switches import AUTO, MANUAL
 from tests.server.room_helpers import lost_write
 
@@ -100,7 +101,7 @@ def test_step_tells_its_moments_in_order_including_a_lost_entry(lang: str) -> No
 
 @pytest.mark.slow
 def test_long_step_keeps_a_lost_entry(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("raftviz.lessons.execution.record._MAX_MOMENTS", 1)
+    monkeypatch.setattr("raftviz.course.lessons.execution.record._MAX_MOMENTS", 1)
     simulation = lost_write()
     assert record(simulation).steps[-1].say.strip() in [
         moment.text for moment in simulation.story() if moment.loss

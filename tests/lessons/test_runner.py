@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
+from raftviz.course.lessons import Run, StepResult
+from raftviz.course.lessons.format import template
 from raftviz.errors import LessonError
-from raftviz.lessons import Run, StepResult
-from raftviz.lessons.format import template
 
 HEAD = "id: x\ntitle: X\nsummary: X.\n"
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 import pytest
 from jsonschema import Draft202012Validator
 
-from raftviz import lessons
+from raftviz.course import lessons
+from raftviz.course.lessons.format.schema import lesson_schema, loader_schema
+from raftviz.course.lessons.format.schema_parts import NODE_FIELDS
+from raftviz.course.lessons.syntax.yaml_tree import parse
 from raftviz.engine.core.commands import COMMANDS
 from raftviz.errors import LessonError
-from raftviz.lessons.format.schema import lesson_schema, loader_schema
-from raftviz.lessons.format.schema_parts import NODE_FIELDS
-from raftviz.lessons.syntax.yaml_tree import parse
-from raftviz.validation import find_problem
+from raftviz.utils.validation import find_problem
 from tests.lessons.samples import CASES, VALID_LESSON, Case, changed
 from tests.tables import for_each
 

@@ -5,10 +5,11 @@ from __future__ import annotations
 import pytest
 from jsonschema import Draft202012Validator
 
-from raftviz import Simulation, challenges, lessons
+from raftviz import Simulation
 from raftviz.cli import main
+from raftviz.course import challenges, lessons
+from raftviz.course.lessons.format.editor_schema import options_schema
 from raftviz.errors import LessonError
-from raftviz.lessons.format.editor_schema import options_schema
 from raftviz.simulation import PROTOCOLS
 
 HEAD = "id: a\ntitle: A\nsummary: A.\n"

@@ -11,13 +11,14 @@ import pytest
 import yaml
 from jsonschema import Draft202012Validator
 
-from raftviz import lessons, narrate
 from raftviz.cli import main
+from raftviz.course import lessons
+from raftviz.course.lessons import Lesson
+from raftviz.course.lessons.format import template
+from raftviz.course.lessons.format.translation_schema import translation_file_schema
+from raftviz.course.lessons.syntax.yaml_tree import parse
 from raftviz.errors import LessonError
-from raftviz.lessons import Lesson
-from raftviz.lessons.format import template
-from raftviz.lessons.format.translation_schema import translation_file_schema
-from raftviz.lessons.syntax.yaml_tree import parse
+from raftviz.explain import narrate
 from tests.conventions.files import ROOT, assert_no_violations
 from tests.errors import is_error
 from tests.lessons.cached_runs import played, played_in
@@ -173,7 +174,7 @@ def test_every_lesson_is_translated_into_every_language(lesson: Lesson) -> None:
     assert pages == set(narrate.languages()), "the UI and narration must have the same languages"
     assert_no_violations(
         [
-            f"raftviz/lessons/library/{lesson.id}.{language}.yaml is missing"
+            f"raftviz/course/lessons/library/{lesson.id}.{language}.yaml is missing"
             for language in sorted(pages - {"en"} - set(lesson.texts))
         ]
     )

@@ -6,9 +6,10 @@ import re
 
 import pytest
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
+from raftviz.course import lessons
+from raftviz.course.lessons.format.starter import starter_challenge, starter_steps
 from raftviz.errors import LessonError
-from raftviz.lessons.format.starter import starter_challenge, starter_steps
 from tests.errors import is_error
 
 HEAD = "id: a\ntitle: A\nsummary: A.\nsteps:\n"

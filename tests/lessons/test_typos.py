@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.errors import LessonError
 from tests.errors import is_error
 from tests.tables import for_each

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
 from tests.engine.timer_switches import AUTO
 from tests.lessons.cached_runs import played
 

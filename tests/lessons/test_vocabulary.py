@@ -5,12 +5,13 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
+from raftviz.course import lessons
+from raftviz.course.lessons.format.schema_parts import node_schema_for
+from raftviz.course.lessons.loader import loads
 from raftviz.engine.core.commands import validate
+from raftviz.engine.interface import vocabulary
 from raftviz.errors import CommandError, LessonError
-from raftviz.lessons.format.schema_parts import node_schema_for
-from raftviz.lessons.loader import loads
-from raftviz.protocols import vocabulary
 from raftviz.simulation import PROTOCOLS
 from tests.errors import is_error
 

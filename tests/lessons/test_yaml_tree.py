@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
+from raftviz.course.lessons.syntax.yaml_tree import parse
 from raftviz.errors import LessonError
-from raftviz.lessons.syntax.yaml_tree import parse
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import cache
 
 from raftviz import Simulation
-from raftviz.bug_runs.runs import load_runs
+from raftviz.course.bug_runs.runs import load_runs
 from raftviz.simulation import PROTOCOLS
 from tests.explore.stories import (
     HEAL,

@@ -5,11 +5,10 @@ from __future__ import annotations
 import json
 from functools import cache
 
-from raftviz import lab
 from raftviz.engine.core.events import Event
-from raftviz.lab.importing import import_trace
-from raftviz.narrate import Sentence, describe_event
-from raftviz.simulation import Simulation
+from raftviz.explain.narrate import Sentence, describe_event
+from raftviz.simulation import Simulation, programs
+from raftviz.simulation.programs.importing import import_trace
 from tests.lab_tests.nodes import make
 from tests.lab_tests.scripted import Puppets, answer, entry
 
@@ -26,7 +25,7 @@ VOTE_REQUEST = {"type": "RequestVote", "term": 1, "lastLogIndex": 0, "lastLogTer
 
 
 def _cluster() -> Simulation:
-    simulation = lab.simulate(lab.InProcessProgram(lambda: make().handle))
+    simulation = programs.simulate(programs.InProcessProgram(lambda: make().handle))
     for command in (
         {"timeout": "node1"},
         {"settle": True},
@@ -68,7 +67,7 @@ def _puppets() -> Simulation:
         action = {"reply": "client", "serial": serial, **reply}
         write = {"write": {"key": "x", "value": 1, "to": "node1"}}
         puppets.play("node1", answer(term=1, do=[action]), write)
-    puppets.play("node2", lab.Response(json.dumps(answer()), "first\n\x1b[31msecond\n"))
+    puppets.play("node2", programs.Response(json.dumps(answer()), "first\n\x1b[31msecond\n"))
     puppets.play("node3", answer("precandidate", do=[{"send": "node2", "body": VOTE_REQUEST}]))
     votes = [{"type": "RequestVoteReply", "term": 1, "voteGranted": each} for each in (True, False)]
     sends = [{"send": "node3", "body": body} for body in votes]
@@ -80,9 +79,9 @@ def _failing(reason: str) -> Simulation:
     def fail(_: object) -> str:
         if reason == "invalid":
             return "{oops"
-        raise lab.ProgramFault(reason, "5")
+        raise programs.ProgramFault(reason, "5")
 
-    return lab.simulate(lab.InProcessProgram(lambda: fail), nodes=1)
+    return programs.simulate(programs.InProcessProgram(lambda: fail), nodes=1)
 
 
 def unanswered_trace() -> Simulation:

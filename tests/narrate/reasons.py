@@ -10,7 +10,7 @@ import ast
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-from raftviz.protocols import event_data
+from raftviz.engine.interface import event_data
 from tests.conventions.files import PACKAGE, nodes_of, python_files
 
 WHY = "why"
@@ -102,7 +102,7 @@ def reasons() -> Reasons:
     """Return all reasons found in the Raft code, including those in client replies."""
     rules = [
         Rule(node, path.relative_to(PACKAGE).as_posix())
-        for folder in ("protocols", "raft", "engine")
+        for folder in ("protocols/raft", "engine")
         for path in python_files(PACKAGE / folder)
         for node in nodes_of(path)
         if isinstance(node, ast.FunctionDef)

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from functools import cache
 from typing import Any
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.engine.core.events import Event, Payload
-from raftviz.narrate import Sentence, describe_event
+from raftviz.explain.narrate import Sentence, describe_event
 from tests.lessons.cached_runs import played
 from tests.narrate.buggy_runs import all_buggy_runs
 from tests.narrate.stories import STORIES, narrated_events, run, texts

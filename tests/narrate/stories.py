@@ -8,7 +8,7 @@ from typing import Any
 
 from raftviz import Simulation
 from raftviz.engine.core.events import Event
-from raftviz.narrate import Sentence, describe_event, text
+from raftviz.explain.narrate import Sentence, describe_event, text
 from tests.narrate import (
     stories_extensions,
     stories_given,

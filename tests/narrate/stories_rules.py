@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from raftviz.narrate import Sentence
+from raftviz.explain.narrate import Sentence
 from tests.narrate.stories_extensions import ELECT, WRITE, Command, Story
 
 SETTLE: Command = {"settle": True}

@@ -14,7 +14,7 @@ from raftviz import Simulation
 from raftviz.engine.changes import copy_view, empty_view, put
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error
-from raftviz.narrate import Sentence, describe_event, text
+from raftviz.explain.narrate import Sentence, describe_event, text
 from tests.campaigns import campaign
 from tests.engine.runs import random_command, random_options
 

@@ -5,7 +5,8 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from raftviz import Simulation, drawing, narrate
+from raftviz import Simulation
+from raftviz.explain import drawing, narrate
 from raftviz.server.wire.serialize import wire_event
 from raftviz.simulation.wait_text import explain
 from tests.narrate.stories import narrated_events, run

@@ -8,10 +8,10 @@ from typing import get_args
 import pytest
 
 from raftviz.errors import Error
+from raftviz.explain.narrate import Sentence, catalog, languages, require_language, sources, text
 from raftviz.i18n.catalogs import PLACEHOLDER
 from raftviz.i18n.narration import TONES, Cause, Phrase, placeholders, sentence, wire
-from raftviz.narrate import Sentence, catalog, languages, require_language, sources, text
-from raftviz.raft import RAFT
+from raftviz.protocols.raft import RAFT
 from raftviz.server.http import locale
 from tests.errors import is_error
 from tests.narrate.program_runs import PROGRAM_PREFIXES

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
+from raftviz.explain.narrate import text
 from raftviz.i18n.catalogs import PLACEHOLDER
-from raftviz.narrate import text
 from tests.narrate.sentences import all_narrated_events, narrate_single_event
 from tests.narrate.stories_rules import quotes_rule
 

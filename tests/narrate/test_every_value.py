@@ -14,15 +14,16 @@ import pytest
 from raftviz import Simulation
 from raftviz.engine.core.commands import COMMANDS, SELECTOR
 from raftviz.engine.core.events import KINDS, DropReason
-from raftviz.narrate import catalog, common, describe_command, describe_event
-from raftviz.paxos import narration as paxos
-from raftviz.raft import RaftRules, core
-from raftviz.raft import messages as rpcs
-from raftviz.raft import narration as raft
-from raftviz.raft.narration import program
-from raftviz.raft.options import READ_MODES
-from raftviz.raft.types import Role
-from raftviz.zab import narration as zab
+from raftviz.explain.narrate import catalog, common, describe_command, describe_event
+from raftviz.protocols.paxos import narration as paxos
+from raftviz.protocols.raft import RaftRules
+from raftviz.protocols.raft import narration as raft
+from raftviz.protocols.raft.algorithm import core
+from raftviz.protocols.raft.algorithm import messages as rpcs
+from raftviz.protocols.raft.algorithm.options import READ_MODES
+from raftviz.protocols.raft.algorithm.types import Role
+from raftviz.protocols.raft.narration import program
+from raftviz.protocols.zab import narration as zab
 from tests.conventions.files import assert_no_violations
 from tests.narrate.reasons import reasons
 from tests.narrate.stories import STORIES, run

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation
-from raftviz.narrate import text
+from raftviz.explain.narrate import text
 from tests.campaigns import campaign
 from tests.narrate.sentences import expect, narrate_single_event
 from tests.narrate.stories import STORIES, narrated_events, run, texts

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import lab
 from raftviz.cli.plain_output import print_narration
+from raftviz.explain.narrate import catalog, sources, text
 from raftviz.i18n.catalogs import PLACEHOLDER
-from raftviz.narrate import catalog, sources, text
+from raftviz.simulation import programs
 from tests.narrate.program_runs import PROGRAM_PREFIXES, narrated_program_events
 from tests.narrate.sentences import keys_of
 
@@ -54,7 +54,7 @@ def test_sentence(expected: str) -> None:
 
 
 def test_terminal_shows_the_details_of_a_fault(capsys: pytest.CaptureFixture[str]) -> None:
-    simulation = lab.simulate(lab.InProcessProgram(lambda: lambda _: "{oops"), nodes=1)
+    simulation = programs.simulate(programs.InProcessProgram(lambda: lambda _: "{oops"), nodes=1)
     print_narration(simulation, "en")
     printed = " ".join(capsys.readouterr().out.split())
     assert "node1 gave an invalid answer." in printed

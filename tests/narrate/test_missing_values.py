@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import Simulation, narrate
+from raftviz import Simulation
+from raftviz.explain import narrate
 
 
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos", "paxos", "zab"])

@@ -8,8 +8,8 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.engine.core.events import Event
-from raftviz.narrate import describe_event
-from raftviz.story.steps import steps
+from raftviz.explain.narrate import describe_event
+from raftviz.explain.story.steps import steps
 from tests.campaigns import campaign
 from tests.narrate.stories_lossy import PROTOCOLS, lossy_run
 

@@ -7,7 +7,7 @@ from collections import Counter
 import pytest
 
 from raftviz import Simulation
-from raftviz.narrate import describe_event, text
+from raftviz.explain.narrate import describe_event, text
 from tests.narrate.stories_extensions import ELECT, WRITE
 from tests.zab import runs as zab
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz.narrate import describe_event
+from raftviz.explain.narrate import describe_event
 from tests.narrate.stories import narrated_events, run
 from tests.tables import for_each
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from raftviz import Simulation
-from raftviz.drawing import svg
-from raftviz.narrate import Sentence, sentence, why
-from raftviz.raft.rulebook import RULES
+from raftviz.explain.drawing import svg
+from raftviz.explain.narrate import Sentence, sentence, why
+from raftviz.protocols.raft.algorithm.rulebook import RULES
 from tests.narrate import stories_rules
 from tests.narrate.stories import narrated_events, run
 from tests.narrate.stories_extensions import ELECT, WRITE

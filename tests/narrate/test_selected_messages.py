@@ -6,8 +6,10 @@ from typing import Any
 
 import pytest
 
-from raftviz import Simulation, lessons, narrate
-from raftviz.narrate import context
+from raftviz import Simulation
+from raftviz.course import lessons
+from raftviz.explain import narrate
+from raftviz.explain.narrate import context
 from tests.tables import for_each
 
 

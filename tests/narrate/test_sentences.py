@@ -9,8 +9,8 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.engine.core.events import KINDS, Event
+from raftviz.explain.narrate import catalog, describe_event, text
 from raftviz.i18n.catalogs import PLACEHOLDER
-from raftviz.narrate import catalog, describe_event, text
 from tests.narrate.program_runs import PROGRAM_PREFIXES, narrated_program_events
 from tests.narrate.sentences import all_narrated_events, expect, keys_of, narrate_single_event
 from tests.narrate.stories import run, texts

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from raftviz import Simulation
-from raftviz.narrate import Sentence, describe_event
+from raftviz.explain.narrate import Sentence, describe_event
 from tests.explanations.scenarios import SETTLE, Scenario, moments
 from tests.narrate.stories_extensions import ELECT, STORIES, WRITE
 

@@ -7,7 +7,7 @@ import re
 import pytest
 
 from raftviz import Simulation
-from raftviz.narrate import catalog
+from raftviz.explain.narrate import catalog
 from tests.narrate.sentences import keys_of
 from tests.narrate.stories import narrated_events, run
 from tests.narrate.stories_extensions import ELECT, WRITE

@@ -8,8 +8,8 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.engine.state_lines import entry_text, value_text
-from raftviz.narrate import text
-from raftviz.narrate.formatting import format_entry, format_value
+from raftviz.explain.narrate import text
+from raftviz.explain.narrate.formatting import format_entry, format_value
 from tests.narrate.stories import narrated_events
 
 VALUES: list[tuple[Any, str]] = [

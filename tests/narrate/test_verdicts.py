@@ -9,13 +9,14 @@ from typing import Any
 
 import pytest
 
-from raftviz import Simulation, session
+from raftviz import Simulation
 from raftviz.checks import LINEARIZABILITY, PROPERTIES, check_linearizability
 from raftviz.engine.core.events import CheckResult
+from raftviz.explain.narrate import Sentence, catalog, describe_event, sentence, text
+from raftviz.explain.narrate.formatting import property_name
 from raftviz.i18n.narration import Value, placeholders
-from raftviz.narrate import Sentence, catalog, describe_event, sentence, text
-from raftviz.narrate.formatting import property_name
-from raftviz.session import Session
+from raftviz.simulation import session
+from raftviz.simulation.session import Session
 from tests.checks.histories import ILLEGAL, parse_script
 from tests.conventions.files import ROOT, nodes_of, protocol_files, python_files
 from tests.narrate.sentences import narrate_single_event
@@ -58,7 +59,7 @@ def test_checks_and_catalog_use_same_keys() -> None:
     )
     texts = {
         node.value
-        for path in (*shared, *protocol_files("checks", "search"))
+        for path in (*shared, *protocol_files("checks"))
         for node in nodes_of(path)
         if isinstance(node, ast.Constant) and isinstance(node.value, str)
     }

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.engine.core.events import Event
-from raftviz.narrate import sources, text, why
+from raftviz.explain.narrate import sources, text, why
 from tests.narrate.stories import STORIES, narrated_events, run
 from tests.tables import for_each
 

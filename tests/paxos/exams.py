@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from raftviz import Error, Simulation
-from raftviz.protocols.roles import Roles
+from raftviz.engine.interface.roles import Roles
 
 Command = dict[str, Any]
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from raftviz.paxos import MULTIPAXOS, PAXOS
-from raftviz.paxos.slots import Entry
+from raftviz.protocols.paxos import MULTIPAXOS, PAXOS
+from raftviz.protocols.paxos.algorithm.slots import Entry
 from tests.network import Envelope, Network
 
 __all__ = ["Envelope", "Lab"]

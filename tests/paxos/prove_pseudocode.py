@@ -1,6 +1,6 @@
 """Audit the marks on Paxos's pseudocode against every single-decree lesson and runs with faults.
 
-Run this after you change a Paxos handler, `raftviz/paxos/pseudocode.py` or `static/js/algorithm/`.
+Run this after you change a Paxos handler, `raftviz/protocols/paxos/pseudocode.py` or `static/js/algorithm/`.
 """
 
 from __future__ import annotations
@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-from raftviz import lessons
-from raftviz.paxos.bugs import SINGLE_DECREE_BUGS
+from raftviz.course import lessons
+from raftviz.protocols.paxos.algorithm.bugs import SINGLE_DECREE_BUGS
 from tests.paxos.pseudocode_runs import record_ballots
 from tests.pseudocode_runs import departures, record, record_script, run_audit
 from tests.seeds import batches, seed_count

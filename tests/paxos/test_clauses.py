@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz.paxos import learning
+from raftviz.protocols.paxos.algorithm import learning
 from tests.paxos.lab import Lab
 
 Patch = pytest.MonkeyPatch

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import Simulation, session
+from raftviz import Simulation
 from raftviz.errors import ClusterError, CommandError
+from raftviz.simulation import session
 from tests.errors import is_error
 from tests.tables import for_each
 

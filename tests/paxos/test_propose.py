@@ -6,8 +6,8 @@ import pytest
 import yaml
 
 from raftviz import Error, Simulation
+from raftviz.course.lessons.loader import loads
 from raftviz.errors import CommandError, LimitError
-from raftviz.lessons.loader import loads
 from tests.errors import is_error
 from tests.paxos.exams import DROP, SETTLE, ask, bounce, exam, propose, run, write
 

@@ -8,7 +8,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.errors import OptionError
-from raftviz.narrate import describe_wait, text
+from raftviz.explain.narrate import describe_wait, text
 from tests.errors import is_error
 from tests.explanations.answers import narration
 from tests.explanations.campaign import findings

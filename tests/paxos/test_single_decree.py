@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from raftviz.paxos.messages import Prepare
+from raftviz.protocols.paxos.algorithm.messages import Prepare
 from tests.paxos.lab import Envelope, Lab
 
 

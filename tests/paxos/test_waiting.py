@@ -9,7 +9,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.errors import CommandError
-from raftviz.narrate import wait_sources
+from raftviz.explain.narrate import wait_sources
 from raftviz.simulation import PROTOCOLS
 from tests.campaigns import campaign
 from tests.diagnosis.waits import (

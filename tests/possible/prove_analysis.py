@@ -11,7 +11,7 @@ import random
 import pytest
 
 from raftviz import analyze
-from raftviz.possible.analysis import COMPARED, GridSize
+from raftviz.course.possible.analysis import COMPARED, GridSize
 from tests.possible import compare_models as compare
 from tests.possible.exhaustive_models import Sizes, paxos_states, raft_states
 

@@ -11,7 +11,7 @@ from itertools import combinations_with_replacement
 import pytest
 
 from raftviz import analyze
-from raftviz.possible.grid import format_grid
+from raftviz.course.possible.grid import format_grid
 from tests.possible.real_grids import real_rows
 from tests.possible.witness_oracle import check_witness, reachable_rows
 from tests.seeds import batches

@@ -5,7 +5,7 @@ from __future__ import annotations
 import random
 
 from raftviz import Error, Simulation
-from raftviz.possible.grid import Row
+from raftviz.course.possible.grid import Row
 
 
 def real_rows(seed: int, size: int, *, roles: bool = False, omits: float = 0) -> list[Row]:

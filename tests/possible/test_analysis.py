@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation, analyze
+from raftviz.course.possible.analysis import _rank_ballots, analyze_rows
+from raftviz.course.possible.grid import format_grid, parse_grid
 from raftviz.errors import ClusterError, CommandError, OptionError
-from raftviz.possible.analysis import _rank_ballots, analyze_rows
-from raftviz.possible.grid import format_grid, parse_grid
 from tests.campaigns import campaign
 from tests.errors import is_error
 from tests.possible import compare_models as compare
@@ -260,7 +260,7 @@ def test_small_grids_agree_with_the_exhaustive_models() -> None:
 def test_without_a_witness_only_compared_grids_are_called_possible(
     protocol: str, inside: str, outside: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("raftviz.possible.analysis.find_witness", lambda *_: None)
+    monkeypatch.setattr("raftviz.course.possible.analysis.find_witness", lambda *_: None)
     assert analyze(inside, protocol).verdict == "possible"
     unpadded = analyze_rows(parse_grid(outside, protocol), protocol, {})
     for analysis in (unpadded, analyze(inside, protocol, {"commit_quorum": 3})):

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from raftviz import analyze
+from raftviz.course.possible.grid import format_grid, parse_grid, parse_rows, paste_into, read_link
 from raftviz.errors import ClusterError
-from raftviz.possible.grid import format_grid, parse_grid, parse_rows, paste_into, read_link
 from raftviz.server.content.possible import build_page, explain_error
 from tests.errors import is_error
 from tests.possible.typed_grids import type_grid

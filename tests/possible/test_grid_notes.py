@@ -9,8 +9,8 @@ from random import Random
 import pytest
 
 from raftviz import analyze
+from raftviz.course.possible.grid import FIELDS
 from raftviz.errors import ClusterError
-from raftviz.possible.grid import FIELDS
 from tests.errors import is_error
 from tests.possible.typed_grids import assert_helps, assert_read_or_rejected, read, type_grid
 from tests.tables import for_each

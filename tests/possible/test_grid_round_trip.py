@@ -9,8 +9,8 @@ from random import Random
 import pytest
 
 from raftviz import analyze
+from raftviz.course.possible.grid import FIELDS, Row, format_grid, parse_grid
 from raftviz.errors import ClusterError
-from raftviz.possible.grid import FIELDS, Row, format_grid, parse_grid
 from tests.errors import is_error
 from tests.possible.typed_grids import LABELS, random_grid
 from tests.tables import for_each

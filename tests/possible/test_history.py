@@ -8,15 +8,15 @@ import math
 import pytest
 
 from raftviz.checks.linearizability.timed_operation import format_operation
-from raftviz.errors import Error
-from raftviz.possible.history import (
+from raftviz.course.possible.history import (
     MAX_CHARACTERS,
     MAX_OPERATIONS,
     MAX_OVERLAP,
     MAX_UNKNOWN,
     parse_history,
 )
-from raftviz.possible.history.notation import format_time
+from raftviz.course.possible.history.notation import format_time
+from raftviz.errors import Error
 from tests.errors import is_error
 from tests.tables import for_each
 

@@ -11,8 +11,8 @@ from random import Random
 import pytest
 
 from raftviz.checks.linearizability.timed_operation import format_operation
+from raftviz.course.possible.history import parse_history
 from raftviz.errors import Error
-from raftviz.possible.history import parse_history
 from tests.tables import for_each
 
 SEEDS = range(15)

@@ -6,8 +6,8 @@ import json
 
 import pytest
 
+from raftviz.course.possible.history import parse_history
 from raftviz.errors import Error
-from raftviz.possible.history import parse_history
 from tests.errors import is_error
 from tests.tables import for_each
 

@@ -50,7 +50,7 @@ def test_run_ends_with_the_leaders_in_a_term_that_fits(text, terms):
 
 
 def test_leader_is_possible_only_with_a_run(monkeypatch):
-    monkeypatch.setattr("raftviz.possible.analysis.find_witness", lambda *_: None)
+    monkeypatch.setattr("raftviz.course.possible.analysis.find_witness", lambda *_: None)
     assert analyze("Leader: 1; A: 1; B: 1").verdict == "no rule is broken"
 
 

@@ -8,8 +8,8 @@ from unittest import mock
 import pytest
 
 from raftviz import analyze
-from raftviz.possible import plan
-from raftviz.possible.grid import format_grid
+from raftviz.course.possible import plan
+from raftviz.course.possible.grid import format_grid
 from raftviz.server.content.possible import EXAMPLES
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.limits import Limits
@@ -99,12 +99,12 @@ def test_order_of_the_rows_does_not_matter_even_if_the_search_gives_up(
 
 
 def test_run_that_misses_the_grid_is_not_a_witness(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("raftviz.possible.witness.find_plans", lambda *_: [[]])
+    monkeypatch.setattr("raftviz.course.possible.witness.find_plans", lambda *_: [[]])
     assert analyze("1; 1; 1").run is None
 
 
 def test_sandbox_starts_from_logs_without_a_search() -> None:
-    with mock.patch("raftviz.possible.analysis.find_witness") as search:
+    with mock.patch("raftviz.course.possible.analysis.find_witness") as search:
         start_sandbox({"logs": "1 2 4; 1 2; 1 2; 1; 1 3"}, Limits())
     search.assert_not_called()
 

@@ -6,10 +6,10 @@ import re
 from random import Random
 from typing import NamedTuple
 
+from raftviz.course.possible.analysis import _acceptor, _raft_state
+from raftviz.course.possible.grid import FIELDS, Row, format_grid, parse_grid
 from raftviz.errors import ClusterError
 from raftviz.i18n.narration import languages
-from raftviz.possible.analysis import _acceptor, _raft_state
-from raftviz.possible.grid import FIELDS, Row, format_grid, parse_grid
 from raftviz.utils.pasted import clean_pasted
 
 NAMES = (

@@ -6,9 +6,9 @@ import random
 from typing import Any
 
 from raftviz import Simulation, analyze
+from raftviz.course.possible.grid import parse_grid
+from raftviz.course.possible.story import tell_story
 from raftviz.i18n.practice_text import Text
-from raftviz.possible.grid import parse_grid
-from raftviz.possible.story import tell_story
 
 CRASHES = ("story.restart", "story.restart.forgets", "story.crash", "story.finally")
 

@@ -11,9 +11,9 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
+from raftviz.course.practice.kinds.rule_change import SEARCH_RUNS
+from raftviz.course.practice.question import Question, Row
 from raftviz.i18n.practice_text import Text
-from raftviz.practice.kinds.rule_change import SEARCH_RUNS
-from raftviz.practice.question import Question, Row
 from tests.practice import oracles
 from tests.practice.history_claims import linearizable
 from tests.practice.log_questions import play

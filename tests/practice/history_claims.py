@@ -12,8 +12,8 @@ from raftviz.checks.linearizability.timed_operation import (
     format_operation,
     format_value,
 )
+from raftviz.course.practice.question import Operation, Question, Value
 from raftviz.i18n.practice_text import Text
-from raftviz.practice.question import Operation, Question, Value
 from tests.practice import oracles
 from tests.practice.log_questions import play
 

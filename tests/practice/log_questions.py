@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import cache
 
-from raftviz.practice.catalog import KINDS
-from raftviz.practice.question import Proof, Question
+from raftviz.course.practice.catalog import KINDS
+from raftviz.course.practice.question import Proof, Question
 from raftviz.simulation import Simulation
 
 

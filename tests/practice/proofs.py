@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from raftviz import Simulation
-from raftviz.practice.question import Proof, Question
+from raftviz.course.practice.question import Proof, Question
 
 
 def start_of(proof: Proof, question: Question) -> Simulation:

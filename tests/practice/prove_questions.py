@@ -6,7 +6,7 @@ lists.
 
 import pytest
 
-from raftviz.practice.catalog import VERSION, VERSIONS
+from raftviz.course.practice.catalog import VERSION, VERSIONS
 from tests.practice import sample, shortcuts
 from tests.practice.oracles import ORACLES
 from tests.seeds import seed_count

@@ -7,10 +7,10 @@ from __future__ import annotations
 
 import pytest
 
+from raftviz.course.practice.kinds.rule_change import SEARCH_RUNS
 from raftviz.explore import property_names
 from raftviz.explore.recovery import LIVENESS_PROPERTIES
 from raftviz.explore.schedule import explore
-from raftviz.practice.kinds.rule_change import SEARCH_RUNS
 from tests.practice.rule_changes import changes, search_config
 from tests.seeds import batches
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from raftviz.course.practice.kinds.rule_change import POOL, Change
 from raftviz.explore import SearchConfig
-from raftviz.practice.kinds.rule_change import POOL, Change
 
 
 def changes(answer: str) -> dict[str, Change]:

@@ -6,7 +6,7 @@ import re
 from collections import Counter
 from functools import cache
 
-from raftviz.practice.catalog import KINDS
+from raftviz.course.practice.catalog import KINDS
 from tests.practice.oracles import ORACLES
 from tests.practice.shortcuts import SHORTCUTS
 

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.practice.catalog import KINDS, VERSION, VERSIONS
+from raftviz.course.practice.catalog import KINDS, VERSION, VERSIONS
 from tests.practice import oracles, shortcuts
 from tests.practice.sample import digest, questions, wrong_keys
 

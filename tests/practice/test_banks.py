@@ -13,13 +13,13 @@ from xml.etree import ElementTree
 
 import pytest
 
+from raftviz.course.practice.banks.bank import Bank, draw_bank
+from raftviz.course.practice.banks.content import full_text, statement
+from raftviz.course.practice.banks.formats import FORMATS
+from raftviz.course.practice.banks.markup import Table, to_html
+from raftviz.course.practice.catalog import KINDS, Kind
+from raftviz.course.practice.question import Choice, Message, Question, Row
 from raftviz.i18n.practice_text import CATALOG, Text
-from raftviz.practice.banks.bank import Bank, draw_bank
-from raftviz.practice.banks.content import full_text, statement
-from raftviz.practice.banks.formats import FORMATS
-from raftviz.practice.banks.markup import Table, to_html
-from raftviz.practice.catalog import KINDS, Kind
-from raftviz.practice.question import Choice, Message, Question, Row
 from tests.tables import for_each
 
 LANGUAGES = CATALOG.languages

@@ -10,11 +10,11 @@ from typing import Any
 import pytest
 
 from raftviz.checks.linearizability.timed_history import check_history
+from raftviz.course.practice.catalog import KINDS, VERSION
+from raftviz.course.practice.kinds.linearizable import CLIENTS
+from raftviz.course.practice.question import Question
 from raftviz.i18n.catalogs import PLACEHOLDER
 from raftviz.i18n.practice_text import CATALOG, Text
-from raftviz.practice.catalog import KINDS, VERSION
-from raftviz.practice.kinds.linearizable import CLIENTS
-from raftviz.practice.question import Question
 from tests.practice.claims import CLAIMS
 
 LANGUAGES = ("en", "zh")

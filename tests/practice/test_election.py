@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from raftviz.course.practice.kinds import election
+from raftviz.course.practice.question import Question
 from raftviz.i18n.practice_text import Text
-from raftviz.practice.kinds import election
-from raftviz.practice.question import Question
 from tests.practice.proofs import assert_feedback_renders, start_of
 
 

@@ -7,8 +7,8 @@ from itertools import combinations
 
 import pytest
 
-from raftviz.practice.catalog import KINDS
-from raftviz.practice.question import Question
+from raftviz.course.practice.catalog import KINDS
+from raftviz.course.practice.question import Question
 from raftviz.simulation import Simulation
 
 

@@ -10,10 +10,10 @@ from collections.abc import Callable
 from typing import Any
 
 from raftviz import Simulation
+from raftviz.course.practice.catalog import KINDS
+from raftviz.course.practice.kinds.rule_change import POOL, Change, generate
 from raftviz.i18n.catalogs import PLACEHOLDER
 from raftviz.i18n.practice_text import CATALOG
-from raftviz.practice.catalog import KINDS
-from raftviz.practice.kinds.rule_change import POOL, Change, generate
 from tests.practice.log_questions import logs_of, play
 from tests.tables import for_each
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz.possible.analysis import analyze
+from raftviz.course.possible.analysis import analyze
 from tests.practice.log_questions import logs_of, play, questions
 
 SEEDS = range(24)

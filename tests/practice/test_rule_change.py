@@ -8,10 +8,10 @@ from contextlib import suppress
 import pytest
 
 from raftviz import Error, Simulation
+from raftviz.course.practice.catalog import KINDS
+from raftviz.course.practice.kinds.rule_change import POOL, POOL_SIZE, Change, generate
+from raftviz.course.practice.payload import question_payload
 from raftviz.explore.schedule import LIVENESS_INTERVAL, explore
-from raftviz.practice.catalog import KINDS
-from raftviz.practice.kinds.rule_change import POOL, POOL_SIZE, Change, generate
-from raftviz.practice.payload import question_payload
 from tests.practice.rule_changes import changes, search_config
 from tests.tables import for_each
 

@@ -7,8 +7,8 @@ from itertools import islice
 import pytest
 
 from raftviz import Simulation
+from raftviz.course.practice import runs
 from raftviz.engine.core.rng import stream
-from raftviz.practice import runs
 
 
 @pytest.mark.slow

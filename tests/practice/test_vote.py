@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz.practice.kinds import vote
-from raftviz.practice.question import Question
+from raftviz.course.practice.kinds import vote
+from raftviz.course.practice.question import Question
 from tests.practice.proofs import assert_feedback_renders, start_of
 
 

@@ -6,8 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import cli, explore, lessons, session
+from raftviz import cli, explore
+from raftviz.course import lessons
 from raftviz.i18n.console import console_text
+from raftviz.simulation import session
 from tests.narrate.stories import narrated_events
 from tests.primary_backup.runs import SETTLE, play, primaries, reunite, run, violated, write
 from tests.tables import for_each

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import Error, Simulation, lessons
+from raftviz import Error, Simulation
+from raftviz.course import lessons
 from tests.primary_backup.runs import SETTLE, outcome, play, read, run, write
 from tests.tables import for_each
 

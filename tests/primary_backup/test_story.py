@@ -38,6 +38,6 @@ def test_loss_that_is_a_violation_is_told_once():
 
 
 def test_write_whose_request_is_too_long_ago_is_not_named(monkeypatch):
-    monkeypatch.setattr("raftviz.narrate.context.MAX_LOOKBACK", 3)
+    monkeypatch.setattr("raftviz.explain.narrate.context.MAX_LOOKBACK", 3)
     ending = run(SYNCHRONOUS, write(1), SETTLE).story()[-1]
     assert ending.sentence.key == "primary_backup.client_reply.write.earlier"

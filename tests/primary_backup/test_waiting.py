@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from raftviz import narrate
+from raftviz.explain import narrate
 from tests.primary_backup.runs import SETTLE, outcome, play, run, write
 from tests.tables import for_each
 

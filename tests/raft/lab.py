@@ -5,9 +5,17 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, TypeVar
 
-from raftviz.protocols.base import ClientRequest, Effect, Note, Persist, Reply, Send, SetTimer
-from raftviz.raft.log import EMPTY_SNAPSHOT, Log, Snapshot
-from raftviz.raft.messages import (
+from raftviz.engine.interface.base import (
+    ClientRequest,
+    Effect,
+    Note,
+    Persist,
+    Reply,
+    Send,
+    SetTimer,
+)
+from raftviz.protocols.raft.algorithm.log import EMPTY_SNAPSHOT, Log, Snapshot
+from raftviz.protocols.raft.algorithm.messages import (
     AppendEntries,
     AppendEntriesReply,
     InstallSnapshot,
@@ -15,10 +23,10 @@ from raftviz.raft.messages import (
     RequestVote,
     RequestVoteReply,
 )
-from raftviz.raft.node import RaftNode
-from raftviz.raft.options import Options, Timing
-from raftviz.raft.state import PersistentState, state_after_restart
-from raftviz.raft.types import Configuration, Configure, LogEntry, Role, Set
+from raftviz.protocols.raft.algorithm.node import RaftNode
+from raftviz.protocols.raft.algorithm.options import Options, Timing
+from raftviz.protocols.raft.algorithm.state import PersistentState, state_after_restart
+from raftviz.protocols.raft.algorithm.types import Configuration, Configure, LogEntry, Role, Set
 
 TIMING = Timing(150_000, 300_000, 50_000)
 T = TypeVar("T")

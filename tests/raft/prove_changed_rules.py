@@ -9,8 +9,8 @@ import random
 
 import pytest
 
-from raftviz.raft.rulebook import RULES
-from tests.protocols.random_expressions import check_noise, check_value
+from raftviz.protocols.raft.algorithm.rulebook import RULES
+from tests.engine.interface.random_expressions import check_noise, check_value
 from tests.raft import rule_runs
 
 SHORT_CASE = "test_equivalent_rules_give_the_same_run[0]"

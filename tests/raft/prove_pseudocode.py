@@ -1,6 +1,6 @@
 """Audit the marks on Raft's pseudocode against every Raft lesson and many runs with faults.
 
-Run this after you change a Raft handler, `raftviz/raft/pseudocode.py` or `static/js/algorithm/`.
+Run this after you change a Raft handler, `raftviz/protocols/raft/pseudocode.py` or `static/js/algorithm/`.
 """
 
 from __future__ import annotations
@@ -9,9 +9,9 @@ from typing import Any
 
 import pytest
 
-from raftviz import lessons
-from raftviz.raft.bugs import BUGS
-from raftviz.raft.rule_suggestions import SUGGESTIONS
+from raftviz.course import lessons
+from raftviz.protocols.raft.algorithm.bugs import BUGS
+from raftviz.protocols.raft.rule_suggestions import SUGGESTIONS
 from tests.pseudocode_runs import departures, record, record_faults, record_script, run_audit
 from tests.seeds import batches, seed_count
 

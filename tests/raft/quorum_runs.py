@@ -9,8 +9,8 @@ from typing import Any
 
 from raftviz import Error, Simulation
 from raftviz.checks import eventually, uncounted_majority
-from raftviz.narrate import text
-from raftviz.trace import trace
+from raftviz.explain.narrate import text
+from raftviz.explain.trace import trace
 from tests.engine.runs import random_options
 from tests.narrate.stories import narrated_events
 from tests.trace.checker import check_steps

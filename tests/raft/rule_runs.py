@@ -7,13 +7,14 @@ import random
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from raftviz import Simulation, narrate
-from raftviz.drawing import svg
+from raftviz import Simulation
+from raftviz.engine.interface.base import SetTimer
 from raftviz.errors import CommandError, LimitError
-from raftviz.protocols.base import SetTimer
-from raftviz.raft.messages import AppendEntriesReply
-from raftviz.raft.rulebook import COMMON_NAMES, RULES
-from raftviz.raft.types import Role
+from raftviz.explain import narrate
+from raftviz.explain.drawing import svg
+from raftviz.protocols.raft.algorithm.messages import AppendEntriesReply
+from raftviz.protocols.raft.algorithm.rulebook import COMMON_NAMES, RULES
+from raftviz.protocols.raft.algorithm.types import Role
 from raftviz.server.wire.serialize import encode_event
 from raftviz.simulation.wait_text import explain_wait
 from tests.raft.lab import Lab

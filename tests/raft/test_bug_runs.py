@@ -9,10 +9,10 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation
-from raftviz.bug_runs.runs import load_runs
+from raftviz.course.bug_runs.runs import load_runs
 from raftviz.engine.core.events import Event
-from raftviz.protocols.bugs import PROGRESS_ONLY
-from raftviz.raft.bugs import BUGS, FIXED_BUGS
+from raftviz.engine.interface.bugs import PROGRESS_ONLY
+from raftviz.protocols.raft.algorithm.bugs import BUGS, FIXED_BUGS
 
 SAFETY_BUGS = [name for name in BUGS if name not in {*PROGRESS_ONLY, *FIXED_BUGS}]
 VIOLATED = {

@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation
-from raftviz.protocols.base import Fail, Remark
-from raftviz.raft.rulebook import RULES
+from raftviz.engine.interface.base import Fail, Remark
+from raftviz.protocols.raft.algorithm.rulebook import RULES
 from tests.raft.lab import Lab
 from tests.raft.rule_runs import (
     SCENES,

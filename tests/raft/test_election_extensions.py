@@ -4,10 +4,16 @@ from __future__ import annotations
 
 import pytest
 
+from raftviz.engine.interface.base import CancelTimer, Persist, SetTimer
 from raftviz.errors import CommandError
-from raftviz.protocols.base import CancelTimer, Persist, SetTimer
-from raftviz.raft.messages import PreVote, PreVoteReply, RequestVote, RequestVoteReply, TimeoutNow
-from raftviz.raft.types import Role
+from raftviz.protocols.raft.algorithm.messages import (
+    PreVote,
+    PreVoteReply,
+    RequestVote,
+    RequestVoteReply,
+    TimeoutNow,
+)
+from raftviz.protocols.raft.algorithm.types import Role
 from tests.raft.lab import Lab
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from raftviz import Simulation
-from raftviz.trace import trace
+from raftviz.explain.trace import trace
 from tests.campaigns import campaign
 from tests.narrate.stories import run as run_story
 from tests.narrate.stories import texts

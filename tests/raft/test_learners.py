@@ -6,7 +6,7 @@ import pytest
 
 from raftviz import Error, Simulation
 from raftviz.checks import eventually
-from raftviz.narrate import describe_wait, text
+from raftviz.explain.narrate import describe_wait, text
 from tests.checks.stream import Stream
 from tests.errors import is_error
 from tests.narrate.stories import run as run_story

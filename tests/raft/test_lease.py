@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from raftviz.engine.interface.base import CancelTimer, SetTimer
 from raftviz.errors import OptionError
-from raftviz.protocols.base import CancelTimer, SetTimer
-from raftviz.raft.messages import AppendEntriesReply, RequestVote
-from raftviz.raft.options import Options
-from raftviz.raft.types import Role
+from raftviz.protocols.raft.algorithm.messages import AppendEntriesReply, RequestVote
+from raftviz.protocols.raft.algorithm.options import Options
+from raftviz.protocols.raft.algorithm.types import Role
 from tests.raft.lab import Lab
 
 LEASES = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}

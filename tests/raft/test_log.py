@@ -8,9 +8,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from raftviz.raft.log import Log, Snapshot
-from raftviz.raft.quorum import majority, replicated_index
-from raftviz.raft.types import LogEntry, Noop
+from raftviz.protocols.raft.algorithm.log import Log, Snapshot
+from raftviz.protocols.raft.algorithm.quorum import majority, replicated_index
+from raftviz.protocols.raft.algorithm.types import LogEntry, Noop
 from tests.raft.lab import log_of
 
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
+from raftviz.engine.interface.base import CancelTimer, SetTimer
 from raftviz.errors import CommandError
-from raftviz.protocols.base import CancelTimer, SetTimer
-from raftviz.raft.log import Snapshot
-from raftviz.raft.membership import MAX_CATCH_UP_ROUNDS
-from raftviz.raft.messages import AppendEntriesReply, RequestVote, TimeoutNow
-from raftviz.raft.types import Configuration, Role
+from raftviz.protocols.raft.algorithm.log import Snapshot
+from raftviz.protocols.raft.algorithm.membership import MAX_CATCH_UP_ROUNDS
+from raftviz.protocols.raft.algorithm.messages import AppendEntriesReply, RequestVote, TimeoutNow
+from raftviz.protocols.raft.algorithm.types import Configuration, Role
 from tests.errors import is_error
 from tests.raft.lab import Lab, configuration
 

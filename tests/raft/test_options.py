@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from raftviz.engine.core import settings
-from raftviz.protocols.base import CancelTimer, SetTimer
-from raftviz.raft.messages import AppendEntriesReply, RequestVoteReply
-from raftviz.raft.options import Options, Timing
-from raftviz.raft.types import Role
+from raftviz.engine.interface.base import CancelTimer, SetTimer
+from raftviz.protocols.raft.algorithm.messages import AppendEntriesReply, RequestVoteReply
+from raftviz.protocols.raft.algorithm.options import Options, Timing
+from raftviz.protocols.raft.algorithm.types import Role
 from raftviz.simulation import PROTOCOLS
 from tests.raft.lab import Lab
 

@@ -4,12 +4,17 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz.protocols.base import CancelTimer, Persist, Send, SetTimer
-from raftviz.raft.messages import AppendEntries, AppendEntriesReply, RequestVote, RequestVoteReply
-from raftviz.raft.node import RaftNode
-from raftviz.raft.options import Options
-from raftviz.raft.state import state_after_restart
-from raftviz.raft.types import Role
+from raftviz.engine.interface.base import CancelTimer, Persist, Send, SetTimer
+from raftviz.protocols.raft.algorithm.messages import (
+    AppendEntries,
+    AppendEntriesReply,
+    RequestVote,
+    RequestVoteReply,
+)
+from raftviz.protocols.raft.algorithm.node import RaftNode
+from raftviz.protocols.raft.algorithm.options import Options
+from raftviz.protocols.raft.algorithm.state import state_after_restart
+from raftviz.protocols.raft.algorithm.types import Role
 from tests.raft.lab import TIMING, Lab
 
 HIGHER_TERM = [

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz.raft.messages import AppendEntries, AppendEntriesReply
-from raftviz.raft.types import Role
+from raftviz.protocols.raft.algorithm.messages import AppendEntries, AppendEntriesReply
+from raftviz.protocols.raft.algorithm.types import Role
 from tests.raft.lab import Lab, entries_of
 from tests.tables import for_each
 

@@ -6,8 +6,8 @@ import pytest
 
 from raftviz import Error, Simulation
 from raftviz.checks import eventually, uncounted_majority
-from raftviz.narrate import describe_wait, text
-from raftviz.trace import trace
+from raftviz.explain.narrate import describe_wait, text
+from raftviz.explain.trace import trace
 from tests.narrate.stories import run as run_story
 from tests.narrate.stories import texts
 from tests.narrate.stories_extensions import LEASE

@@ -10,8 +10,8 @@ import itertools
 import pytest
 
 from raftviz import Simulation
-from raftviz.raft.bugs import FIXED_BUGS
-from raftviz.raft.messages import AppendEntriesReply
+from raftviz.protocols.raft.algorithm.bugs import FIXED_BUGS
+from raftviz.protocols.raft.algorithm.messages import AppendEntriesReply
 from tests.raft.lab import Lab
 
 SETTLE = {"settle": True}

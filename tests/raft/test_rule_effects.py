@@ -5,10 +5,10 @@ from __future__ import annotations
 import pickle
 
 from raftviz import Simulation
-from raftviz.protocols.base import CancelTimer, Remark, SetTimer
-from raftviz.raft.messages import AppendEntriesReply
-from raftviz.raft.rulebook import RULES
-from raftviz.raft.types import Role
+from raftviz.engine.interface.base import CancelTimer, Remark, SetTimer
+from raftviz.protocols.raft.algorithm.messages import AppendEntriesReply
+from raftviz.protocols.raft.algorithm.rulebook import RULES
+from raftviz.protocols.raft.algorithm.types import Role
 from tests.raft.lab import Lab
 from tests.raft.rule_runs import SCENES, cluster_with, node_with, play
 from tests.tables import for_each

@@ -6,9 +6,9 @@ from itertools import product
 
 import pytest
 
-from raftviz.narrate import Sentence, catalog, text
-from raftviz.raft.rule_reasons import explain_change, explain_raft
-from raftviz.raft.rulebook import COMMON_NAMES, RULES, parse_rule
+from raftviz.explain.narrate import Sentence, catalog, text
+from raftviz.protocols.raft.algorithm.rule_reasons import explain_change, explain_raft
+from raftviz.protocols.raft.algorithm.rulebook import COMMON_NAMES, RULES, parse_rule
 from tests.narrate.stories import narrated_events, run
 
 STATE = {"nodes": 4, "currentTerm": 3, "myLastTerm": 2, "myLastIndex": 5}

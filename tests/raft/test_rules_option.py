@@ -8,10 +8,11 @@ from typing import Any
 
 import pytest
 
-from raftviz import Simulation, lessons, session, variants
+from raftviz import Simulation
+from raftviz.course import lessons
 from raftviz.errors import ClusterError, CommandError, OptionError
 from raftviz.explore.schedule import SearchConfig, explore
-from raftviz.simulation import PROTOCOLS, snapshot
+from raftviz.simulation import PROTOCOLS, session, snapshot, variants
 from tests.errors import is_error
 from tests.raft.rule_runs import cluster_with, play
 from tests.tables import for_each

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from raftviz.raft.types import ClientSession, LogEntry, Set
+from raftviz.protocols.raft.algorithm.types import ClientSession, LogEntry, Set
 from tests.raft.lab import Lab
 
 CAS = {"op": "cas", "key": "x", "expected": None, "value": 1}

@@ -5,15 +5,15 @@ from __future__ import annotations
 import pytest
 
 from raftviz.errors import CommandError
-from raftviz.raft.log import Snapshot
-from raftviz.raft.messages import (
+from raftviz.protocols.raft.algorithm.log import Snapshot
+from raftviz.protocols.raft.algorithm.messages import (
     AppendEntries,
     AppendEntriesReply,
     InstallSnapshot,
     InstallSnapshotReply,
     RequestVote,
 )
-from raftviz.raft.types import ClientSession, Configuration, Role
+from raftviz.protocols.raft.algorithm.types import ClientSession, Configuration, Role
 from tests.raft.lab import Lab, configuration
 
 THREE = Configuration(("s1", "s2", "s3"))

@@ -5,7 +5,9 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from raftviz import Simulation, challenges, session
+from raftviz import Simulation
+from raftviz.course import challenges
+from raftviz.simulation import session
 
 # A usual run has 600 events and 5 writes, and a usual lesson has 10 steps and 6 KB.
 EVENTS, WRITES, STEPS = 6_000, 50, 100

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
-from raftviz import challenges
+from raftviz.course import challenges
 from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox

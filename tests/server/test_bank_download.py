@@ -8,9 +8,9 @@ import time
 import pytest
 from flask.testing import FlaskClient
 
-from raftviz.practice.banks.bank import draw_bank
-from raftviz.practice.banks.formats import FORMATS
-from raftviz.practice.catalog import Kind
+from raftviz.course.practice.banks.bank import draw_bank
+from raftviz.course.practice.banks.formats import FORMATS
+from raftviz.course.practice.catalog import Kind
 from raftviz.server.app import create_http_app
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits

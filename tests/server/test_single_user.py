@@ -13,9 +13,9 @@ from typing import Any
 
 import pytest
 
-from raftviz import lessons
-from raftviz.practice.banks.bank import draw_bank
-from raftviz.practice.banks.formats import FORMATS
+from raftviz.course import lessons
+from raftviz.course.practice.banks.bank import draw_bank
+from raftviz.course.practice.banks.formats import FORMATS
 from raftviz.server import single_user
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.paths import WEB

@@ -12,13 +12,14 @@ from typing import Any
 
 import pytest
 
-from raftviz import Simulation, session
+from raftviz import Simulation
 from raftviz.server.core.auth import token_hash
 from raftviz.server.core.limits import Limits
 from raftviz.server.http.site import WHEEL_NAME
 from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_rooms import RoomStore
 from raftviz.server.wire.requests import MESSAGE_KINDS
+from raftviz.simulation import session
 from tests.challenges import samples
 from tests.cleanup import close_later
 from tests.server.large_requests import EVENTS, LESSON, MESSAGES, WRITES, opening

@@ -12,9 +12,9 @@ from unittest.mock import Mock
 import pytest
 from engineio.packet import NOOP, Packet
 
-from raftviz import Simulation, errors, session
-from raftviz.lessons.format import template
-from raftviz.lessons.syntax import yaml_tree
+from raftviz import Simulation, errors
+from raftviz.course.lessons.format import template
+from raftviz.course.lessons.syntax import yaml_tree
 from raftviz.server.content.outlines import Outline
 from raftviz.server.core.errors import UnknownLessonError, error_response
 from raftviz.server.core.limits import Limits
@@ -22,6 +22,7 @@ from raftviz.server.patches import inbox, websockets
 from raftviz.server.patches.websockets import disconnecting_on_error
 from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_rooms import RoomStore
+from raftviz.simulation import session
 from raftviz.utils.yielding import pacer
 from tests.cleanup import close_later
 from tests.server.large_requests import long_session

@@ -8,10 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import Simulation, lessons, session
+from raftviz import Simulation
+from raftviz.course import lessons
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core.limits import Limits
+from raftviz.simulation import session
 from raftviz.utils.generators import finish
 
 SAMPLE = Path(__file__).parents[1] / "fixtures" / "sessions" / "format-1" / "edited-lesson.json"

@@ -13,11 +13,13 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import Simulation, lessons, session
-from raftviz.challenges.grading import Grade, grade
-from raftviz.challenges.submissions import Submission
+from raftviz import Simulation
+from raftviz.course import lessons
+from raftviz.course.challenges.grading import Grade, grade
+from raftviz.course.challenges.submissions import Submission
 from raftviz.server.content.library import LessonLibrary
-from raftviz.session.migrations import missing_fixes
+from raftviz.simulation import session
+from raftviz.simulation.session.migrations import missing_fixes
 from tests.lessons.samples import publish
 from tests.server.publishing_helpers import drafts
 from tests.server.room.attempts import goals, open_room

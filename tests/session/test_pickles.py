@@ -11,9 +11,10 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import Simulation, session, variants
+from raftviz import Simulation
 from raftviz.errors import SessionError
-from raftviz.session import pickles
+from raftviz.simulation import session, variants
+from raftviz.simulation.session import pickles
 
 FOLDER = Path(__file__).parent.parent / "fixtures" / "pickles"
 SAMPLES = {
@@ -25,7 +26,7 @@ SAMPLES = {
 
 class PlainUnpickler(pickle.Unpickler):
     def find_class(self, module, name):
-        assert (module, name) == ("raftviz.session.pickles", "load")
+        assert (module, name) == ("raftviz.simulation.session.pickles", "load")
         return pickles.load
 
 

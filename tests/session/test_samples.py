@@ -11,7 +11,7 @@ import pathlib
 
 import pytest
 
-from raftviz.session import Session, loads, save
+from raftviz.simulation.session import Session, loads, save
 
 SAMPLES = sorted((pathlib.Path(__file__).parents[1] / "fixtures" / "sessions").glob("*/*.json"))
 

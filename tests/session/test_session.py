@@ -11,10 +11,11 @@ from typing import Any
 
 import pytest
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
+from raftviz.course import lessons
 from raftviz.engine.core.commands import COMMANDS
 from raftviz.errors import Error, SessionError
-from raftviz.session import (
+from raftviz.simulation.session import (
     Moment,
     SavedBranch,
     Session,
@@ -25,7 +26,7 @@ from raftviz.session import (
     replay,
     save,
 )
-from raftviz.session.schema import session_schema
+from raftviz.simulation.session.schema import session_schema
 from tests.campaigns import campaign
 from tests.errors import is_error
 from tests.lessons.cached_runs import played

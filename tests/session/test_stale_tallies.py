@@ -5,7 +5,7 @@ import pathlib
 
 import pytest
 
-from raftviz.session import digest, load
+from raftviz.simulation.session import digest, load
 
 SAMPLES = pathlib.Path(__file__).parents[1] / "fixtures" / "sessions" / "format-2"
 

@@ -14,8 +14,9 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import Simulation, session, variants
+from raftviz import Simulation
 from raftviz.server.content.library import LessonLibrary
+from raftviz.simulation import session, variants
 from tests.server.storage_helpers import StoredRooms
 
 FIXTURES = Path(__file__).parents[1] / "fixtures"

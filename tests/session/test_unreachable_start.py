@@ -14,12 +14,14 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import Simulation, lessons, session, variants
+from raftviz import Simulation
 from raftviz.cli import main
+from raftviz.course import lessons
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.start import copy_of
+from raftviz.simulation import session, variants
 from raftviz.utils.generators import finish
 from tests.server.storage_helpers import StoredRooms
 

@@ -11,9 +11,11 @@ from typing import Any
 
 import pytest
 
-from raftviz import Simulation, lessons, session
+from raftviz import Simulation
+from raftviz.course import lessons
 from raftviz.engine.core.events import Event
 from raftviz.errors import LimitError
+from raftviz.simulation import session
 
 
 def long_run() -> Simulation:

@@ -10,10 +10,12 @@ from typing import Any
 import pytest
 import yaml
 
-from raftviz import Simulation, lessons, session
+from raftviz import Simulation
+from raftviz.course import lessons
+from raftviz.course.lessons.syntax.yaml_writer import dumping
 from raftviz.errors import LessonError, LimitError, SessionError
-from raftviz.lessons.syntax.yaml_writer import dumping
-from raftviz.session.schema import MAX_COMMANDS
+from raftviz.simulation import session
+from raftviz.simulation.session.schema import MAX_COMMANDS
 from raftviz.utils.generators import finish
 
 MAX_CALLS = 60_000

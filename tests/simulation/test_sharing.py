@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from raftviz import Simulation
-from raftviz.protocols.wire_fields import shared
-from raftviz.raft.messages import RequestVoteReply
+from raftviz.engine.interface.wire_fields import shared
+from raftviz.protocols.raft.algorithm.messages import RequestVoteReply
 
 each_log_protocol = pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
 

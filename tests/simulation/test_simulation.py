@@ -13,7 +13,7 @@ from multiprocessing import get_context
 import pytest
 
 from raftviz import Error, Simulation
-from raftviz.session import digest
+from raftviz.simulation.session import digest
 from tests.engine.runs import dump, storm, two_leaders_of_one_term, upheaval
 from tests.errors import is_error
 

@@ -17,10 +17,10 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from raftviz.lessons import starter_lesson
-from raftviz.lessons.chapters import CHALLENGE_ORDER
-from raftviz.lessons.loader import ORDER
-from raftviz.practice.catalog import KINDS, VERSION
+from raftviz.course.lessons import starter_lesson
+from raftviz.course.lessons.chapters import CHALLENGE_ORDER
+from raftviz.course.lessons.loader import ORDER
+from raftviz.course.practice.catalog import KINDS, VERSION
 from raftviz.site.build import QUESTIONS_PER_KIND, build_site
 from raftviz.site.output import FILE_LIST
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)

@@ -22,7 +22,7 @@ import pytest
 from playwright.sync_api import Browser
 from run_pyodide import evaluate
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.server.core.paths import WEB
 from raftviz.server.single_user import Host
 from raftviz.site import cache

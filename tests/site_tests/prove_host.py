@@ -12,7 +12,7 @@ import zlib
 from pathlib import Path
 from typing import Any
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.server.core.paths import WEB
 from raftviz.server.single_user import Host
 from raftviz.site.engine import write_engine

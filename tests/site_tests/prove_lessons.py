@@ -14,8 +14,9 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from raftviz import lessons, session
-from raftviz.lessons.chapters import ORDER
+from raftviz.course import lessons
+from raftviz.course.lessons.chapters import ORDER
+from raftviz.simulation import session
 from raftviz.site.build import build_site
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
 from tests.browser.room import POLL, Room

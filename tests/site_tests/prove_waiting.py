@@ -13,7 +13,8 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Route, expect
 
-from raftviz import Simulation, session
+from raftviz import Simulation
+from raftviz.simulation import session
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
 from tests.browser.room import POLL, Room
 from tests.site_tests.hosting import HostedSite

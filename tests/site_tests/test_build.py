@@ -14,9 +14,9 @@ import pytest
 
 from raftviz.cli import main
 from raftviz.cli.serve import check_lessons
+from raftviz.course.practice.catalog import KINDS, VERSION, VERSIONS, Kind
 from raftviz.errors import Error
 from raftviz.i18n.console import console_text
-from raftviz.practice.catalog import KINDS, VERSION, VERSIONS, Kind
 from raftviz.site import build, questions, render
 from raftviz.site.base import base_warnings, parse_base
 from raftviz.site.output import list_files

@@ -9,7 +9,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from raftviz import Error, lessons
+from raftviz import Error
+from raftviz.course import lessons
 from raftviz.server.content.builtin_notes import remove_builtin_notes
 from raftviz.site.bundles import HTTP_LIBRARIES, ROOM_LIBRARIES, room_bundle
 from raftviz.site.notes import copy_without_notes
@@ -62,7 +63,7 @@ def test_a_copy_of_a_lesson_and_its_translation_has_no_notes(lesson: Path, tmp_p
 
 
 def test_a_copy_of_a_challenge_keeps_its_translation(tmp_path: Path) -> None:
-    original = PACKAGE / "lessons/challenges/elect-node3.yaml"
+    original = PACKAGE / "course/lessons/challenges/elect-node3.yaml"
     copy = lessons.load(copy_without_notes(original, tmp_path))
     assert copy.is_only_a_challenge
     assert copy.texts["zh"].challenge == lessons.load(original).texts["zh"].challenge
@@ -79,7 +80,7 @@ def test_the_room_bundle_has_all_data_files_and_the_teachers_lessons(lesson: Pat
     ]
     assert json.loads(bundle["raftviz/web/lessons.json"]) == ["lessons/0/mine.yaml"]
     assert "raftviz/web/lessons/0/mine.zh-CN.yml" in bundle
-    partition = "raftviz/lessons/library/partition.yaml"
+    partition = "raftviz/course/lessons/library/partition.yaml"
     assert b"notes:" not in bundle[partition]
     assert b"notes:" in room_bundle({}, [], notes=True)[partition]
 

@@ -13,7 +13,8 @@ from zipfile import ZipFile
 import pytest
 from packaging.requirements import Requirement
 
-from raftviz import VERSION, lessons
+from raftviz import VERSION
+from raftviz.course import lessons
 from raftviz.server.content import wheel
 from raftviz.server.content.reload import edition
 from raftviz.server.core import sources
@@ -22,7 +23,7 @@ from tests.conventions.files import ROOT
 from tests.site_tests.rendering import render
 from tests.tables import for_each
 
-LESSON = "raftviz/lessons/library/partition.yaml"
+LESSON = "raftviz/course/lessons/library/partition.yaml"
 PAGES = "raftviz/web/static/prerendered/en.json"
 
 

@@ -1,6 +1,6 @@
 """An oracle for `sim.story()`: every claim must be true, and nothing important may be left out.
 
-It shares no code with `raftviz.story`, and knows only the catalog's sentences.
+It shares no code with `raftviz.explain.story`, and knows only the catalog's sentences.
 """
 
 from __future__ import annotations
@@ -10,9 +10,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
 
+from raftviz.explain.narrate import describe_command, describe_event
+from raftviz.explain.story import StoryMoment
 from raftviz.i18n.narration import Sentence, text
-from raftviz.narrate import describe_command, describe_event
-from raftviz.story import StoryMoment
 from tests.story import oracle_nodes, oracle_recovery, oracle_settings  # noqa: F401 (They register their checks.)
 from tests.story.oracle_causes import missing_causes, untold_catch_ups
 from tests.story.oracle_clauses import CHECKS, Clause, named, split

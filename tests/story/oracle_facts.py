@@ -14,7 +14,7 @@ from raftviz import Simulation
 from raftviz.engine.changes import empty_view, put
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import Event
-from raftviz.protocols.bugs import INVARIANT_SAFE
+from raftviz.engine.interface.bugs import INVARIANT_SAFE
 from raftviz.simulation import CORRECTED
 from tests.explanations.facts import Facts
 

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from raftviz.engine.core.events import Event
-from raftviz.narrate.context import MAX_LOOKBACK
-from raftviz.story import StoryMoment
+from raftviz.explain.narrate.context import MAX_LOOKBACK
+from raftviz.explain.story import StoryMoment
 from tests.story.oracle_clauses import Clause, split
 from tests.story.oracle_facts import Step
 

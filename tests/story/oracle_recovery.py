@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from raftviz.narrate.formatting import format_stored_value
+from raftviz.explain.narrate.formatting import format_stored_value
 from tests.story.oracle_clauses import checks
 
 EFFECTS = {"diff": "log_appended", "trunc": "log_truncated", "snap": "snapshot_installed"}

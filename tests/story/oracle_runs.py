@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from typing import Any
 
 from raftviz import Simulation
-from raftviz.protocols.description import registered
-from raftviz.raft.rule_suggestions import SUGGESTIONS
+from raftviz.engine.interface.description import registered
+from raftviz.protocols.raft.rule_suggestions import SUGGESTIONS
 from tests.explanations.scenarios import RAFT_FLAGS, Command, attempt, leaders
 from tests.paxos.exams import random_options
 from tests.raft.quorum_runs import safe_quorum_options

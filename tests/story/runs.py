@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from typing import Any
 
 from raftviz import Simulation
+from raftviz.explain.story import StoryMoment
+from raftviz.explain.story.scene import PREFIX
 from raftviz.i18n.narration import Sentence
-from raftviz.story import StoryMoment
-from raftviz.story.scene import PREFIX
 
 PROTOCOLS = ("raft", "multipaxos", "zab")
 

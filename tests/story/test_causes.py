@@ -7,9 +7,9 @@ from dataclasses import replace
 import pytest
 
 from raftviz import Simulation
+from raftviz.explain.story.scene import Scene
 from raftviz.i18n.narration import catalog, languages, sentence
 from raftviz.server.http import locale
-from raftviz.story.scene import Scene
 from tests.story.oracle import check_story
 from tests.story.oracle_clauses import PREFIX, short_name
 from tests.story.oracle_facts import record

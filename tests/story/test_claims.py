@@ -6,9 +6,10 @@ from dataclasses import replace
 
 import pytest
 
-from raftviz import Error, Simulation, lab
-from raftviz.narrate import describe_event
-from raftviz.story import StoryMoment
+from raftviz import Error, Simulation
+from raftviz.explain.narrate import describe_event
+from raftviz.explain.story import StoryMoment
+from raftviz.simulation import programs
 from tests.errors import is_error
 from tests.lab_tests.nodes import make
 from tests.story.runs import (
@@ -321,7 +322,7 @@ def test_protocol_without_a_story_tells_its_notable_events() -> None:
 
 
 def test_lab_program_tells_its_notable_events() -> None:
-    sim = lab.simulate(lab.InProcessProgram(lambda: make().handle))
+    sim = programs.simulate(programs.InProcessProgram(lambda: make().handle))
     commands = {"timeout": "node1"}, {"settle": True}, BURST[0], {"settle": True}
     story = after(sim, *commands, {"crash": "node2"})
     told = [sim.events[moment.about - 1].kind for moment in story]

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from raftviz import Simulation
-from raftviz.narrate import text
+from raftviz.explain.narrate import text
 from tests.narrate.stories import narrated_events
 from tests.story import runs
 from tests.story.oracle import check_story, findings

@@ -8,7 +8,8 @@ from itertools import permutations
 
 import pytest
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
+from raftviz.course import lessons
 from raftviz.i18n.narration import chained
 from tests.story.oracle import check_story
 from tests.story.oracle_clauses import CHECKS, PREFIX, split

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from raftviz import lab
+from raftviz.simulation import programs
 from tests.lab_tests.nodes import make
 
 
 def test_lab_program_has_labels_for_its_leaders_and_commits() -> None:
-    sim = lab.simulate(lab.InProcessProgram(lambda: make().handle))
+    sim = programs.simulate(programs.InProcessProgram(lambda: make().handle))
     for command in (
         {"timeout": "node1"},
         {"write": {"key": "x", "value": 1}},

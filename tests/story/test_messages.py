@@ -6,9 +6,10 @@ from dataclasses import replace
 
 import pytest
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
+from raftviz.course import lessons
+from raftviz.explain.story import StoryMoment
 from raftviz.server.wire.serialize import wire_moment
-from raftviz.story import StoryMoment
 from tests.story.oracle_facts import record
 from tests.story.oracle_messages import Traffic, wrong_messages
 from tests.story.runs import PROTOCOLS, elected, partition

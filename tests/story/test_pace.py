@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from raftviz import Simulation
-from raftviz.story.pace import MAX_HOLD, MAX_READING, MIN_HOLD, MIN_SENTENCE
+from raftviz.explain.story.pace import MAX_HOLD, MAX_READING, MIN_HOLD, MIN_SENTENCE
 from tests.story.runs import PROTOCOLS, claims, crash, elected, partition, write
 
 

@@ -6,10 +6,11 @@ import random
 
 import pytest
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
+from raftviz.course import lessons
 from raftviz.engine.core.events import Event
+from raftviz.explain.story import teller
 from raftviz.i18n.catalogs import PLACEHOLDER
-from raftviz.story import teller
 from tests.lessons.cached_runs import played
 from tests.narrate.buggy_runs import all_buggy_runs
 from tests.narrate.program_runs import unanswered_trace

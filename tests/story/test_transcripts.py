@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from raftviz.story.kinds import KINDS
+from raftviz.explain.story.kinds import KINDS
 from tests.story.oracle import check_story
 from tests.story.oracle_facts import record
 from tests.story.transcript import TRANSCRIPTS, play

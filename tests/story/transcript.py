@@ -13,7 +13,7 @@ from pathlib import Path
 import yaml
 
 from raftviz import Simulation
-from raftviz.story import StoryMoment
+from raftviz.explain.story import StoryMoment
 
 TRANSCRIPTS = sorted(Path(__file__).with_name("transcripts").glob("*.txt"))
 INDENT = "    "

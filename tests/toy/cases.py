@@ -10,14 +10,16 @@ from xml.etree import ElementTree
 
 import pytest
 
-from raftviz import Error, Simulation, cli, drawing, explore, lessons, narrate, session
+from raftviz import Error, Simulation, cli, explore
 from raftviz.checks import CHECK_SUITES, suites
+from raftviz.course import lessons
 from raftviz.engine.core.commands import COMMANDS
-from raftviz.protocols.options import Options
+from raftviz.engine.interface.options import Options
+from raftviz.explain import drawing, narrate
 from raftviz.server.content.thumbnails import score_view
 from raftviz.server.content.worksheets import scene
 from raftviz.server.room.diagnosis import serialize_wait
-from raftviz.simulation import PROTOCOLS
+from raftviz.simulation import PROTOCOLS, session
 from tests.toy import LESSON
 from tests.toy.protocol import TOY, ToyRules
 

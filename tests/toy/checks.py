@@ -3,7 +3,7 @@
 from raftviz.checks.common.base import Expectation, Property, Violation
 from raftviz.checks.common.past import BaseHistory
 from raftviz.checks.common.suite import CheckSuite
-from raftviz.protocols import event_data as ev
+from raftviz.engine.interface import event_data as ev
 
 ONE_VALUE = Property("One Value", Expectation.ALWAYS, "All nodes store one value for a key.", "")
 

@@ -5,14 +5,14 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from enum import Enum
 
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import ClientRequest, SetTimer, Value
-from raftviz.protocols.default_rules import DefaultRules
-from raftviz.protocols.description import Description, Purpose, Role, RoleKind
-from raftviz.protocols.fields import ValueType
-from raftviz.protocols.node import BaseNode
-from raftviz.protocols.table import Row
-from raftviz.protocols.wire_fields import TermlessMessage
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import ClientRequest, SetTimer, Value
+from raftviz.engine.interface.default_rules import DefaultRules
+from raftviz.engine.interface.description import Description, Purpose, Role, RoleKind
+from raftviz.engine.interface.fields import ValueType
+from raftviz.engine.interface.node import BaseNode
+from raftviz.engine.interface.table import Row
+from raftviz.engine.interface.wire_fields import TermlessMessage
 
 
 class Prepare(TermlessMessage):

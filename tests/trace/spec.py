@@ -1,7 +1,7 @@
 """The actions of raft.tla in Python. Each checks its precondition, then updates the state.
 
 This module is written from the specification alone and depends only on the documented trace format.
-The deviations listed in `raftviz.trace` are allowed explicitly.
+The deviations listed in `raftviz.explain.trace` are allowed explicitly.
 """
 
 from __future__ import annotations

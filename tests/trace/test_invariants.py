@@ -8,7 +8,7 @@ from copy import deepcopy
 import pytest
 
 from raftviz import Simulation
-from raftviz.trace import trace
+from raftviz.explain.trace import trace
 from tests.trace import invariants
 from tests.trace.invariants import INVARIANTS, check_invariants
 from tests.trace.world import Record, RejectedError

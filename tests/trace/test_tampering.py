@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation
-from raftviz.trace import trace
+from raftviz.explain.trace import trace
 from tests.engine.runs import rollback, storm
 from tests.raft import quorum_runs
 from tests.raft.evidence.runs import busy_run

@@ -8,9 +8,10 @@ from typing import Any
 
 import pytest
 
-from raftviz import Simulation, lessons
-from raftviz.raft.bugs import BUGS
-from raftviz.trace import OWN, SPECIFIED, trace
+from raftviz import Simulation
+from raftviz.course import lessons
+from raftviz.explain.trace import OWN, SPECIFIED, trace
+from raftviz.protocols.raft.algorithm.bugs import BUGS
 from tests.campaigns import campaign, swept
 from tests.engine.runs import rollback, storm
 from tests.lessons.cached_runs import played

@@ -5,7 +5,8 @@ from __future__ import annotations
 import random
 from contextlib import suppress
 
-from raftviz import Error, narrate
+from raftviz import Error
+from raftviz.explain import narrate
 from tests.two_phase_commit.runs import PARTICIPANTS, SETTLE, run, shown, write
 
 

@@ -5,8 +5,9 @@ Run this after you change the rules, checks or explanations of two-phase commit.
 
 import pytest
 
-from raftviz import explore, narrate
-from raftviz.two_phase_commit.options import BUGS
+from raftviz import explore
+from raftviz.explain import narrate
+from raftviz.protocols.two_phase_commit.options import BUGS
 from tests.seeds import batches
 from tests.two_phase_commit.checks import (
     assert_all_apply_the_same_commits_in_order,

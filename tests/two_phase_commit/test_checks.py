@@ -4,11 +4,12 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import Error, Simulation, explore, session
+from raftviz import Error, Simulation, explore
+from raftviz.protocols.two_phase_commit.coordinator import Coordinator
+from raftviz.protocols.two_phase_commit.options import BUGS
 from raftviz.server.room.start import describe_session
-from raftviz.two_phase_commit.coordinator import Coordinator
-from raftviz.two_phase_commit.options import BUGS
-from raftviz.variants import under
+from raftviz.simulation import session
+from raftviz.simulation.variants import under
 from tests.two_phase_commit.checks import (
     assert_all_apply_the_same_commits_in_order,
     narrated_keys,

@@ -4,10 +4,10 @@ from itertools import product
 
 import pytest
 
-from raftviz.protocols.base import ClientRequest, Send
-from raftviz.protocols.description import Timing
-from raftviz.protocols.node import ELECTION
-from raftviz.two_phase_commit import TWO_PHASE_COMMIT
+from raftviz.engine.interface.base import ClientRequest, Send
+from raftviz.engine.interface.description import Timing
+from raftviz.engine.interface.node import ELECTION
+from raftviz.protocols.two_phase_commit import TWO_PHASE_COMMIT
 from tests.campaigns import campaign
 from tests.two_phase_commit import model
 

@@ -1,6 +1,6 @@
 """The story of two-phase commit tells its votes, its decisions and its blocking."""
 
-from raftviz.two_phase_commit import events
+from raftviz.protocols.two_phase_commit import events
 from tests.story.runs import claims
 from tests.two_phase_commit.runs import ASK, BLOCKED, SETTLE, TIMEOUT, UNANNOUNCED, run, write
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz import narrate
+from raftviz.explain import narrate
 from tests.two_phase_commit.checks import BLOCKED_KEY, assert_blocked_nodes_stay_uncertain, keys
 from tests.two_phase_commit.runs import (
     ASK,

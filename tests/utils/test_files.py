@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import lessons
 from raftviz.cli import export, main
+from raftviz.course import lessons
 from raftviz.errors import Error
 from raftviz.utils import files
 

@@ -7,11 +7,11 @@ from collections.abc import Callable
 
 import pytest
 
+from raftviz.course.possible.history import parse_history
 from raftviz.errors import Error
-from raftviz.lab import wire
-from raftviz.possible.history import parse_history
 from raftviz.server.single_user import Host
-from raftviz.session.parsing import parse
+from raftviz.simulation.programs import wire
+from raftviz.simulation.session.parsing import parse
 from raftviz.utils import json_depth
 from raftviz.utils.json_depth import SAFE_DEPTH, guard_stack
 from tests.tables import for_each

@@ -7,13 +7,13 @@ from unittest import mock
 
 import pytest
 
+from raftviz.course.lessons.format.schema import loader_schema
+from raftviz.course.lessons.format.translation_schema import translation_file_schema
 from raftviz.engine.core.commands import COMMANDS
-from raftviz.lessons.format.schema import loader_schema
-from raftviz.lessons.format.translation_schema import translation_file_schema
-from raftviz.session.schema import SESSION_SCHEMA
 from raftviz.simulation import PROTOCOLS
-from raftviz.validation import Schema, check, fields, find_problem, flag, validator
-from raftviz.validation.keywords import UnsupportedSchemaError, require_supported
+from raftviz.simulation.session.schema import SESSION_SCHEMA
+from raftviz.utils.validation import Schema, check, fields, find_problem, flag, validator
+from raftviz.utils.validation.keywords import UnsupportedSchemaError, require_supported
 
 UNIQUE = {"type": "array", "uniqueItems": True}
 

@@ -6,7 +6,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.errors import CommandError, Part
-from raftviz.validation import Schema, expected_text, flag, integer, list_of
+from raftviz.utils.validation import Schema, expected_text, flag, integer, list_of
 
 DIGIT = integer(0, 9)
 

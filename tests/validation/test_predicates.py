@@ -9,9 +9,18 @@ from typing import Any
 import pytest
 
 from raftviz.engine.core.commands import COMMANDS
-from raftviz.session.schema import LOG_ENTRY_SCHEMA
-from raftviz.validation import Schema, check, fields, integer, list_of, map_of, text, validator
-from raftviz.validation.predicates import MAX_ITEMS, compile_predicate
+from raftviz.simulation.session.schema import LOG_ENTRY_SCHEMA
+from raftviz.utils.validation import (
+    Schema,
+    check,
+    fields,
+    integer,
+    list_of,
+    map_of,
+    text,
+    validator,
+)
+from raftviz.utils.validation.predicates import MAX_ITEMS, compile_predicate
 
 ODD_VALUES: list[Any] = [
     None, True, False, -1, 0, 1, 2**60, 0.5, 1.0, math.inf, math.nan, "", "all", "a\nb", "x" * 1001,

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from raftviz import Simulation
+from raftviz.simulation.variants import Rerun, under
 from raftviz.utils.generators import finish
-from raftviz.variants import Rerun, under
 from tests.tables import for_each
 
 WRITE = {"write": {"key": "x", "value": 1}}

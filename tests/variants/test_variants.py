@@ -10,11 +10,12 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from raftviz import Error, Simulation, lessons
+from raftviz import Error, Simulation
+from raftviz.course import lessons
 from raftviz.errors import ClusterError, LimitError, OptionError
-from raftviz.raft.options import Options
+from raftviz.protocols.raft.algorithm.options import Options
+from raftviz.simulation.variants import RULE_SETS, Rerun, rule_set, under
 from raftviz.utils.generators import finish
-from raftviz.variants import RULE_SETS, Rerun, rule_set, under
 from tests.engine.runs import dump, rollback, storm, upheaval
 from tests.errors import ErrorCheck, is_error
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from raftviz import Simulation
-from raftviz.variants import rule_set, under
+from raftviz.simulation.variants import rule_set, under
 
 NODES = ["P1", "P2", "A", "B", "C"]
 ROLES = {"proposers": ["P1", "P2"], "acceptors": ["A", "B", "C"]}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from raftviz.zab import ZAB
+from raftviz.protocols.zab import ZAB
 from tests.network import Envelope, Network
 
 __all__ = ["Envelope", "Lab"]

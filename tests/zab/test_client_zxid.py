@@ -8,10 +8,13 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import Simulation, challenges, lessons, narrate, session
-from raftviz.challenges.rules import as_solved
+from raftviz import Simulation
+from raftviz.course import challenges, lessons
+from raftviz.course.challenges.rules import as_solved
+from raftviz.explain import narrate
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.room.start import edition_id
+from raftviz.simulation import session
 from tests.explanations.scenarios import attempt
 from tests.zab.runs import BEAT, ELECT, SETTLE, do, local_read, outcome, run, sync, write
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz.zab.core import Core
+from raftviz.protocols.zab.algorithm.core import Core
 from tests.zab.lab import Lab
 
 

@@ -6,7 +6,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.errors import ClusterError
-from raftviz.narrate.given import is_given
+from raftviz.explain.narrate.given import is_given
 
 SETTLE = {"settle": True}
 

@@ -7,8 +7,8 @@ import re
 import pytest
 
 from raftviz import Simulation
+from raftviz.explain.narrate import catalog, describe_event, text
 from raftviz.i18n.narration import placeholders, sentence
-from raftviz.narrate import catalog, describe_event, text
 
 SETTLE = {"settle": True}
 ZAB_PREFIXES = ("zab.", "vote_changed.", "phase_changed.", "epoch_accepted", "answer_counted.")

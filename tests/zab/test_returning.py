@@ -8,8 +8,9 @@ import sqlite3
 
 import pytest
 
-from raftviz import Simulation, session
+from raftviz import Simulation
 from raftviz.server.content.library import LessonLibrary
+from raftviz.simulation import session
 from tests.conventions.files import ROOT
 from tests.server.storage_helpers import StoredRooms
 

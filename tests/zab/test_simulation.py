@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from raftviz import Simulation
-from raftviz.narrate import describe_event
+from raftviz.explain.narrate import describe_event
 from tests.engine.runs import lines
 
 SETTLE = {"settle": True}

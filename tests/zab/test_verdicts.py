@@ -7,12 +7,18 @@ from types import SimpleNamespace
 
 import pytest
 
-from raftviz.protocols.machine import Noop
-from raftviz.protocols.waits import GlobalState
-from raftviz.zab.history import History, Transaction, Zxid
-from raftviz.zab.messages import EpochAccepted, NewLeader
-from raftviz.zab.state import ElectionState, Leadership, NodeState, PersistentState, Phase
-from raftviz.zab.waiting.verdicts import Verdicts
+from raftviz.engine.interface.machine import Noop
+from raftviz.engine.interface.waits import GlobalState
+from raftviz.protocols.zab.algorithm.history import History, Transaction, Zxid
+from raftviz.protocols.zab.algorithm.messages import EpochAccepted, NewLeader
+from raftviz.protocols.zab.algorithm.state import (
+    ElectionState,
+    Leadership,
+    NodeState,
+    PersistentState,
+    Phase,
+)
+from raftviz.protocols.zab.diagnosis.verdicts import Verdicts
 
 WRITE = Transaction(Zxid(1, 1), 1, Noop())
 

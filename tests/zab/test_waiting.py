@@ -7,7 +7,7 @@ import random
 import pytest
 
 from raftviz import Simulation
-from raftviz.narrate import wait_sources
+from raftviz.explain.narrate import wait_sources
 from tests.campaigns import campaign
 from tests.diagnosis.waits import (
     SETTLE,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from raftviz.protocols import event_data as ev
+from raftviz.engine.interface import event_data as ev
 
 
 def key_function(*ignored: str) -> Callable[[ev.Entry], str]:

@@ -11,7 +11,7 @@ from typing import ClassVar, NamedTuple, Protocol
 
 from msgspec import Struct, field
 
-from raftviz.protocols import event_data as ev
+from raftviz.engine.interface import event_data as ev
 from raftviz.utils.immutable import replace
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from raftviz.protocols import event_data as ev
+from raftviz.engine.interface import event_data as ev
 
 EntryKey = str
 """A hashable form of an entry's index, term and command."""

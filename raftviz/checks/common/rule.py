@@ -7,8 +7,8 @@ from typing import Any, TypeVar, cast
 
 from raftviz.checks.common.base import Property, Violation
 from raftviz.engine.core.events import Event, Handler
+from raftviz.engine.interface import event_data as ev
 from raftviz.i18n.narration import Value, sentence
-from raftviz.protocols import event_data as ev
 
 H = TypeVar("H")
 """The history type of a protocol's check suite."""

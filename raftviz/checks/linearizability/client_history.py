@@ -12,8 +12,8 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from raftviz.engine.core.events import Event
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.event_data import same_value
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.event_data import same_value
 
 Value = ev.Value
 

@@ -18,9 +18,9 @@ from raftviz.checks.linearizability.client_history import (
 )
 from raftviz.checks.linearizability.order_search import ANY, SearchStep
 from raftviz.checks.linearizability.register import Register
+from raftviz.engine.interface.event_data import same_value
 from raftviz.i18n.narration import Sentence, sentence
 from raftviz.i18n.narration import Value as ParamValue
-from raftviz.protocols.event_data import same_value
 
 MAX_VALUE_LENGTH = 60
 NEVER = 2**63

@@ -9,8 +9,8 @@ from raftviz.cli.language import add_lang, diagnostic_language
 from raftviz.errors import Error, format_user_value
 
 if TYPE_CHECKING:
-    from raftviz.lab_runner.mit.build import Solution
-    from raftviz.lab_runner.process import ProcessProgram
+    from raftviz.lab.mit.build import Solution
+    from raftviz.lab.process import ProcessProgram
 
 DEFAULT_TIMEOUT = 5.0
 STARTUP_FACTOR = 6
@@ -56,7 +56,7 @@ def _timeout(text: str) -> float | None:
 
 def program_from(arguments: argparse.Namespace) -> ProcessProgram:
     """Return the program that the command line names. Raise Error if it cannot be started."""
-    from raftviz.lab_runner.process import ProcessProgram
+    from raftviz.lab.process import ProcessProgram
 
     program = ProcessProgram(arguments.command, *timeouts(arguments))
     program.require_startable()
@@ -66,7 +66,7 @@ def program_from(arguments: argparse.Namespace) -> ProcessProgram:
 def solution_from(arguments: argparse.Namespace, stream: TextIO) -> Solution:
     """Return the compiled solution that `--mit` names, and describe it on `stream`. Raise Error."""
     from raftviz.cli.lab.mit import load_solution
-    from raftviz.lab_runner.mit.sources import find_package, read_sources
+    from raftviz.lab.mit.sources import find_package, read_sources
 
     if arguments.command:
         raise Error(kind="mit.command", where="--mit", word=format_user_value(arguments.command[0]))

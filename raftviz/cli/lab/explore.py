@@ -34,7 +34,7 @@ def register(commands: Subparsers) -> None:
 
 def _run(arguments: argparse.Namespace) -> int:
     from raftviz.cli.lab.reporter import Reporter
-    from raftviz.lab_runner.grading import explore_program
+    from raftviz.lab.grading import explore_program
 
     reporter = Reporter(arguments)
     settings = reporter.settings(worker_count(arguments), SCHEDULES)

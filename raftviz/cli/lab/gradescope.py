@@ -59,7 +59,7 @@ def register(commands: Subparsers) -> None:
 
 
 def _run(arguments: argparse.Namespace) -> int:
-    from raftviz.lab_runner.grading import STAGES
+    from raftviz.lab.grading import STAGES
     from raftviz.server.core.sources import source_files
 
     setup = (SCRIPTS / "setup.sh").read_text("utf-8")

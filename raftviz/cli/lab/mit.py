@@ -10,13 +10,13 @@ from typing import TextIO
 
 from raftviz.errors import Error
 from raftviz.i18n.console import console_text
-from raftviz.lab_runner.go_notes import read_notes
-from raftviz.lab_runner.mit import hints
-from raftviz.lab_runner.mit.build import Solution, build
-from raftviz.lab_runner.mit.live import LiveSolution
-from raftviz.lab_runner.mit.sources import Sources
-from raftviz.lab_runner.process import ProcessProgram
-from raftviz.lab_runner.reports import printable
+from raftviz.lab.go_notes import read_notes
+from raftviz.lab.mit import hints
+from raftviz.lab.mit.build import Solution, build
+from raftviz.lab.mit.live import LiveSolution
+from raftviz.lab.mit.sources import Sources
+from raftviz.lab.process import ProcessProgram
+from raftviz.lab.reports import printable
 
 
 def load_solution(sources: Sources, lang: str, stream: TextIO) -> Solution:

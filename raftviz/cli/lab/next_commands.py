@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from raftviz.cli.lab.arguments import DEFAULT_TIMEOUT
 from raftviz.cli.lab.search_options import FAILURES_FOLDER
-from raftviz.lab_runner.grading import SEARCH_STAGE
+from raftviz.lab.grading import SEARCH_STAGE
 from raftviz.utils.program_name import program_name
 
 

@@ -68,7 +68,7 @@ def _open(arguments: argparse.Namespace) -> int:
 
 def serve_program(server: Callable[..., object], text: str) -> None:
     """Serve the program that the JSON `text` describes, with eventlet's `wsgi.server`."""
-    from raftviz.lab_runner.process import ProcessProgram
+    from raftviz.lab.process import ProcessProgram
     from raftviz.server import run
     from raftviz.server.content.program import LocalProgram
 

@@ -22,16 +22,16 @@ from raftviz.cli.language import diagnostic_language, output_language
 from raftviz.cli.progress import ProgressLine
 from raftviz.errors import Error, format_user_value
 from raftviz.i18n.console import console_text
-from raftviz.lab_runner import failure_file, gradescope, reports, stages
-from raftviz.lab_runner.failure_file import SavedFailure
-from raftviz.lab_runner.go_notes import read_notes
-from raftviz.lab_runner.grading import RUNNING, SHRINKING, STARTING, Settings, Skip, StageResult
-from raftviz.lab_runner.mit import hints
-from raftviz.lab_runner.process import ProcessProgram
-from raftviz.lab_runner.reproduce import Reproduction
-from raftviz.lab_runner.retry import Retry
-from raftviz.lab_runner.schedules import SEARCH
-from raftviz.lab_runner.stages.failure import Message
+from raftviz.lab import failure_file, gradescope, reports, stages
+from raftviz.lab.failure_file import SavedFailure
+from raftviz.lab.go_notes import read_notes
+from raftviz.lab.grading import RUNNING, SHRINKING, STARTING, Settings, Skip, StageResult
+from raftviz.lab.mit import hints
+from raftviz.lab.process import ProcessProgram
+from raftviz.lab.reproduce import Reproduction
+from raftviz.lab.retry import Retry
+from raftviz.lab.schedules import SEARCH
+from raftviz.lab.stages.failure import Message
 from raftviz.utils import files
 from raftviz.utils.program_name import program_name
 
@@ -95,7 +95,7 @@ class Reporter:
             if arguments.mit is None:
                 program = program_from(arguments)
             else:
-                from raftviz.lab_runner.mit.parts import PARTS, doubts, skips
+                from raftviz.lab.mit.parts import PARTS, doubts, skips
 
                 stream = sys.stderr if self._machine_readable else sys.stdout
                 solution = solution_from(arguments, stream)

@@ -48,7 +48,7 @@ def register(commands: Subparsers) -> None:
 
 def _run(arguments: argparse.Namespace) -> int:
     from raftviz.cli.lab.reporter import Reporter
-    from raftviz.lab_runner.grading import STAGES, run_stages
+    from raftviz.lab.grading import STAGES, run_stages
 
     if arguments.again is not None:
         return _run_again(arguments)
@@ -67,9 +67,9 @@ def _run(arguments: argparse.Namespace) -> int:
 
 def _run_again(arguments: argparse.Namespace) -> int:
     from raftviz.cli.lab.reporter import Reporter
-    from raftviz.lab_runner import failure_file
-    from raftviz.lab_runner.grading import run_stages
-    from raftviz.lab_runner.retry import retry
+    from raftviz.lab import failure_file
+    from raftviz.lab.grading import run_stages
+    from raftviz.lab.retry import retry
 
     for name in ("stage", "seed", "schedules"):
         if getattr(arguments, name) is not None:

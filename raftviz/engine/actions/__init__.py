@@ -19,10 +19,10 @@ from raftviz.engine.actions.guards import require_node
 from raftviz.engine.core import loop
 from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import Cluster
+from raftviz.engine.interface.base import NodeId
+from raftviz.engine.interface.command_types import RunUntilArgs
+from raftviz.engine.interface.description import leading_roles
 from raftviz.errors import CommandError, Part, ScriptError, format_user_value, suggestion_params
-from raftviz.protocols.base import NodeId
-from raftviz.protocols.command_types import RunUntilArgs
-from raftviz.protocols.description import leading_roles
 
 DEFAULT_WITHIN_MS = 60_000
 

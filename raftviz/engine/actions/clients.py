@@ -9,9 +9,8 @@ from raftviz.engine.core.clients import DEFAULT_CLIENT, MAX_CLIENTS, Actor
 from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.commands import CLIENT_COMMANDS
-from raftviz.errors import CommandError, LimitError, format_user_value, suggestion_params
-from raftviz.protocols.base import ClientRequest, NodeId
-from raftviz.protocols.command_types import (
+from raftviz.engine.interface.base import ClientRequest, NodeId
+from raftviz.engine.interface.command_types import (
     CasArgs,
     ClientArgs,
     KeyArgs,
@@ -19,7 +18,8 @@ from raftviz.protocols.command_types import (
     RequestArgs,
     WriteArgs,
 )
-from raftviz.protocols.event_data import Operation
+from raftviz.engine.interface.event_data import Operation
+from raftviz.errors import CommandError, LimitError, format_user_value, suggestion_params
 
 DEFAULT_TIMEOUT_MS = 500
 DEFAULT_TRIES = 10

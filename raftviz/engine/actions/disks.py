@@ -6,9 +6,9 @@ from raftviz.engine.actions import nodes
 from raftviz.engine.actions.guards import require_node
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.crashes import stop_node
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import NodeId
 from raftviz.errors import CommandError
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import NodeId
 
 
 def backup(cluster: Cluster, node_id: NodeId, cause: int) -> None:

@@ -13,11 +13,11 @@ from raftviz.engine.actions.timers import fire_timer
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import InFlightMessage
 from raftviz.engine.core.loop import run_next_message
+from raftviz.engine.interface.base import NodeId
+from raftviz.engine.interface.command_types import DelayArgs, WriteArgs
+from raftviz.engine.interface.description import Purpose, leading_roles
+from raftviz.engine.interface.node import ELECTION
 from raftviz.errors import CommandError
-from raftviz.protocols.base import NodeId
-from raftviz.protocols.command_types import DelayArgs, WriteArgs
-from raftviz.protocols.description import Purpose, leading_roles
-from raftviz.protocols.node import ELECTION
 
 TURNS = 4
 CLIENTS = ("ann", "bob")

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from raftviz.engine.core.cluster import Cluster
+from raftviz.engine.interface import vocabulary
+from raftviz.engine.interface.base import NodeId
 from raftviz.errors import CommandError, format_user_value, suggestion_params, translatable_name
-from raftviz.protocols import vocabulary
-from raftviz.protocols.base import NodeId
 
 
 def require_node(cluster: Cluster, node_id: NodeId, where: str) -> NodeId:

@@ -7,10 +7,10 @@ from typing import Any
 
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.commands import COMMANDS, MESSAGE, NODE, ROLES, ValidCommand
+from raftviz.engine.interface import description
+from raftviz.engine.interface.base import NodeId
 from raftviz.errors import CommandError
-from raftviz.protocols import description
-from raftviz.protocols.base import NodeId
-from raftviz.validation import Schema, matching_alternative
+from raftviz.utils.validation import Schema, matching_alternative
 
 LEADER = "leader"
 """The alias that a command can use for the current leader."""

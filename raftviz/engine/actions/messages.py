@@ -15,10 +15,10 @@ from raftviz.engine.core import loop, messages
 from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import NEVER, Cluster
 from raftviz.engine.core.events import InFlightMessage
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface import vocabulary
+from raftviz.engine.interface.command_types import DelayArgs, MessageFilter, Selector
 from raftviz.errors import CommandError, LimitError, Part
-from raftviz.protocols import event_data as ev
-from raftviz.protocols import vocabulary
-from raftviz.protocols.command_types import DelayArgs, MessageFilter, Selector
 from raftviz.utils.immutable import replace
 
 MAX_IN_FLIGHT = 1000

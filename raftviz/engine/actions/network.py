@@ -11,10 +11,10 @@ from raftviz.engine.core import messages
 from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.network import PERFECT, LinkKey, LinkSettings, link_name
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import Change, NodeId
+from raftviz.engine.interface.command_types import LinkArgs, Links, NetworkArgs, OneWay
 from raftviz.errors import CommandError
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import Change, NodeId
-from raftviz.protocols.command_types import LinkArgs, Links, NetworkArgs, OneWay
 from raftviz.utils.immutable import replace
 
 

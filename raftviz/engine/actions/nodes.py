@@ -14,10 +14,10 @@ from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.crashes import stop_node
 from raftviz.engine.core.effects import perform, unblock
 from raftviz.engine.core.scheduler import Key
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import Change, NodeId, NodeWithChangedRules
+from raftviz.engine.interface.command_types import ClockArgs, DiskArgs, TransferArgs
 from raftviz.errors import CommandError, LimitError, format_user_value
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import Change, NodeId, NodeWithChangedRules
-from raftviz.protocols.command_types import ClockArgs, DiskArgs, TransferArgs
 
 
 def crash(cluster: Cluster, node_id: NodeId, cause: int) -> None:

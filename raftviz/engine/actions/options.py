@@ -15,13 +15,13 @@ from raftviz.engine.core.cluster import OPTION_SWITCH, Cluster
 from raftviz.engine.core.effects import perform
 from raftviz.engine.core.option_hints import usable_hints
 from raftviz.engine.core.timers import switch_mode
+from raftviz.engine.interface import cluster_options
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import Change, NodeId
+from raftviz.engine.interface.cluster_options import TIMERS
+from raftviz.engine.interface.node import BaseNode
+from raftviz.engine.interface.rules import Rules
 from raftviz.errors import CommandError, OptionError
-from raftviz.protocols import cluster_options
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import Change, NodeId
-from raftviz.protocols.cluster_options import TIMERS
-from raftviz.protocols.node import BaseNode
-from raftviz.protocols.rules import Rules
 
 
 def option(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:

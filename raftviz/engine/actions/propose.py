@@ -8,8 +8,8 @@ from raftviz.engine.actions import clients, options
 from raftviz.engine.actions.guards import require_admin_command, require_running
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.effects import perform
-from raftviz.protocols.command_types import PROPOSE, ProposeArgs, WriteArgs
-from raftviz.protocols.rules import BallotRules
+from raftviz.engine.interface.command_types import PROPOSE, ProposeArgs, WriteArgs
+from raftviz.engine.interface.rules import BallotRules
 
 DEFAULT_KEY = "x"
 

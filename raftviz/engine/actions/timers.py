@@ -5,9 +5,9 @@ from __future__ import annotations
 from raftviz.engine.actions.guards import require_running
 from raftviz.engine.core import loop
 from raftviz.engine.core.cluster import Cluster
+from raftviz.engine.interface.base import NodeId
+from raftviz.engine.interface.command_types import TimerArgs
 from raftviz.errors import CommandError, Part, translatable_name
-from raftviz.protocols.base import NodeId
-from raftviz.protocols.command_types import TimerArgs
 
 
 def fire_timer(cluster: Cluster, node_id: NodeId, name: str, cause: int, where: str) -> None:

@@ -1,4 +1,4 @@
-"""Alarms, which wake a node that keeps its own timers (see `protocols.base.ClockNode`).
+"""Alarms, which wake a node that keeps its own timers (see `engine.interface.base.ClockNode`).
 
 Such a node learns of the passing time at each alarm and with each input. Its clock never runs past
 its alarm, so it stands still while the node is suspended and while timers are manual.
@@ -9,7 +9,7 @@ from __future__ import annotations
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import Alarm
 from raftviz.engine.core.scheduler import Key
-from raftviz.protocols.base import NodeId
+from raftviz.engine.interface.base import NodeId
 
 _ALARM = "alarm:"
 """The first part of an alarm's scheduler key, which is not the name of a node or a client."""

@@ -8,8 +8,8 @@ another node after a timeout (dissertation §6.2).
 from __future__ import annotations
 
 from raftviz.engine.core.scheduler import Key
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import Change, ClientRequest, NodeId, Reply, Value
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import Change, ClientRequest, NodeId, Reply, Value
 from raftviz.utils.immutable import Immutable, replace
 
 DEFAULT_CLIENT = "client"

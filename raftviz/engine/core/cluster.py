@@ -25,14 +25,14 @@ from raftviz.engine.core.events import Alarm, Changes, Event, InFlightMessage, L
 from raftviz.engine.core.network import LinkKey, Network
 from raftviz.engine.core.rng import Stream
 from raftviz.engine.core.scheduler import Key, Scheduler
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import Effect, Node, NodeId
+from raftviz.engine.interface.bugs import OPTION, PROGRESS_ONLY, can_violate_invariants
+from raftviz.engine.interface.cluster_options import RULES
+from raftviz.engine.interface.description import Description
+from raftviz.engine.interface.quorums import Quorums
+from raftviz.engine.interface.rules import Rules
 from raftviz.errors import LimitError
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import Effect, Node, NodeId
-from raftviz.protocols.bugs import OPTION, PROGRESS_ONLY, can_violate_invariants
-from raftviz.protocols.cluster_options import RULES
-from raftviz.protocols.description import Description
-from raftviz.protocols.quorums import Quorums
-from raftviz.protocols.rules import Rules
 
 NEVER = sys.maxsize
 UNSAFE_QUORUMS = "quorums"

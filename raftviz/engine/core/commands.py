@@ -10,6 +10,10 @@ from collections.abc import Callable, Mapping
 from dataclasses import KW_ONLY, dataclass
 from typing import Any, Literal, cast
 
+from raftviz.engine.interface import vocabulary
+from raftviz.engine.interface.cluster_options import TIMER_MODES, TIMERS
+from raftviz.engine.interface.command_types import PROPOSE, Command
+from raftviz.engine.interface.description import Description, registered
 from raftviz.errors import (
     CommandError,
     Part,
@@ -18,12 +22,8 @@ from raftviz.errors import (
     suggestion_params,
     translatable_name,
 )
-from raftviz.protocols import vocabulary
-from raftviz.protocols.cluster_options import TIMER_MODES, TIMERS
-from raftviz.protocols.command_types import PROPOSE, Command
-from raftviz.protocols.description import Description, registered
 from raftviz.utils.coerce import to_builtin
-from raftviz.validation import (
+from raftviz.utils.validation import (
     Problem,
     Schema,
     any_fields,

@@ -6,8 +6,8 @@ from raftviz.engine.core import messages, replies
 from raftviz.engine.core import view as visible
 from raftviz.engine.core.alarms import cancel_alarm
 from raftviz.engine.core.cluster import Cluster
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import Change, Fail, NodeId
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import Change, Fail, NodeId
 
 
 def stop_node(cluster: Cluster, node_id: NodeId, cause: int, wiped: bool = False) -> None:

@@ -12,8 +12,8 @@ from raftviz.engine.core.events import StateChange
 from raftviz.engine.core.messages import send
 from raftviz.engine.core.replies import deliver_reply
 from raftviz.engine.core.timers import arm, disarm
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import (
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import (
     CancelTimer,
     Effect,
     Fail,

@@ -10,10 +10,10 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any, Literal, NotRequired, TypedDict, TypeVar, cast
 
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import Change, Message, NodeId
+from raftviz.engine.interface.rules import Rules
 from raftviz.i18n.narration import Sentence, text
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import Change, Message, NodeId
-from raftviz.protocols.rules import Rules
 from raftviz.utils.immutable import Immutable, copy_json
 
 KINDS = tuple(kind for name, kind in vars(ev).items() if name.isupper() and isinstance(kind, str))

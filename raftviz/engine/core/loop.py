@@ -16,7 +16,7 @@ from raftviz.engine.core.messages import drop, on_link
 from raftviz.engine.core.requests import run_client_item
 from raftviz.engine.core.scheduler import SCRIPT, Item, Key
 from raftviz.engine.core.wakeups import catch_up, wake
-from raftviz.protocols import event_data as ev
+from raftviz.engine.interface import event_data as ev
 from raftviz.utils.yielding import yield_point
 
 

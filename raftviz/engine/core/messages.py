@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import Dropped, DropReason, InFlightMessage
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import Change, Message, NodeId
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import Change, Message, NodeId
 from raftviz.utils.immutable import replace
 
 

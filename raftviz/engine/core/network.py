@@ -11,8 +11,8 @@ from typing import TypedDict, Unpack
 
 from raftviz.engine.core.events import LossReason
 from raftviz.engine.core.rng import Stream
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import NodeId
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import NodeId
 from raftviz.utils.immutable import Immutable, replace
 
 LinkKey = tuple[NodeId, NodeId]

@@ -6,9 +6,9 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from raftviz.engine.core.cluster import Cluster
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import NodeId
-from raftviz.protocols.fields import Field, ValueType
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import NodeId
+from raftviz.engine.interface.fields import Field, ValueType
 
 
 @dataclass(frozen=True, slots=True)

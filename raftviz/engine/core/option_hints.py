@@ -6,9 +6,9 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 
 from raftviz.engine.core.settings import DEFAULT_TIMING
+from raftviz.engine.interface.cluster_options import HEARTBEAT_INTERVAL, TIMER_MODES, TIMERS
 from raftviz.errors import OptionError, format_user_value, nearest
-from raftviz.protocols.cluster_options import HEARTBEAT_INTERVAL, TIMER_MODES, TIMERS
-from raftviz.validation import match_name
+from raftviz.utils.validation import match_name
 
 Options = Mapping[str, object]
 

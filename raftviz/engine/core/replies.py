@@ -5,8 +5,8 @@ from __future__ import annotations
 from raftviz.engine.core.clients import Client, ClientChange
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import Changes
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import NodeId, Reply
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import NodeId, Reply
 from raftviz.utils.immutable import replace
 
 BACKOFF_US = 50_000

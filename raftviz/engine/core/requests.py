@@ -15,8 +15,8 @@ from raftviz.engine.core.effects import perform
 from raftviz.engine.core.replies import deliver_reply, time_out
 from raftviz.engine.core.scheduler import Key
 from raftviz.engine.core.wakeups import catch_up
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import ClientRequest, NodeId, Reply
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import ClientRequest, NodeId, Reply
 from raftviz.utils.immutable import replace
 
 

@@ -8,11 +8,11 @@ from typing import Any
 
 from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.spelling import normalize_timing
+from raftviz.engine.interface.base import NodeId
+from raftviz.engine.interface.cluster_options import TIMER_MODES
+from raftviz.engine.interface.description import MAX_TIMING_MS
 from raftviz.errors import ClusterError, format_user_value, suggestion_params
-from raftviz.protocols.base import NodeId
-from raftviz.protocols.cluster_options import TIMER_MODES
-from raftviz.protocols.description import MAX_TIMING_MS
-from raftviz.validation import match_name
+from raftviz.utils.validation import match_name
 
 MAX_NODES = 9
 NAME = re.compile(r"[A-Za-z][A-Za-z0-9_-]{0,19}")

@@ -11,12 +11,18 @@ from collections.abc import Collection, Mapping
 from typing import Any, TypeGuard
 
 from raftviz.engine.core.commands import COMMANDS, MS, NODE, ROLES, SELECTOR, TRUE
-from raftviz.protocols import bugs, vocabulary
-from raftviz.protocols.cluster_options import TIMER_MODES, TIMERS
-from raftviz.protocols.description import Description
+from raftviz.engine.interface import bugs, vocabulary
+from raftviz.engine.interface.cluster_options import TIMER_MODES, TIMERS
+from raftviz.engine.interface.description import Description
 from raftviz.utils.coerce import to_builtin
 from raftviz.utils.durations import parse_durations
-from raftviz.validation import Schema, match_keys, match_name, matching_alternative, predicate_for
+from raftviz.utils.validation import (
+    Schema,
+    match_keys,
+    match_name,
+    matching_alternative,
+    predicate_for,
+)
 
 _BARE_ARGUMENT = {name: spec.example for name, spec in COMMANDS.items() if spec.bare}
 _ONLY_ARGUMENT = {

@@ -7,8 +7,8 @@ from collections.abc import Mapping, Sequence
 from raftviz.engine.core import view as visible
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.effects import perform
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import Effect, Persist
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import Effect, Persist
 
 
 def start_cluster(

@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import Timer
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import NodeId, SetTimer
-from raftviz.protocols.cluster_options import TIMERS
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import NodeId, SetTimer
+from raftviz.engine.interface.cluster_options import TIMERS
 
 
 def arm(cluster: Cluster, node_id: NodeId, effect: SetTimer, cause: int) -> None:

@@ -7,8 +7,8 @@ from typing import Any
 from raftviz.engine.core import node_fields
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.network import link_name
-from raftviz.protocols.base import NodeId
-from raftviz.protocols.cluster_options import TIMERS
+from raftviz.engine.interface.base import NodeId
+from raftviz.engine.interface.cluster_options import TIMERS
 from raftviz.utils.yielding import yield_between
 
 

@@ -6,8 +6,8 @@ from typing import cast
 
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.effects import perform
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import ClockNode, NodeId, Upcoming
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.base import ClockNode, NodeId, Upcoming
 
 
 def wake(cluster: Cluster, node_id: NodeId) -> None:

@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from raftviz.engine.core.cluster import Cluster
+from raftviz.engine.interface.command_types import Command, MessageFilter
 from raftviz.explore.rule_search.harm import STALE_READ
 from raftviz.explore.rule_search.run import SearchRun
 from raftviz.explore.simplify import SETTLE
-from raftviz.protocols.command_types import Command, MessageFilter
 
 Move = Iterator[Command]
 Group = Sequence[str]

@@ -10,10 +10,10 @@ from collections.abc import Sequence
 
 from raftviz.checks import LINEARIZABILITY
 from raftviz.engine.core.events import CheckResult, Event
+from raftviz.engine.interface import event_data as ev
+from raftviz.explain.narrate import describe_event
+from raftviz.explain.narrate.formatting import format_stored_value, format_write
 from raftviz.i18n.narration import Sentence, sentence
-from raftviz.narrate import describe_event
-from raftviz.narrate.formatting import format_stored_value, format_write
-from raftviz.protocols import event_data as ev
 
 STALE_READ = "broken.stale"
 """A stale read is harm only if the clients can notice it, which the linearizability check decides."""

@@ -8,10 +8,10 @@ from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from typing import Any
 
+from raftviz.engine.interface import expression
 from raftviz.errors import OptionError
 from raftviz.explore.rule_search.run import COMMAND_COST, Work
 from raftviz.i18n.narration import Sentence, sentence
-from raftviz.protocols import expression
 
 _DIVISION = re.compile(r"(?<!/)/(?!/)")
 _VOTE, _EQUALITY, _MINUS_ONE = "(?:votedFor|savedVote)", r"\s?(?:==|!=|≠)\s?", r"[-−]\s?1\b"

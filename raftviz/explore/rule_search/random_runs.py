@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 
 from raftviz.engine.core.rng import Stream
+from raftviz.engine.interface.command_types import Command, MessageFilter
 from raftviz.explore.rule_search.director import MAX_GAP, Director, Group, Move
 from raftviz.explore.rule_search.run import SearchRun, Work, cluster_of
 from raftviz.explore.rule_search.scenes import SCENES, Cast, warm_up
 from raftviz.explore.sampling import one_of, sample, weighted
-from raftviz.protocols.command_types import Command, MessageFilter
 
 MAX_KEPT = 20
 """The number of runs that are kept in a bucket, which is for one cluster size and set of symptoms."""

@@ -9,13 +9,13 @@ from typing import Any, TypeVar
 
 from raftviz.checks import LINEARIZABILITY
 from raftviz.engine.core.events import Event
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.cluster_options import RULES
+from raftviz.engine.interface.command_types import Command
 from raftviz.explore.execution import execute_generated
 from raftviz.explore.rule_search.harm import is_harm, violation_in
 from raftviz.explore.schedule import Schedule
 from raftviz.explore.swarm import ScheduleCluster
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.cluster_options import RULES
-from raftviz.protocols.command_types import Command
 from raftviz.simulation import Simulation
 
 T = TypeVar("T")

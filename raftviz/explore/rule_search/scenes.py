@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
+from raftviz.engine.interface.command_types import MessageFilter
 from raftviz.explore.rule_search.director import Director, Group, Move
-from raftviz.protocols.command_types import MessageFilter
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from itertools import chain, cycle, islice, product
 
 from raftviz.engine.core import rng
+from raftviz.engine.interface.cluster_options import RULES
 from raftviz.explore.rule_search import stalls
 from raftviz.explore.rule_search.director import Director
 from raftviz.explore.rule_search.harm import describe_harm, is_harm
@@ -27,7 +28,6 @@ from raftviz.explore.rule_search.story import headline_of, tell_story
 from raftviz.explore.rule_search.verdict import Progress, Verdict
 from raftviz.explore.schedule import Schedule
 from raftviz.i18n.narration import Sentence, sentence
-from raftviz.protocols.cluster_options import RULES
 from raftviz.simulation import Simulation
 
 DEFAULT_RUNS = 1_000

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from functools import partial
 
+from raftviz.engine.interface.cluster_options import RULES
 from raftviz.explore import simplify
 from raftviz.explore.rule_search import stalls
 from raftviz.explore.rule_search.run import Evidence, SearchRun, Work
 from raftviz.explore.schedule import Schedule, ScheduleViolation, Trial
 from raftviz.explore.shrink import minimizing
-from raftviz.protocols.cluster_options import RULES
 
 MIN_NODES = 3
 

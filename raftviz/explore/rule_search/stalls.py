@@ -11,15 +11,15 @@ from itertools import combinations
 
 from raftviz.engine.core.events import Event
 from raftviz.engine.core.rng import Stream
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.cluster_options import RULES
+from raftviz.engine.interface.command_types import Command
 from raftviz.explore.rule_search.director import KEY, Director, Group
 from raftviz.explore.rule_search.run import SearchRun, Work
 from raftviz.explore.sampling import one_of, sample
 from raftviz.explore.schedule import Schedule
 from raftviz.explore.swarm import ScheduleCluster
 from raftviz.i18n.narration import Sentence, sentence
-from raftviz.protocols import event_data as ev
-from raftviz.protocols.cluster_options import RULES
-from raftviz.protocols.command_types import Command
 
 WAIT_MS = 10_000
 """The time without progress that counts as a stall: over 30 of the longest election timeouts."""

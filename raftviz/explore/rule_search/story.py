@@ -7,15 +7,15 @@ from dataclasses import replace
 from typing import Any
 
 from raftviz.engine.core.events import Event
+from raftviz.engine.interface import event_data as ev
+from raftviz.explain.narrate import context
+from raftviz.explain.narrate.formatting import format_rule_answer, format_write
+from raftviz.explain.narrate.why import decisions_behind
 from raftviz.explore.rule_search.harm import describe_harm, violation_in
 from raftviz.explore.rule_search.run import differs
 from raftviz.explore.rule_search.story_turns import Turn, Turns
 from raftviz.explore.rule_search.verdict import StoryLine
 from raftviz.i18n.narration import Sentence, Value, sentence
-from raftviz.narrate import context
-from raftviz.narrate.formatting import format_rule_answer, format_write
-from raftviz.narrate.why import decisions_behind
-from raftviz.protocols import event_data as ev
 
 MAX_LINES = 8
 """The length above which a story leaves out turns, first those that do not involve the harm."""

@@ -7,10 +7,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
 from raftviz.engine.core.events import Event
+from raftviz.engine.interface import event_data as ev
+from raftviz.explain.narrate import context
+from raftviz.explain.narrate.formatting import format_write
 from raftviz.i18n.narration import Sentence, chained, sentence
-from raftviz.narrate import context
-from raftviz.narrate.formatting import format_write
-from raftviz.protocols import event_data as ev
 
 
 @dataclass(slots=True)

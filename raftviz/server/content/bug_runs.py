@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from raftviz.bug_runs.runs import BugRun, load_runs
-from raftviz.session import Session, save
+from raftviz.course.bug_runs.runs import BugRun, load_runs
+from raftviz.simulation.session import Session, save
 
 
 def record_bug_runs(protocol: str) -> dict[str, object]:

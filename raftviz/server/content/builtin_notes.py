@@ -20,5 +20,5 @@ def remove_builtin_notes(text: str) -> str:
 @functools.cache
 def has_builtin_notes() -> bool:
     """Return whether this copy of raftviz has the notes. It has all or none, so one lesson tells."""
-    lesson = importlib.resources.files("raftviz.lessons") / "library" / "partition.yaml"
+    lesson = importlib.resources.files("raftviz.course.lessons") / "library" / "partition.yaml"
     return bool(_NOTES_BLOCK.search(lesson.read_text("utf-8")))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from raftviz.lessons.chapters import Chapter
+from raftviz.course.lessons.chapters import Chapter
 from raftviz.server.content.course import Course
 from raftviz.utils.yielding import yield_between
 

@@ -5,18 +5,19 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping
 
-from raftviz import challenges, narrate
-from raftviz.challenges.authoring import as_written
-from raftviz.challenges.decisions import default_question
-from raftviz.challenges.replay import Replay
-from raftviz.challenges.rules import Rules, as_solved, challenge_of, prepare
+from raftviz.course import challenges
+from raftviz.course.challenges.authoring import as_written
+from raftviz.course.challenges.decisions import default_question
+from raftviz.course.challenges.replay import Replay
+from raftviz.course.challenges.rules import Rules, as_solved, challenge_of, prepare
+from raftviz.course.lessons import Lesson
+from raftviz.course.lessons.execution.runner import read_field
+from raftviz.course.lessons.format import template
+from raftviz.course.lessons.loader import load_builtin
+from raftviz.course.lessons.model import ChallengeTexts
 from raftviz.engine.changes import View
 from raftviz.errors import Error, format_user_value
-from raftviz.lessons import Lesson
-from raftviz.lessons.execution.runner import read_field
-from raftviz.lessons.format import template
-from raftviz.lessons.loader import load_builtin
-from raftviz.lessons.model import ChallengeTexts
+from raftviz.explain import narrate
 from raftviz.server.content.outlines import Outline, builtin_outlines
 from raftviz.server.content.reload import LessonFiles
 from raftviz.server.core.errors import ErrorCode, RequestError, UnknownLessonError

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from raftviz.challenges.catalog import challenge_after
-from raftviz.lessons.chapters import CHALLENGE_ORDER, chapters_with, places
-from raftviz.practice.catalog import KINDS
+from raftviz.course.challenges.catalog import challenge_after
+from raftviz.course.lessons.chapters import CHALLENGE_ORDER, chapters_with, places
+from raftviz.course.practice.catalog import KINDS
 from raftviz.server.content.outlines import Outline
 from raftviz.server.wire.lessons import CourseItem, CoursePosition
 

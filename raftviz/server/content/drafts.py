@@ -14,20 +14,20 @@ from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Literal, TypedDict, TypeVar
 
-from raftviz import challenges, lessons
-from raftviz.errors import Error, LessonError
-from raftviz.lessons import Lesson, Run
-from raftviz.lessons.diagnostics.error_list import MAX_ERRORS
-from raftviz.lessons.execution.legacy_rules import (
+from raftviz.course import challenges, lessons
+from raftviz.course.lessons import Lesson, Run
+from raftviz.course.lessons.diagnostics.error_list import MAX_ERRORS
+from raftviz.course.lessons.execution.legacy_rules import (
     disabled_fixes,
     earlier_versions,
     relevant_fixes,
     without_fixes,
 )
-from raftviz.lessons.loader import with_other_errors
-from raftviz.lessons.publishing import recorded_fixes
-from raftviz.lessons.syntax.yaml_tree import Path
-from raftviz.protocols.command_types import Command
+from raftviz.course.lessons.loader import with_other_errors
+from raftviz.course.lessons.publishing import recorded_fixes
+from raftviz.course.lessons.syntax.yaml_tree import Path
+from raftviz.engine.interface.command_types import Command
+from raftviz.errors import Error, LessonError
 from raftviz.server.content.challenges import start_challenge
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import (
@@ -47,7 +47,7 @@ from raftviz.server.room.start import RoomStart
 from raftviz.server.wire.lessons import WireFailure, wire_failure
 from raftviz.server.wire.responses import Ok, SessionInfo
 from raftviz.server.wire.serialize import Encoded
-from raftviz.session.migrations import LISTED_IN_0_5
+from raftviz.simulation.session.migrations import LISTED_IN_0_5
 
 Result = TypeVar("Result")
 

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from raftviz import narrate
+from raftviz.course.lessons import lesson_schema
 from raftviz.engine.core.commands import COMMANDS
 from raftviz.engine.reference import inline_yaml
 from raftviz.errors import Part
+from raftviz.explain import narrate
 from raftviz.i18n.catalogs import DEFAULT_LANGUAGE
-from raftviz.lessons import lesson_schema
+from raftviz.utils.validation import Schema, expected_text
+from raftviz.utils.validation.builders import describe_types
 from raftviz.utils.yielding import yield_between, yield_point
-from raftviz.validation import Schema, expected_text
-from raftviz.validation.builders import describe_types
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from itertools import groupby
 
-from raftviz.lessons.course.glossary import glossary
+from raftviz.course.lessons.material.glossary import glossary
 from raftviz.server.content.library import LessonLibrary
 
 

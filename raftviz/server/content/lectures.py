@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from raftviz.lessons import Lesson
-from raftviz.lessons.course.exercises import exercises
-from raftviz.lessons.course.lectures import Lecture, lecture_plans
+from raftviz.course.lessons import Lesson
+from raftviz.course.lessons.material.exercises import exercises
+from raftviz.course.lessons.material.lectures import Lecture, lecture_plans
 from raftviz.server.content.library import LessonLibrary, lesson_title
 from raftviz.server.core.errors import UnknownLessonError
 

@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from raftviz import lessons, narrate
+from raftviz.course import lessons
+from raftviz.course.lessons import Lesson, Run
+from raftviz.course.lessons.execution.legacy_rules import disabled_fixes, without_fixes
+from raftviz.course.lessons.format import template
+from raftviz.course.lessons.material.editions import EDITIONS, earlier_editions
+from raftviz.course.lessons.translations import localize_sources
 from raftviz.errors import LessonError, format_user_value
-from raftviz.lessons import Lesson, Run
-from raftviz.lessons.course.editions import EDITIONS, earlier_editions
-from raftviz.lessons.execution.legacy_rules import disabled_fixes, without_fixes
-from raftviz.lessons.format import template
-from raftviz.lessons.translations import localize_sources
+from raftviz.explain import narrate
 from raftviz.server.content.builtin_notes import has_builtin_notes
 from raftviz.server.content.challenges import ChallengeLibrary, start_challenge
 from raftviz.server.content.course import Course
@@ -39,9 +40,9 @@ from raftviz.server.wire.lessons import (
     wire_step,
 )
 from raftviz.server.wire.responses import SessionInfo
-from raftviz.session import cluster, digest
-from raftviz.session.migrations import missing_fixes
 from raftviz.simulation import Simulation
+from raftviz.simulation.session import cluster, digest
+from raftviz.simulation.session.migrations import missing_fixes
 
 
 class LessonLibrary:

@@ -13,9 +13,9 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any, Self
 
-from raftviz import challenges, lessons
-from raftviz.challenges.rules import best_moves
-from raftviz.lessons import Lesson
+from raftviz.course import challenges, lessons
+from raftviz.course.challenges.rules import best_moves
+from raftviz.course.lessons import Lesson
 from raftviz.simulation import DEFAULT_PROTOCOL
 from raftviz.utils.immutable import Immutable
 

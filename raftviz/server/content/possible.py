@@ -7,9 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import groupby
 
-from raftviz.errors import ClusterError, Error
-from raftviz.i18n.errors import as_full_sentence, format_hint, format_template
-from raftviz.possible.analysis import (
+from raftviz.course.possible.analysis import (
     MIN_ROWS,
     Analysis,
     analyze,
@@ -17,11 +15,13 @@ from raftviz.possible.analysis import (
     find_doubts,
     pad_rows,
 )
-from raftviz.possible.doubts import Guess, guess_grid
-from raftviz.possible.grid import FIELDS, Row, format_grid, parse_grid, parse_rows
-from raftviz.possible.story import tell_story
-from raftviz.possible.witness import MAX_TERM, reason_not_to_search
-from raftviz.protocols.quorums import Quorums
+from raftviz.course.possible.doubts import Guess, guess_grid
+from raftviz.course.possible.grid import FIELDS, Row, format_grid, parse_grid, parse_rows
+from raftviz.course.possible.story import tell_story
+from raftviz.course.possible.witness import MAX_TERM, reason_not_to_search
+from raftviz.engine.interface.quorums import Quorums
+from raftviz.errors import ClusterError, Error
+from raftviz.i18n.errors import as_full_sentence, format_hint, format_template
 from raftviz.server.content.sandbox import DEFAULT_NODES, MIN_NODES
 from raftviz.server.core.once import RecentCache
 from raftviz.server.http.ui_texts import translate

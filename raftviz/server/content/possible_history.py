@@ -25,9 +25,9 @@ from raftviz.checks.linearizability.timed_operation import (
     is_pending,
 )
 from raftviz.checks.linearizability.timed_search import MAX_VALUES
+from raftviz.course.possible.history import MAX_OPERATIONS, TypedHistory, parse_history
+from raftviz.course.possible.history.notation import UNKNOWN, format_time
 from raftviz.errors import Error
-from raftviz.possible.history import MAX_OPERATIONS, TypedHistory, parse_history
-from raftviz.possible.history.notation import UNKNOWN, format_time
 from raftviz.server.content.possible import explain_error
 from raftviz.server.http.ui_texts import translate
 

@@ -10,12 +10,12 @@ import secrets
 from collections.abc import Sequence
 from dataclasses import replace
 
+from raftviz.course.practice.catalog import KINDS, MAX_SEED, VERSION, Kind
+from raftviz.course.practice.kinds.election import poll_candidates
+from raftviz.course.practice.payload import feedback_payload, picture_payload
+from raftviz.course.practice.question import Choice, Question
 from raftviz.i18n.catalogs import DEFAULT_LANGUAGE
 from raftviz.i18n.practice_text import CATALOG, Text
-from raftviz.practice.catalog import KINDS, MAX_SEED, VERSION, Kind
-from raftviz.practice.kinds.election import poll_candidates
-from raftviz.practice.payload import feedback_payload, picture_payload
-from raftviz.practice.question import Choice, Question
 from raftviz.server.wire.requests import PollDefinition, PracticeTexts
 from raftviz.utils.yielding import yield_between
 

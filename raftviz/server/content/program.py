@@ -6,13 +6,12 @@ import os
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 
-from raftviz import lab
 from raftviz.server.content.sandbox import parse_sandbox, sandbox_title
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.start import RoomStart, describe_session
-from raftviz.simulation import Simulation
+from raftviz.simulation import Simulation, programs
 from raftviz.simulation.inputs import initial_config
 
 FileStamps = tuple[tuple[int, int, int] | None, ...]
@@ -25,7 +24,7 @@ class LocalProgram:
     Only the command line creates one. A request can choose a sandbox's settings, but not a program.
     """
 
-    program: lab.Program
+    program: programs.Program
     nodes: int = 3
     seed: int = 1
     ordered: bool = False
@@ -39,7 +38,7 @@ class LocalProgram:
         config = parse_sandbox(value)
         if config.get("options") or "logs" in config:
             raise RequestError(ErrorCode.BAD_REQUEST, kind="lab.page.options")
-        simulation = lab.simulate(
+        simulation = programs.simulate(
             self.program,
             nodes=config.get("nodes", self.nodes),
             seed=config.get("seed", self.seed),
@@ -55,7 +54,7 @@ class LocalProgram:
     def restart(self, old: Simulation) -> Simulation:
         """Return a new simulation with the settings of `old` and none of its recorded answers."""
         config = initial_config(old.event_log)
-        return lab.from_config(self.program, config, max_events=old.max_events)
+        return programs.from_config(self.program, config, max_events=old.max_events)
 
     def stamps(self) -> FileStamps:
         """Return a value that changes whenever a watched file is written, replaced or removed."""

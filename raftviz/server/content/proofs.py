@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from raftviz.practice.question import Proof
+from raftviz.course.practice.question import Proof
 from raftviz.server.room.start import describe_session
 from raftviz.server.wire.serialize import Encoded, encode_event
 from raftviz.simulation import Simulation

@@ -6,7 +6,7 @@ import threading
 import time
 from typing import TypedDict
 
-from raftviz import narrate
+from raftviz.explain import narrate
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.limits import Limits, ServerQuota

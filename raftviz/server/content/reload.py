@@ -7,9 +7,9 @@ import logging
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from raftviz import lessons
+from raftviz.course import lessons
+from raftviz.course.lessons import Lesson, Run
 from raftviz.errors import Error
-from raftviz.lessons import Lesson, Run
 from raftviz.server.core.logs import one_line
 
 _log = logging.getLogger("raftviz.lessons")

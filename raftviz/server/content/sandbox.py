@@ -14,11 +14,11 @@ from raftviz.server.room.branches import Branch
 from raftviz.server.room.start import RoomStart, describe_session
 from raftviz.server.wire.messages import validate_fields
 from raftviz.simulation import DEFAULT_PROTOCOL, Simulation, require_known_protocol
-from raftviz.validation import any_fields, fields, integer, of_type
+from raftviz.utils.validation import any_fields, fields, integer, of_type
 
 if TYPE_CHECKING:
-    from raftviz.possible.analysis import Analysis
-    from raftviz.possible.grid import Row
+    from raftviz.course.possible.analysis import Analysis
+    from raftviz.course.possible.grid import Row
 
 MIN_NODES, MAX_NODES = 3, 9
 DEFAULT_NODES = 5
@@ -95,8 +95,8 @@ def _parse_logs(config: SandboxConfig, protocol: str) -> tuple[Analysis, Error |
     Old links have notes that were read as part of a name or as cells. They still open that way,
     unless every note is now understood and the state opens. Raises Error if no reading opens.
     """
-    from raftviz.possible.analysis import require_grid_protocol
-    from raftviz.possible.grid import parse_rows, read_link
+    from raftviz.course.possible.analysis import require_grid_protocol
+    from raftviz.course.possible.grid import parse_rows, read_link
 
     require_grid_protocol(protocol)
     if "rows" in config:
@@ -121,7 +121,7 @@ def _parse_logs(config: SandboxConfig, protocol: str) -> tuple[Analysis, Error |
 
 def _analyze_logs(grid: Sequence[Row], config: SandboxConfig, protocol: str) -> Analysis:
     """Return the analysis of a grid. Raises Error if it is invalid or impossible."""
-    from raftviz.possible.analysis import analyze_rows
+    from raftviz.course.possible.analysis import analyze_rows
 
     analysis = analyze_rows(
         grid, protocol, config.get("options") or {}, search=False, is_confirmed="rows" in config

@@ -7,11 +7,11 @@ from urllib.parse import parse_qs
 
 from raftviz.engine.core.settings import DEFAULT_TIMING
 from raftviz.engine.core.spelling import normalize_timing
-from raftviz.protocols import cluster_options
+from raftviz.engine.interface import cluster_options
 from raftviz.server.content.sandbox import NODE_BOUNDS, SandboxConfig
 from raftviz.server.core.errors import invalid_parameter
 from raftviz.simulation import PROTOCOLS
-from raftviz.validation import match_keys, match_name
+from raftviz.utils.validation import match_keys, match_name
 
 BOOLEANS = {"true": True, "1": True, "yes": True, "false": False, "0": False, "no": False}
 

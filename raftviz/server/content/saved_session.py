@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Generator, Mapping
 from typing import TYPE_CHECKING
 
-from raftviz import validation
 from raftviz.errors import SessionError
 from raftviz.server.content.sandbox import sandbox_title
 from raftviz.server.core.errors import ErrorCode, RequestError
@@ -13,8 +12,9 @@ from raftviz.server.core.jobs import set_progress
 from raftviz.server.core.limits import Limits, check_command_size
 from raftviz.server.room.branches import Branch, sanitize_name
 from raftviz.server.room.start import RoomStart, describe_session
-from raftviz.session import SavedBranch, Session, digest, events_in, replay
-from raftviz.session.schema import DIAGNOSIS_SCHEMA, Diagnosis
+from raftviz.simulation.session import SavedBranch, Session, digest, events_in, replay
+from raftviz.simulation.session.schema import DIAGNOSIS_SCHEMA, Diagnosis
+from raftviz.utils import validation
 
 if TYPE_CHECKING:
     from raftviz.server.content.library import LessonLibrary

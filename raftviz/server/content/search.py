@@ -11,9 +11,9 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING, NotRequired, TypedDict
 
-from raftviz.lessons import Lesson
-from raftviz.lessons.course.glossary import Term, glossary
-from raftviz.lessons.format import template
+from raftviz.course.lessons import Lesson
+from raftviz.course.lessons.format import template
+from raftviz.course.lessons.material.glossary import Term, glossary
 from raftviz.server.content.course import Course
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.outlines import Outline
@@ -21,7 +21,7 @@ from raftviz.server.http.ui_texts import translate, ui_catalogs
 from raftviz.utils.yielding import yield_between
 
 if TYPE_CHECKING:
-    from raftviz.manual import Passage
+    from raftviz.course.manual import Passage
 
 #: The stored text of the built-in lessons, relative to the static folder.
 TEXTS_FILE = Path("prerendered", "search.json")

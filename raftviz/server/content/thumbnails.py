@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from raftviz.drawing import Frame, card, pen
-from raftviz.drawing.arrangement import sides
-from raftviz.drawing.scene import is_cut, last_index, node_status, pairs
+from raftviz.course.lessons import Run
 from raftviz.engine.changes import View, copy_view, put
+from raftviz.engine.interface.description import Description, RoleKind
 from raftviz.errors import format_user_value
-from raftviz.lessons import Run
-from raftviz.protocols.description import Description, RoleKind
+from raftviz.explain.drawing import Frame, card, pen
+from raftviz.explain.drawing.arrangement import sides
+from raftviz.explain.drawing.scene import is_cut, last_index, node_status, pairs
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.once import compute_once

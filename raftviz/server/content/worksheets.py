@@ -9,9 +9,15 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
-from raftviz.drawing import Frame, card
-from raftviz.drawing.roles import fixed_roles
-from raftviz.drawing.scene import (
+from raftviz.course.lessons import Lesson, Run
+from raftviz.course.lessons.format import template
+from raftviz.course.lessons.translations import translate_run
+from raftviz.engine.interface.description import Description
+from raftviz.engine.interface.fields import Field, ValueType
+from raftviz.engine.interface.quorums import SIZE_OPTIONS
+from raftviz.explain.drawing import Frame, card
+from raftviz.explain.drawing.roles import fixed_roles
+from raftviz.explain.drawing.scene import (
     card_role,
     entry_label,
     in_flight_messages,
@@ -22,16 +28,10 @@ from raftviz.drawing.scene import (
     snapshot_index,
     term_color,
 )
-from raftviz.lessons import Lesson, Run
-from raftviz.lessons.format import template
-from raftviz.lessons.translations import translate_run
-from raftviz.narrate.formatting import format_rules, format_value
-from raftviz.protocols.description import Description
-from raftviz.protocols.fields import Field, ValueType
-from raftviz.protocols.quorums import SIZE_OPTIONS
+from raftviz.explain.narrate.formatting import format_rules, format_value
 from raftviz.server.http.ui_texts import translate
+from raftviz.simulation.variants import under
 from raftviz.utils.immutable import Immutable
-from raftviz.variants import under
 
 MAX_COLUMNS = 14
 """Number of log columns that fit on a page."""

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import logging
 
+from raftviz.explain.story import StoryMoment, Teller
 from raftviz.simulation import Simulation
-from raftviz.story import StoryMoment, Teller
 
 _log = logging.getLogger("raftviz.room")
 

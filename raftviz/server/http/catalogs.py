@@ -9,9 +9,9 @@ from collections.abc import Mapping
 
 from raftviz.checks import CHECK_SUITES, LINEARIZABILITY, PROGRESS
 from raftviz.checks.liveness import EVERYONE_CATCHES_UP
+from raftviz.course.lessons.material.glossary import glossary
 from raftviz.i18n import narration
 from raftviz.i18n.catalogs import Template
-from raftviz.lessons.course.glossary import glossary
 from raftviz.server.http.ui_texts import ui_catalog
 
 

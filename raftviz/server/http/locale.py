@@ -10,7 +10,7 @@ from urllib.parse import quote, urlencode
 
 import flask
 
-from raftviz import narrate
+from raftviz.explain import narrate
 from raftviz.server.http import ui_texts
 from raftviz.server.http.middleware import EMBED
 from raftviz.server.http.ui_texts import UI_CATALOG, ui_catalogs

@@ -7,11 +7,11 @@ import json
 from collections.abc import Mapping
 from dataclasses import asdict
 
-from raftviz.bug_runs import bugs_without_run
+from raftviz.course.bug_runs import bugs_without_run
 from raftviz.engine.core.commands import commands_where
+from raftviz.engine.interface.description import Description, Role, Rulebook, registered
+from raftviz.engine.interface.option_spec import OptionSpec
 from raftviz.i18n.catalogs import Template
-from raftviz.protocols.description import Description, Role, Rulebook, registered
-from raftviz.protocols.option_spec import OptionSpec
 
 #: The keys that end with a protocol's name for a term, as in "legend.color.ballot".
 _TERM_KEYS = (

@@ -8,8 +8,8 @@ from __future__ import annotations
 import functools
 from collections.abc import Mapping
 
+from raftviz.engine.interface.description import registered
 from raftviz.i18n.catalogs import DEFAULT_LANGUAGE, Catalog, Template, render
-from raftviz.protocols.description import registered
 from raftviz.server.core.paths import WEB
 from raftviz.server.http.protocols import default_texts
 

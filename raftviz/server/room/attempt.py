@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from raftviz.challenges import MAX_COMMANDS, MAX_EVENTS, Solution, SolutionError
-from raftviz.challenges.judge import Judge, Progress
-from raftviz.challenges.rules import check_allowed, solution_fixes
+from raftviz.course.challenges import MAX_COMMANDS, MAX_EVENTS, Solution, SolutionError
+from raftviz.course.challenges.judge import Judge, Progress
+from raftviz.course.challenges.rules import check_allowed, solution_fixes
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.room.branches import Branch
 from raftviz.server.wire.challenges import (

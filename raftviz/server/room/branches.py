@@ -15,8 +15,9 @@ from dataclasses import dataclass, field
 from raftviz.engine.core.commands import is_timer_switch
 from raftviz.engine.core.events import Event
 from raftviz.engine.journal import CommandLogItem
-from raftviz.narrate import wire
-from raftviz.narrate.commands import describe_command
+from raftviz.explain.narrate import wire
+from raftviz.explain.narrate.commands import describe_command
+from raftviz.explain.story import StoryMoment
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.telling import RangeTeller
@@ -28,9 +29,8 @@ from raftviz.server.wire.broadcasts import BranchInfo, LogUpdate
 from raftviz.server.wire.events import encode_events
 from raftviz.server.wire.responses import CatchUp, EventPage, SessionInfo, Snapshot
 from raftviz.server.wire.serialize import ITEMS_PER_BATCH, Encoded, Say, wire_event
-from raftviz.session import Moment, SavedBranch, Session, file_text, save
 from raftviz.simulation import Simulation
-from raftviz.story import StoryMoment
+from raftviz.simulation.session import Moment, SavedBranch, Session, file_text, save
 from raftviz.utils.yielding import yield_point
 
 _AUTO_NAME = re.compile(r"What if (\d+)")

@@ -9,9 +9,9 @@ from collections import OrderedDict
 from collections.abc import Callable, Generator
 from typing import Any, NotRequired, TypedDict, TypeVar, cast
 
-from raftviz.diagnosis.answers import WaitAnswer
-from raftviz.narrate import describe_wait, sentence, wait_sources, wire
-from raftviz.narrate.waits import describe_advice
+from raftviz.explain.diagnosis.answers import WaitAnswer
+from raftviz.explain.narrate import describe_wait, sentence, wait_sources, wire
+from raftviz.explain.narrate.waits import describe_advice
 from raftviz.server.core.errors import internal_error
 from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.room.branches import Branch

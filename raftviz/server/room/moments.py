@@ -5,8 +5,8 @@ from __future__ import annotations
 from bisect import bisect_right
 from dataclasses import dataclass, field
 
+from raftviz.explain.story import StoryMoment
 from raftviz.server.core.telling import RangeTeller
-from raftviz.story import StoryMoment
 
 MAX_CACHED = 200
 """Number of moments that stay in memory. Others are told again when they are needed."""

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 import math
 
+from raftviz.explain.story import StoryMoment
 from raftviz.server.wire.broadcasts import HoldState, PlaybackState, TicksAhead
-from raftviz.story import StoryMoment
 
 TICK = 1 / 25
 """Seconds between two advances of a playing room's virtual time."""

@@ -8,6 +8,7 @@ from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
 
 from raftviz.errors import Error, Part
+from raftviz.explain.story import StoryMoment
 from raftviz.server.core.errors import internal_error
 from raftviz.server.core.jobs import interruptible
 from raftviz.server.core.logs import room_extra
@@ -22,7 +23,6 @@ from raftviz.server.wire.broadcasts import StopReason
 from raftviz.server.wire.requests import Play
 from raftviz.server.wire.responses import PlaybackResponse
 from raftviz.simulation import Simulation
-from raftviz.story import StoryMoment
 
 SLICE_US = 5_000
 EVENTS_PER_SLICE = 20_000

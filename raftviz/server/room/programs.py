@@ -13,7 +13,7 @@ from raftviz.server.wire.responses import ProgramInfo
 from raftviz.simulation import Simulation
 
 if TYPE_CHECKING:
-    from raftviz.lab import Program, ProgramSimulation
+    from raftviz.simulation.programs import Program, ProgramSimulation
 
 NEED_SAVES = commands_where(lambda spec: spec.needs_saves)
 
@@ -21,7 +21,7 @@ NEED_SAVES = commands_where(lambda spec: spec.needs_saves)
 def _has_program(simulation: Simulation) -> TypeGuard[ProgramSimulation]:
     if simulation.description.program is None:
         return False
-    from raftviz.lab import ProgramSimulation
+    from raftviz.simulation.programs import ProgramSimulation
 
     return isinstance(simulation, ProgramSimulation)
 

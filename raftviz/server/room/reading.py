@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from raftviz.errors import LimitError
+from raftviz.explain.story import StoryMoment
 from raftviz.server.room.branches import Branch
-from raftviz.story import StoryMoment
 
 _SLICE_US = 25_000
 _MAX_EVENTS = 2_000

@@ -12,7 +12,7 @@ from dataclasses import replace
 from functools import cache
 from itertools import islice
 
-from raftviz.protocols.description import leading_roles
+from raftviz.engine.interface.description import leading_roles
 from raftviz.server.core.telling import RangeTeller
 from raftviz.server.room.event_store import BLOCK
 from raftviz.server.room.moments import Moments

@@ -67,7 +67,7 @@ from raftviz.server.wire.responses import (
     Welcome,
     public_session,
 )
-from raftviz.session import Moment
+from raftviz.simulation.session import Moment
 
 if TYPE_CHECKING:
     from raftviz.server.room.attempt import Attempt

@@ -15,13 +15,12 @@ from bisect import bisect
 from collections.abc import Callable, Generator, Mapping
 from typing import TYPE_CHECKING, cast
 
-from raftviz import session
-from raftviz.narrate import wire
+from raftviz.explain.narrate import wire
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.jobs import Job, interruptible
 from raftviz.server.core.limits import Limits
 from raftviz.server.wire.responses import Failure, FindFailureResponse, StoryLine
-from raftviz.simulation import Simulation
+from raftviz.simulation import Simulation, session
 from raftviz.utils.yielding import yield_between, yield_point
 
 if TYPE_CHECKING:

@@ -12,9 +12,9 @@ import logging
 from collections.abc import Callable
 from typing import TypeVar
 
-from raftviz.diagnosis.summary import Summary
 from raftviz.engine.core.events import Event
-from raftviz.narrate import describe_wait, wire
+from raftviz.explain.diagnosis.summary import Summary
+from raftviz.explain.narrate import describe_wait, wire
 from raftviz.server.room.branches import Branch
 from raftviz.server.wire.broadcasts import SituationRange, SituationUpdate
 

@@ -19,8 +19,8 @@ from raftviz.server.room.programs import program_info, require_writable
 from raftviz.server.room.progress import LessonKey
 from raftviz.server.wire.lessons import WireStep
 from raftviz.server.wire.responses import SessionInfo
-from raftviz.session import cluster
 from raftviz.simulation import Simulation
+from raftviz.simulation.session import cluster
 
 
 @dataclass(frozen=True, slots=True)

@@ -16,10 +16,10 @@ from dataclasses import fields
 from typing import NotRequired, TypedDict
 
 from raftviz.engine.core.events import Event
+from raftviz.engine.interface import bugs
+from raftviz.engine.interface.description import Description
 from raftviz.engine.stats import Counter, Counts
 from raftviz.errors import LimitError
-from raftviz.protocols import bugs
-from raftviz.protocols.description import Description
 from raftviz.server.core.errors import ErrorCode, RequestError, serialize_error
 from raftviz.server.core.jobs import set_progress, wait_for
 from raftviz.server.core.limits import Limits
@@ -32,8 +32,8 @@ from raftviz.server.wire.requests import Compare
 from raftviz.server.wire.responses import SkippedCommand, StatsChanges, VariantResponse
 from raftviz.server.wire.serialize import Encoded
 from raftviz.simulation import Simulation
+from raftviz.simulation.variants import Rerun, rule_set
 from raftviz.utils.generators import batches
-from raftviz.variants import Rerun, rule_set
 
 EVENTS_PER_YIELD = 200
 """Number of events to process between two yields."""

@@ -13,13 +13,13 @@ from pathlib import Path
 
 import flask
 
-from raftviz.bug_runs import PROTOCOLS_WITH_RUNS
+from raftviz.course.bug_runs import PROTOCOLS_WITH_RUNS
+from raftviz.course.lessons import lesson_schema, starter_lesson
+from raftviz.course.lessons.format.starter import starter_challenge
+from raftviz.course.lessons.material.exercises import exercise_file
 from raftviz.engine.core.commands import COMMANDS, json_schema
 from raftviz.errors import format_user_value
 from raftviz.i18n import narration
-from raftviz.lessons import lesson_schema, starter_lesson
-from raftviz.lessons.course.exercises import exercise_file
-from raftviz.lessons.format.starter import starter_challenge
 from raftviz.server.content.bug_runs import record_bug_runs
 from raftviz.server.content.course import Course
 from raftviz.server.content.demo import record_demo

@@ -6,20 +6,20 @@ from collections.abc import Collection
 
 import flask
 
-from raftviz.i18n.practice_text import CATALOG
-from raftviz.practice.banks.bank import (
+from raftviz.course.practice.banks.bank import (
     DEFAULT_COUNT,
     MAX_BANK_SEED,
     draw_bank,
     random_seed,
     version_of,
 )
-from raftviz.practice.banks.formats import DEFAULT_FORMAT, FORMATS
-from raftviz.practice.catalog import KINDS, VERSIONS
+from raftviz.course.practice.banks.formats import DEFAULT_FORMAT, FORMATS
+from raftviz.course.practice.catalog import KINDS, VERSIONS
+from raftviz.i18n.practice_text import CATALOG
 from raftviz.server.core.errors import invalid_parameter
 from raftviz.server.http import locale
 from raftviz.server.http.teacher_key import require_teacher_access
-from raftviz.validation import match_name
+from raftviz.utils.validation import match_name
 
 MAX_DOWNLOAD_COUNT = 200
 """The most questions of one kind. It is lower than on the command line, because a server is shared."""

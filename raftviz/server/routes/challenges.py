@@ -5,7 +5,7 @@ from __future__ import annotations
 import flask
 from werkzeug.wrappers import Response
 
-from raftviz.challenges import Solution, best_solution
+from raftviz.course.challenges import Solution, best_solution
 from raftviz.server.content.challenges import ChallengeLibrary
 from raftviz.server.http import locale
 from raftviz.server.http.site import current_site

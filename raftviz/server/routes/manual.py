@@ -15,7 +15,7 @@ from raftviz.server.core.paths import WEB
 from raftviz.server.http.site import current_site
 
 if TYPE_CHECKING:
-    from raftviz.manual import Link, Manual, Page
+    from raftviz.course.manual import Link, Manual, Page
 
 
 def blueprint() -> flask.Blueprint:
@@ -76,6 +76,6 @@ def _manual() -> Manual:
 @functools.cache
 def _load_manual(*, lists_project: bool) -> Manual:
     """Load the manual. It is imported late so that startup does not load the Markdown parser."""
-    from raftviz.manual import Manual
+    from raftviz.course.manual import Manual
 
     return Manual(WEB, lists_project=lists_project)

@@ -8,9 +8,9 @@ import json
 import flask
 from werkzeug.wrappers import Response
 
-from raftviz.lessons import Lesson
-from raftviz.lessons.course.lectures import lecture_plans
-from raftviz.lessons.format.starter import starter_challenge, starter_lesson, starter_steps
+from raftviz.course.lessons import Lesson
+from raftviz.course.lessons.format.starter import starter_challenge, starter_lesson, starter_steps
+from raftviz.course.lessons.material.lectures import lecture_plans
 from raftviz.server.content.catalog import build_catalog
 from raftviz.server.content.format_reference import command_table, key_tables
 from raftviz.server.content.glossary import glossary_by_letter

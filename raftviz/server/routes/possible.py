@@ -6,9 +6,9 @@ from urllib.parse import urlencode
 
 import flask
 
-from raftviz.drawing.scene import term_color
-from raftviz.possible import grid, history
-from raftviz.possible.analysis import require_grid_protocol
+from raftviz.course.possible import grid, history
+from raftviz.course.possible.analysis import require_grid_protocol
+from raftviz.explain.drawing.scene import term_color
 from raftviz.server.content import possible_history
 from raftviz.server.content.possible import EXAMPLES, OPTIONS, build_page, find_run
 from raftviz.server.content.proofs import record_run
@@ -17,7 +17,7 @@ from raftviz.server.http import locale
 from raftviz.server.http.site import engine_template
 from raftviz.server.routes.api import json_response
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS, Simulation
-from raftviz.validation import match_name
+from raftviz.utils.validation import match_name
 
 
 def blueprint() -> flask.Blueprint:

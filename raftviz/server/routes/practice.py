@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import flask
 
+from raftviz.course.practice.catalog import KINDS, MAX_SEED, VERSION, VERSIONS, Kind
+from raftviz.course.practice.payload import question_payload
+from raftviz.course.practice.question import Question
 from raftviz.errors import format_user_value, suggestion_params
 from raftviz.i18n.practice_text import CATALOG
-from raftviz.practice.catalog import KINDS, MAX_SEED, VERSION, VERSIONS, Kind
-from raftviz.practice.payload import question_payload
-from raftviz.practice.question import Question
 from raftviz.server.content.course import Course
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.proofs import record_proof

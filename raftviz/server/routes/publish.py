@@ -9,11 +9,11 @@ from collections.abc import Callable, Generator, Mapping
 
 import flask
 
-from raftviz import challenges
-from raftviz.challenges.rules import best_moves, challenge_of
+from raftviz.course import challenges
+from raftviz.course.challenges.rules import best_moves, challenge_of
+from raftviz.course.lessons import Lesson, Run
+from raftviz.course.lessons.publishing import publishing
 from raftviz.errors import format_user_value
-from raftviz.lessons import Lesson, Run
-from raftviz.lessons.publishing import publishing
 from raftviz.server import export
 from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.library import LessonLibrary

@@ -6,9 +6,9 @@ import time
 from collections.abc import Callable
 from dataclasses import replace
 
-from raftviz import challenges
-from raftviz.challenges.rules import as_solved
-from raftviz.practice.catalog import KINDS
+from raftviz.course import challenges
+from raftviz.course.challenges.rules import as_solved
+from raftviz.course.practice.catalog import KINDS
 from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.library import LessonLibrary, lesson_title
 from raftviz.server.content.practice_polls import fresh_poll

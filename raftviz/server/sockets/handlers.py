@@ -6,8 +6,8 @@ from collections.abc import Callable, Mapping
 from functools import cached_property
 from typing import TYPE_CHECKING
 
-from raftviz import narrate
 from raftviz.errors import Error
+from raftviz.explain import narrate
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.content.sandbox_query import expand_query
 from raftviz.server.content.saved_session import start_saved, with_draft
@@ -72,11 +72,11 @@ from raftviz.server.wire.responses import (
     Welcome,
 )
 from raftviz.server.wire.untrusted import inflate_json
-from raftviz.session.migrations import missing_fixes
+from raftviz.simulation.session.migrations import missing_fixes
 from raftviz.utils.yielding import yield_between
 
 if TYPE_CHECKING:
-    from raftviz.lessons import Lesson
+    from raftviz.course.lessons import Lesson
     from raftviz.server.content.drafts import DraftRunner
     from raftviz.server.content.library import LessonLibrary
     from raftviz.server.room.variants import VariantCache
@@ -315,7 +315,7 @@ class Handlers:
 
     def _record(self, room: Room, request: Record, with_answers: bool) -> RecordResponse:
         """Convert a branch to lesson source text in time slices, and return it in a response."""
-        from raftviz import lessons
+        from raftviz.course import lessons
 
         branch = room.branches.get(request.branch)
         title = sanitize_name(request.title, self._limits) or room.session["title"]

@@ -14,7 +14,7 @@ from raftviz.server.room.start import (
     steps_digest,
 )
 from raftviz.server.wire.lessons import StepTexts
-from raftviz.session import digest
+from raftviz.simulation.session import digest
 
 if TYPE_CHECKING:
     from raftviz.server.content.library import LessonLibrary

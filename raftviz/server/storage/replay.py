@@ -10,8 +10,8 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import one_line, room_extra
 from raftviz.server.room.branches import Branch
 from raftviz.server.storage import snapshots
-from raftviz.session import SavedBranch, Session, redo
-from raftviz.session.schema import BranchDocument, SavedCluster
+from raftviz.simulation.session import SavedBranch, Session, redo
+from raftviz.simulation.session.schema import BranchDocument, SavedCluster
 from raftviz.utils.generators import finish, yielding
 
 _log = logging.getLogger("raftviz.rooms")

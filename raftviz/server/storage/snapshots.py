@@ -23,10 +23,10 @@ from raftviz.engine.journal import CommandLogItem
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.event_store import EventStore
 from raftviz.server.wire.serialize import Say
-from raftviz.session import digest
-from raftviz.session.migrations import command_with_bugs, unfixed_bugs
-from raftviz.session.schema import BranchDocument, SavedCluster
 from raftviz.simulation import Simulation, snapshot
+from raftviz.simulation.session import digest
+from raftviz.simulation.session.migrations import command_with_bugs, unfixed_bugs
+from raftviz.simulation.session.schema import BranchDocument, SavedCluster
 from raftviz.utils.yielding import yield_between, yielding_slices
 
 INTERVAL_EVENTS = 10_000

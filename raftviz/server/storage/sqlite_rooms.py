@@ -51,7 +51,7 @@ from raftviz.server.storage.sqlite_journal import (
 )
 from raftviz.server.storage.sqlite_snapshots import SnapshotTable
 from raftviz.server.wire.responses import SessionInfo
-from raftviz.session.schema import BranchDocument
+from raftviz.simulation.session.schema import BranchDocument
 from raftviz.utils.generators import batches
 from raftviz.utils.yielding import yield_between, yield_point
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Literal, NotRequired, TypedDict
 
-from raftviz.challenges.solutions import SolutionDocument
+from raftviz.course.challenges.solutions import SolutionDocument
 from raftviz.server.wire.serialize import Say
 
 if TYPE_CHECKING:
-    from raftviz.challenges.rules import Rules
+    from raftviz.course.challenges.rules import Rules
 
 
 class ChallengeCard(TypedDict):

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 
 from raftviz.engine.core.events import Event
+from raftviz.explain.story import StoryMoment
 from raftviz.server.wire.serialize import encode_event
 from raftviz.simulation import Simulation
-from raftviz.story import StoryMoment
 
 
 class _EventsBySeq(dict[int, Event]):

@@ -13,8 +13,8 @@ from raftviz.server.wire.serialize import Encoded
 from raftviz.simulation import Simulation
 
 if TYPE_CHECKING:
-    from raftviz.lessons import Failure, Lesson, Run, StepResult
-    from raftviz.lessons.model import Screen
+    from raftviz.course.lessons import Failure, Lesson, Run, StepResult
+    from raftviz.course.lessons.model import Screen
 
 
 class LessonLink(TypedDict):
@@ -219,7 +219,7 @@ def _step_without_answers(step: _Step) -> _Step:
 
 
 def _html(text: str) -> str:
-    from raftviz.lessons.format import template
+    from raftviz.course.lessons.format import template
 
     return template.html(text)
 

@@ -15,7 +15,7 @@ from raftviz.errors import Part, format_user_value, suggestion_params
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.wire.requests import MESSAGE_KINDS, PROTOCOL, Request
 from raftviz.server.wire.untrusted import check_values
-from raftviz.validation import Problem, Schema, expected_text, find_problem
+from raftviz.utils.validation import Problem, Schema, expected_text, find_problem
 
 
 def parse(name: str, arguments: tuple[object, ...]) -> Request:

@@ -19,16 +19,16 @@ from typing import (
 
 import msgspec
 
-from raftviz.challenges import MAX_SOLUTION_BYTES
+from raftviz.course.challenges import MAX_SOLUTION_BYTES
+from raftviz.course.practice.catalog import KINDS
 from raftviz.engine.core.commands import COMMANDS
+from raftviz.engine.interface.command_types import Command
 from raftviz.errors import Part
-from raftviz.practice.catalog import KINDS
-from raftviz.protocols.command_types import Command
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.wire.lessons import StepTexts
 from raftviz.utils.immutable import Immutable
-from raftviz.validation import (
+from raftviz.utils.validation import (
     Schema,
     any_fields,
     choice,

@@ -27,7 +27,7 @@ from raftviz.server.wire.serialize import (
     deflate,
     encode_long_lists,
 )
-from raftviz.session.schema import Diagnosis, SavedCluster, SessionDocument
+from raftviz.simulation.session.schema import Diagnosis, SavedCluster, SessionDocument
 
 MIN_PACK_CHARACTERS = 8 * 1024
 """Responses are compressed if their events have at least this many characters."""

@@ -14,9 +14,9 @@ from typing import Any, Literal, NoReturn, NotRequired, TypedDict
 
 from raftviz.engine.bare_entries import mark_bare
 from raftviz.engine.core.events import Event
-from raftviz.narrate import describe_event, languages, wire
-from raftviz.protocols import event_data as ev
-from raftviz.story import StoryMoment
+from raftviz.engine.interface import event_data as ev
+from raftviz.explain.narrate import describe_event, languages, wire
+from raftviz.explain.story import StoryMoment
 from raftviz.utils.yielding import yield_between, yield_point, yielding_slices
 
 _PLACEHOLDER = secrets.token_hex(16)
@@ -137,7 +137,7 @@ def wire_event(event: Event, lookup: Callable[[int], Event]) -> WireEvent:
     if sentence is not None:
         payload["say"] = wire(sentence)
     if fault := event.data_if(ev.PROGRAM_FAILED):
-        from raftviz.lab.faults import fault_problem
+        from raftviz.simulation.programs.faults import fault_problem
 
         error = fault_problem(fault)
         payload["data"] = {**fault, "said": {lang: error.localize(lang) for lang in languages()}}

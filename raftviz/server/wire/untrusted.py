@@ -11,7 +11,7 @@ from typing import Any
 from raftviz.errors import SessionError
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
-from raftviz.session.parsing import parse_incrementally
+from raftviz.simulation.session.parsing import parse_incrementally
 from raftviz.utils.generators import finish
 from raftviz.utils.yielding import yield_point
 

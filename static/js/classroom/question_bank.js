@@ -6,7 +6,7 @@ import { fetchComputed } from '../lib/engine.js';
 import { describeError, messageOf } from '../lib/error_text.js';
 import { t } from '../lib/i18n.js';
 
-/** The number of digits that follow the generator version in a full seed. See raftviz/practice/banks/bank.py. */
+/** The number of digits that follow the generator version in a full seed. See raftviz/course/practice/banks/bank.py. */
 const SEED_DIGITS = 15;
 
 /**

@@ -4,7 +4,7 @@ import { PROTOCOLS } from '../lib/protocols.js';
 
 /** @import { Protocol } from '../lib/protocol.js' */
 
-/** The named rule sets, as in raftviz/variants/rule_sets.py. */
+/** The named rule sets, as in raftviz/simulation/variants/rule_sets.py. */
 export const RULE_SETS = /** @type {const} */ (['paper', 'document', 'prevote', 'checkquorum', 'careful']);
 
 /** @typedef {typeof RULE_SETS[number]} RuleSetName */

@@ -25,7 +25,7 @@ export function changedRulesLabel(options) {
 export const differsFromRaft = ({ kind, data }) => kind === 'rule_used' && data.value !== data.raft;
 
 /**
- * Lists the uses of changed rules between an event and its cause, as `raftviz.narrate.why` does.
+ * Lists the uses of changed rules between an event and its cause, as `raftviz.explain.narrate.why` does.
  * @param {Pick<Model, 'event'>} model
  * @param {WireEvent} event
  * @returns {WireEvent[]} The most recent first.

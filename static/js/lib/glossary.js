@@ -5,7 +5,7 @@ import { language } from './i18n.js';
 import { urlOf } from './urls.js';
 
 /**
- * @typedef {object} Term A glossary entry. See raftviz/lessons/course/glossary.py.
+ * @typedef {object} Term A glossary entry. See raftviz/course/lessons/material/glossary.py.
  * @property {string} id
  * @property {string} name
  * @property {string[]} forms

@@ -9,11 +9,11 @@ import { fetchOptionalJson } from './fetching.js';
  * The keys that scripts may name. A protocol is listed only if a script names one of its keys.
  * @typedef {(
  *   | keyof typeof import('../../words/en.json')
- *   | keyof typeof import('../../../raftviz/raft/i18n/words/en.json')
- *   | keyof typeof import('../../../raftviz/paxos/i18n/words/en.json')
- *   | keyof typeof import('../../../raftviz/zab/i18n/words/en.json')
- *   | keyof typeof import('../../../raftviz/primary_backup/i18n/words/en.json')
- *   | keyof typeof import('../../../raftviz/two_phase_commit/i18n/words/en.json')
+ *   | keyof typeof import('../../../raftviz/protocols/raft/i18n/words/en.json')
+ *   | keyof typeof import('../../../raftviz/protocols/paxos/i18n/words/en.json')
+ *   | keyof typeof import('../../../raftviz/protocols/zab/i18n/words/en.json')
+ *   | keyof typeof import('../../../raftviz/protocols/primary_backup/i18n/words/en.json')
+ *   | keyof typeof import('../../../raftviz/protocols/two_phase_commit/i18n/words/en.json')
  * )} TranslationKey
  */
 

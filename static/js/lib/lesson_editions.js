@@ -1,4 +1,4 @@
-/** Ties a link to the edition of a lesson whose events it counts (raftviz/lessons/course/editions.py). */
+/** Ties a link to the edition of a lesson whose events it counts (raftviz/course/lessons/material/editions.py). */
 
 /** @import { LessonInfo } from '../types.js' */
 

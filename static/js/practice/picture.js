@@ -7,7 +7,7 @@ import { drawHistory } from './history_bars.js';
 import { markedUp } from './markup.js';
 
 /**
- * The types of `raftviz/practice/payload.py`.
+ * The types of `raftviz/course/practice/payload.py`.
  *
  * @typedef {object} Row
  * @property {string} node

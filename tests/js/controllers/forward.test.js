@@ -23,7 +23,7 @@ import { event, recorded } from '../recorded.js';
 import { request } from '../room_page.js';
 import { test } from '../suite.js';
 
-const LESSONS = readdirSync(new URL('../../../raftviz/lessons/library', import.meta.url)).flatMap(
+const LESSONS = readdirSync(new URL('../../../raftviz/course/lessons/library', import.meta.url)).flatMap(
   (name) => /^([\w-]+)\.yaml$/.exec(name)?.[1] ?? [],
 );
 

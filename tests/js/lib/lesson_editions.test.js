@@ -35,7 +35,7 @@ test('a shared link opens the edition that it was made in', () => {
 });
 
 test('links made before a lesson got a new edition still open the earlier one', () => {
-  const files = readdirSync(new URL('../../../raftviz/lessons/earlier', import.meta.url));
+  const files = readdirSync(new URL('../../../raftviz/course/lessons/earlier', import.meta.url));
   const editions = [...new Set(files.map((name) => name.split('.')[0])), 'reordered-appends-1'];
   // own-write changed before links named editions, so a link without one may mean either.
   for (const edition of editions.filter((each) => each !== 'own-write-1')) {

@@ -39,7 +39,10 @@ test('the session picker also accepts the solution of a challenge', async () => 
 });
 
 test('a file that is not a session is rejected with the reason', async () => {
-  const lesson = readFileSync(new URL('../../../raftviz/lessons/library/election.yaml', import.meta.url), 'utf8');
+  const lesson = readFileSync(
+    new URL('../../../raftviz/course/lessons/library/election.yaml', import.meta.url),
+    'utf8',
+  );
   const large = JSON.stringify({ format: 'raftviz-session', x: 'y'.repeat(6_100_000) });
   for (const [text, reason] of [
     ['{', /This file is not valid JSON/],

@@ -6,7 +6,7 @@ import threading
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from raftviz.narrate import describe_wait, wire
+from raftviz.explain.narrate import describe_wait, wire
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.counters import Counters
 from raftviz.server.core.jobs import Scheduler

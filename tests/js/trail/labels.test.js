@@ -11,7 +11,7 @@ import { all, openRoom } from '../room_page.js';
 import { test } from '../suite.js';
 import { modelsOf } from '../views/lesson_cards.js';
 
-const COURSE = readFileSync(new URL('../../../raftviz/lessons/course.yaml', import.meta.url), 'utf8');
+const COURSE = readFileSync(new URL('../../../raftviz/course/lessons/course.yaml', import.meta.url), 'utf8');
 const CORE_LESSONS = COURSE.match(/^core:[^]*?lessons:([^]*?)challenges:/m)[1].match(/[\w-]+(?=:)/g);
 
 const STAGES = {

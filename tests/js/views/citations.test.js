@@ -97,7 +97,7 @@ test('the dialog keeps Escape to itself, and outlasts a double-click', async (co
 });
 
 test('every citation in the narration and in practice resolves', () => {
-  for (const folder of ['i18n/narration/', 'raft/i18n/narration/', 'i18n/practice/']) {
+  for (const folder of ['i18n/narration/', 'protocols/raft/i18n/narration/', 'i18n/practice/']) {
     const sources = readdirSync(new URL(folder, PACKAGE))
       .flatMap((name) => Object.entries(JSON.parse(readFileSync(new URL(folder + name, PACKAGE), 'utf8'))))
       .flatMap(([key, value]) => value.sources ?? (key.includes('.source') ? value : []))

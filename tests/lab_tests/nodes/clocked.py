@@ -6,7 +6,7 @@ import itertools
 import random
 from collections.abc import Callable, Iterator
 
-from raftviz import lab
+from raftviz.simulation import programs
 from tests.lab_tests.nodes import make
 from tests.lab_tests.nodes.raft import Json, Node
 
@@ -106,9 +106,9 @@ class NeverCampaigns(Node):
         pass
 
 
-def program(node: str | Callable[[], Node] = "correct", repeats: bool = True) -> lab.Program:
+def program(node: str | Callable[[], Node] = "correct", repeats: bool = True) -> programs.Program:
     """Return a program with a clock, given a name for `make` or a class."""
     salts = None if repeats else itertools.count()
-    return lab.InProcessProgram(
+    return programs.InProcessProgram(
         lambda: Clocked(make(node) if isinstance(node, str) else node(), salts).handle
     )

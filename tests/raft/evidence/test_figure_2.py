@@ -5,9 +5,14 @@ from __future__ import annotations
 import pytest
 
 from raftviz import Simulation
-from raftviz.protocols.base import Send
-from raftviz.raft.messages import AppendEntries, AppendEntriesReply, RequestVote, RequestVoteReply
-from raftviz.raft.types import Role
+from raftviz.engine.interface.base import Send
+from raftviz.protocols.raft.algorithm.messages import (
+    AppendEntries,
+    AppendEntriesReply,
+    RequestVote,
+    RequestVoteReply,
+)
+from raftviz.protocols.raft.algorithm.types import Role
 from tests.raft.lab import Lab
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz.trace import trace
+from raftviz.explain.trace import trace
 from tests.raft.evidence.scene import Scene
 from tests.trace.checker import check_steps
 from tests.trace.invariants import check_invariants

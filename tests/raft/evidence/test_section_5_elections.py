@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from raftviz import Simulation
-from raftviz.protocols.base import Send, SetTimer
-from raftviz.raft.types import Role
+from raftviz.engine.interface.base import Send, SetTimer
+from raftviz.protocols.raft.algorithm.types import Role
 from tests.campaigns import campaign
 from tests.raft.evidence.scene import Scene
 from tests.raft.lab import Lab

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 import pytest
 
 from raftviz import Simulation
-from raftviz.protocols.base import Send
-from raftviz.raft.types import Role
-from raftviz.trace import trace
+from raftviz.engine.interface.base import Send
+from raftviz.explain.trace import trace
+from raftviz.protocols.raft.algorithm.types import Role
 from tests.campaigns import campaign
 from tests.raft.evidence.runs import busy_run
 from tests.raft.evidence.scene import Scene

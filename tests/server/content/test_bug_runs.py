@@ -7,10 +7,10 @@ import json
 import pytest
 import requests
 
-from raftviz import session
-from raftviz.bug_runs import PROTOCOLS_WITH_RUNS
+from raftviz.course.bug_runs import PROTOCOLS_WITH_RUNS
 from raftviz.server.http.catalogs import browser_ui_catalog, property_key
 from raftviz.server.http.protocols import protocols_json
+from raftviz.simulation import session
 from tests.server.process import DEADLINE, Server
 
 pytestmark = pytest.mark.slow

@@ -10,10 +10,10 @@ from typing import Any
 import pytest
 import requests
 
-from raftviz import lessons
-from raftviz.lessons.chapters import CHALLENGE_ORDER, ORDER, number_of
-from raftviz.lessons.course.glossary import glossary
-from raftviz.lessons.model import Ask
+from raftviz.course import lessons
+from raftviz.course.lessons.chapters import CHALLENGE_ORDER, ORDER, number_of
+from raftviz.course.lessons.material.glossary import glossary
+from raftviz.course.lessons.model import Ask
 from raftviz.server.content.catalog import build_catalog
 from raftviz.server.content.course import Course
 from raftviz.server.content.library import LessonLibrary

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import challenges
+from raftviz.course import challenges
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.reload import LessonFiles
 from raftviz.server.core.limits import Limits

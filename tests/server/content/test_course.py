@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import requests
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.reload import LessonFiles
 from raftviz.server.core.errors import RequestError

@@ -9,8 +9,8 @@ import pytest
 import requests
 import yaml
 
-from raftviz import lessons
-from raftviz.lessons.format.starter import starter_challenge
+from raftviz.course import lessons
+from raftviz.course.lessons.format.starter import starter_challenge
 from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.rate_limit import Visitor

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 import requests
 
+from raftviz.course.lessons import lesson_schema
 from raftviz.engine.core.commands import COMMANDS
-from raftviz.lessons import lesson_schema
 from tests.server.process import DEADLINE, Server
 
 pytestmark = pytest.mark.slow

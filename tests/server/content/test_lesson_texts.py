@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 import requests
 
-from raftviz import challenges, lessons
 from raftviz.cli import main
+from raftviz.course import challenges, lessons
 from tests.lessons.cached_runs import played
 from tests.lessons.samples import LESSON, TEXTS
 from tests.server.process import DEADLINE, Client, Server

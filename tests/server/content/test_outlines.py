@@ -1,6 +1,6 @@
 """The stored outlines describe the built-in lessons and challenges as they are now."""
 
-from raftviz import challenges, lessons
+from raftviz.course import challenges, lessons
 from raftviz.server.content.outlines import FILE, Outline, builtin_outlines, outlines_json
 
 

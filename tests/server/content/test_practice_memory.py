@@ -13,8 +13,8 @@ from pathlib import Path
 import pytest
 
 from raftviz import Simulation
-from raftviz.practice.catalog import KINDS, VERSIONS
-from raftviz.practice.payload import question_payload
+from raftviz.course.practice.catalog import KINDS, VERSIONS
+from raftviz.course.practice.payload import question_payload
 from raftviz.server.content.proofs import record_proof
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 import requests
 
-from raftviz.practice.catalog import KINDS
+from raftviz.course.practice.catalog import KINDS
 from tests.server.process import DEADLINE, Server
 
 pytestmark = pytest.mark.slow

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from raftviz.errors import Error
-from raftviz.raft import rulebook
-from raftviz.raft.rule_suggestions import SUGGESTIONS
+from raftviz.protocols.raft.algorithm import rulebook
+from raftviz.protocols.raft.rule_suggestions import SUGGESTIONS
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.content.sandbox_query import expand_query
 from raftviz.server.core.limits import Limits

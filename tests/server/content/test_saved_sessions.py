@@ -11,8 +11,8 @@ from unittest.mock import MagicMock, patch
 import pytest
 import requests
 
-from raftviz import lessons, session
-from raftviz.lessons.execution.record import recorded
+from raftviz.course import lessons
+from raftviz.course.lessons.execution.record import recorded
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core.auth import ClientRole
@@ -28,7 +28,7 @@ from raftviz.server.wire.broadcasts import Transport
 from raftviz.server.wire.messages import parse
 from raftviz.server.wire.requests import Fork, HistoryPoint, Pause, Play, Save
 from raftviz.server.wire.serialize import encode_event
-from raftviz.simulation import PROTOCOLS, Simulation
+from raftviz.simulation import PROTOCOLS, Simulation, session
 from tests.errors import is_error
 from tests.server.process import DEADLINE, Client, Server
 from tests.server.room_helpers import RoomHarness, lesson, sandbox, wire

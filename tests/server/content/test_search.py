@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import lessons
-from raftviz.lessons.course.glossary import glossary
+from raftviz.course import lessons
+from raftviz.course.lessons.material.glossary import glossary
 from raftviz.server.app import create_http_app
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.search import SEARCHED_PAGES, TEXTS_FILE, search_documents, texts_json

@@ -8,7 +8,7 @@ from functools import cache
 import pytest
 import requests
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.server.content.thumbnails import MAX_FRAMES, draw
 from tests.lessons.cached_runs import played
 from tests.server.process import DEADLINE, Server

@@ -8,8 +8,8 @@ from html import unescape
 import pytest
 import requests
 
-from raftviz import lessons
-from raftviz.lessons.translations import translate_run
+from raftviz.course import lessons
+from raftviz.course.lessons.translations import translate_run
 from raftviz.server.content.worksheets import build_worksheet
 from tests.lessons.cached_runs import played
 from tests.server.process import DEADLINE, Server

@@ -16,10 +16,10 @@ import flask
 import flask_socketio
 from socketio import Server
 
-from raftviz import lessons
+from raftviz.course import lessons
+from raftviz.course.lessons.publishing import publishing
 from raftviz.engine.actions.clients import MAX_CLIENTS
 from raftviz.errors import Error
-from raftviz.lessons.publishing import publishing
 from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.lectures import find_exercise
 from raftviz.server.content.library import LessonLibrary
@@ -52,10 +52,10 @@ from raftviz.server.wire.requests import (
     Rename,
     SwitchBranch,
 )
-from raftviz.session import Session, file_text, load, parse, save, schema
 from raftviz.simulation import Simulation
+from raftviz.simulation.session import Session, file_text, load, parse, save, schema
+from raftviz.simulation.variants import replay_commands, rule_set
 from raftviz.utils.generators import finish
-from raftviz.variants import replay_commands, rule_set
 from tests.lab_tests.scripted import Puppets
 from tests.server import room_helpers
 from tests.server.core import (

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from raftviz import lessons
-from raftviz.challenges import Solution
+from raftviz.course import lessons
+from raftviz.course.challenges import Solution
 from raftviz.errors import Error
 from raftviz.server.content.challenges import start_challenge
 from raftviz.server.core.limits import Limits

@@ -8,7 +8,7 @@ from unittest.mock import Mock
 import flask
 import pytest
 
-from raftviz.practice.kinds import vote
+from raftviz.course.practice.kinds import vote
 from raftviz.server.core.jobs import SLICE_SECONDS, wait_for
 from raftviz.server.core.limits import Limits
 from raftviz.server.storage.sqlite import Database

@@ -13,7 +13,8 @@ from unittest.mock import Mock
 
 import pytest
 
-from raftviz import Simulation, lessons, session
+from raftviz import Simulation
+from raftviz.course import lessons
 from raftviz.server.core import jobs
 from raftviz.server.core.limits import Limits
 from raftviz.server.manager.stalls import IDLE_PROBES, PROBE_SECONDS, StallProbe
@@ -21,6 +22,7 @@ from raftviz.server.patches import inbox
 from raftviz.server.storage import sqlite_rooms
 from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_rooms import RoomStore
+from raftviz.simulation import session
 from tests.cleanup import close_later
 from tests.server.large_requests import long_session
 from tests.server.metered import MeteredClient, MeteredServer

@@ -9,7 +9,7 @@ from unittest import mock
 import pytest
 from flask.testing import FlaskClient
 
-from raftviz import narrate
+from raftviz.explain import narrate
 from raftviz.server.app import create_http_app
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits

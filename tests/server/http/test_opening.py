@@ -12,7 +12,7 @@ from pathlib import Path
 import flask
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.server.app import create_http_app
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.reload import LessonFiles, edition

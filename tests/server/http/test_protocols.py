@@ -9,8 +9,8 @@ from dataclasses import replace
 import pytest
 
 from raftviz.checks import CHECK_SUITES
-from raftviz.protocols.fields import Field, ValueType
-from raftviz.raft import RAFT
+from raftviz.engine.interface.fields import Field, ValueType
+from raftviz.protocols.raft import RAFT
 from raftviz.server.http.protocols import default_texts
 from raftviz.server.http.ui_texts import UI_CATALOG, ui_catalog
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.server.content.challenges import start_challenge
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.room import Room

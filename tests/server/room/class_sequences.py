@@ -17,9 +17,9 @@ from contextlib import closing
 from dataclasses import dataclass, field, replace
 from unittest.mock import Mock
 
-from raftviz import lessons
+from raftviz.course import lessons
+from raftviz.course.practice.catalog import KINDS
 from raftviz.errors import Error
-from raftviz.practice.catalog import KINDS
 from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.practice_polls import practice_poll

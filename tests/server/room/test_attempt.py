@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from raftviz import challenges, lessons
+from raftviz.course import challenges, lessons
 from raftviz.errors import Error
 from raftviz.server.content.challenges import start_challenge
 from raftviz.server.content.library import LessonLibrary

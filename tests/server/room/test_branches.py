@@ -6,12 +6,12 @@ import json
 
 import pytest
 
-from raftviz import session
 from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.wire.requests import Do, Drop, Fork, HistoryPoint, Rename, SwitchBranch
+from raftviz.simulation import session
 from tests.server.room_helpers import lesson, manual, sandbox, screen_of, wire, write_request
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.room.room import ClientRole
 from raftviz.server.wire.requests import Pause, Play, SwitchBranch, Visibility

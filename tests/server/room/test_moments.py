@@ -12,6 +12,7 @@ from unittest.mock import MagicMock
 
 import pytest
 
+from raftviz.explain.story import Teller
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.recordings import room_to_record
 from raftviz.server.content.sandbox import start_sandbox
@@ -23,7 +24,6 @@ from raftviz.server.room.start import copy_of
 from raftviz.server.wire.requests import Do, Fork, HistoryPoint, Play
 from raftviz.server.wire.serialize import Json
 from raftviz.simulation import Simulation
-from raftviz.story import Teller
 from raftviz.utils.yielding import pacer
 from tests.server.room_helpers import LOST_WRITE, lost_write, sandbox, screen_of, wire
 from tests.server.storage_helpers import StoredRooms

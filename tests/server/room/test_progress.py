@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.classroom import LESSON_RATE, Classroom

@@ -6,11 +6,11 @@ from itertools import pairwise
 
 import pytest
 
+from raftviz.explain.story import teller
+from raftviz.explain.story.steps import steps
 from raftviz.server.core.telling import RangeTeller
 from raftviz.server.room.playback import SLOW_TICK
 from raftviz.server.wire.requests import Pause, Play
-from raftviz.story import teller
-from raftviz.story.steps import steps
 from tests.campaigns import campaign
 from tests.server.room_helpers import sandbox
 

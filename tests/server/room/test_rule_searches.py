@@ -8,9 +8,8 @@ from typing import Any
 
 import pytest
 
-from raftviz import session
+from raftviz.engine.interface import event_data as ev
 from raftviz.explore.rule_search import Progress
-from raftviz.protocols import event_data as ev
 from raftviz.server.core.errors import RequestError
 from raftviz.server.core.jobs import Scheduler, TaskLock, current_job
 from raftviz.server.core.limits import Limits
@@ -19,6 +18,7 @@ from raftviz.server.room import rule_searches
 from raftviz.server.room.rule_searches import ABANDONED_SECONDS, RuleSearches
 from raftviz.server.single_user import Host
 from raftviz.server.wire.responses import FindFailureResponse
+from raftviz.simulation import session
 from tests import typed_data
 from tests.server.process import Client
 from tests.tables import for_each

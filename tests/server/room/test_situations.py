@@ -9,7 +9,7 @@ import pytest
 
 from raftviz.engine.core.cluster import Cluster
 from raftviz.errors import Error
-from raftviz.raft.rulebook import RULES
+from raftviz.protocols.raft.algorithm.rulebook import RULES
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.room.diagnosis import DiagnosisCache, precompute_waits
 from raftviz.server.room.situations import SituationTracker, is_change, serialize_situation

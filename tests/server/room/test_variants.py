@@ -20,7 +20,7 @@ from raftviz.server.room.branches import Branch
 from raftviz.server.room.variants import VariantCache
 from raftviz.server.wire.requests import Compare
 from raftviz.simulation import Simulation
-from raftviz.variants import rule_set, under
+from raftviz.simulation.variants import rule_set, under
 from tests.errors import is_error
 from tests.server.process import Client
 from tests.server.room_helpers import wire

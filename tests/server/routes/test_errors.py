@@ -8,9 +8,9 @@ from html import unescape
 import pytest
 import requests
 
-from raftviz.lessons.loader import ORDER
-from raftviz.raft import RAFT
-from raftviz.raft.bugs import BUGS
+from raftviz.course.lessons.loader import ORDER
+from raftviz.protocols.raft import RAFT
+from raftviz.protocols.raft.algorithm.bugs import BUGS
 from raftviz.server.app import create_http_app
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import ErrorCode, RequestError

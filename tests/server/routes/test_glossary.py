@@ -9,8 +9,8 @@ from html import unescape
 import pytest
 from flask.testing import FlaskClient
 
-from raftviz import lessons
-from raftviz.lessons.course.glossary import glossary
+from raftviz.course import lessons
+from raftviz.course.lessons.material.glossary import glossary
 from raftviz.server.app import create_http_app
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits

@@ -15,8 +15,8 @@ import pytest
 import requests
 from websocket import WebSocketBadStatusException, create_connection
 
-from raftviz.lessons.loader import ORDER
-from raftviz.raft.options import Options
+from raftviz.course.lessons.loader import ORDER
+from raftviz.protocols.raft.algorithm.options import Options
 from raftviz.server.core.limits import Limits
 from raftviz.server.http.compression import MIN_BYTES
 from raftviz.server.http.middleware import content_security_policy

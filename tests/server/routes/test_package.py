@@ -16,7 +16,7 @@ from zipfile import ZipFile
 import pytest
 from flask.testing import FlaskClient
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.server.content import library, wheel
 from raftviz.server.content.builtin_notes import remove_builtin_notes
 from raftviz.server.core import sources
@@ -34,8 +34,8 @@ STRAYS = (
     "raftviz/my_raft.py",
     "raftviz/grades.json",
     "raftviz/var/rooms.sqlite",
-    "raftviz/lessons/library/exam.yaml",
-    "raftviz/lessons/library/partition.yaml~",
+    "raftviz/course/lessons/library/exam.yaml",
+    "raftviz/course/lessons/library/partition.yaml~",
     "raftviz/web/docs/exam.md",
     "raftviz/web/exam.yaml",
     "raftviz/web/static/dist/exam.js",
@@ -47,7 +47,7 @@ from raftviz.server.content.builtin_notes import has_builtin_notes
 from raftviz.site.bundles import room_bundle
 assert not has_builtin_notes()
 assert room_bundle({{}}, [], False).keys().isdisjoint({STRAYS})
-app = create_app(lesson_files=["raftviz/lessons/library/exam.yaml"])
+app = create_app(lesson_files=["raftviz/course/lessons/library/exam.yaml"])
 sys.stdout.buffer.write(app.test_client().get("{URL}").data)
 """
 
@@ -118,7 +118,7 @@ def test_package_has_no_notes_and_ignores_a_teachers_files(tmp_path: Path) -> No
     assert not any(re.search(r"^[ -]*notes:", text, re.MULTILINE) for text in texts)
     for name in STRAYS:
         (tmp_path / name).parent.mkdir(exist_ok=True)
-        shutil.copy(tmp_path / "raftviz/lessons/library/partition.yaml", tmp_path / name)
+        shutil.copy(tmp_path / "raftviz/course/lessons/library/partition.yaml", tmp_path / name)
     served = subprocess.check_output([sys.executable, "-c", SERVE_AGAIN], cwd=tmp_path)
     assert set(ZipFile(io.BytesIO(served)).namelist()).isdisjoint(STRAYS)
     assert served == package

@@ -9,9 +9,8 @@ from unittest import mock
 import pytest
 from flask.testing import FlaskClient
 
-from raftviz import session
+from raftviz.course.possible.witness import find_witness
 from raftviz.errors import Error
-from raftviz.possible.witness import find_witness
 from raftviz.server.app import create_http_app
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.possible import EXAMPLES, build_page
@@ -19,6 +18,7 @@ from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.limits import Limits
 from raftviz.server.http.ui_texts import translate
 from raftviz.server.manager.registry import RoomRegistry
+from raftviz.simulation import session
 from tests.tables import for_each
 
 
@@ -126,7 +126,7 @@ def test_answer_without_a_run_has_no_button(
 
 
 def test_small_grid_is_proved_possible_even_without_a_run(client: FlaskClient) -> None:
-    with mock.patch("raftviz.possible.analysis.find_witness", return_value=None):
+    with mock.patch("raftviz.course.possible.analysis.find_witness", return_value=None):
         assert translate("possible.how.proved", "en") in answer(client, logs="1 commit=1;1;1")
 
 
@@ -137,7 +137,7 @@ def test_request_for_a_missing_run_is_rejected(client: FlaskClient, logs: str, s
 
 def test_watching_a_run_does_not_repeat_the_search(client: FlaskClient) -> None:
     logs = "Ann: 1 2; Bob: 1"
-    with mock.patch("raftviz.possible.analysis.find_witness", wraps=find_witness) as search:
+    with mock.patch("raftviz.course.possible.analysis.find_witness", wraps=find_witness) as search:
         page = client.get("/possible", query_string={"logs": logs}).text
         (url,) = re.findall(r'data-run="([^"]*)"', page)
         watched = [client.get(unescape(url)).json for _ in range(2)]

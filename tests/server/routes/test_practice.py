@@ -7,7 +7,7 @@ import re
 import pytest
 from flask.testing import FlaskClient
 
-from raftviz.practice.catalog import KINDS, MAX_SEED, VERSION, VERSIONS
+from raftviz.course.practice.catalog import KINDS, MAX_SEED, VERSION, VERSIONS
 from raftviz.server.app import create_http_app
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits

@@ -15,8 +15,9 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from raftviz import VERSION, challenges, lessons
-from raftviz.lessons.publishing import publishing
+from raftviz import VERSION
+from raftviz.course import challenges, lessons
+from raftviz.course.lessons.publishing import publishing
 from raftviz.server import export
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.jobs import Scheduler
@@ -220,7 +221,7 @@ def test_publishing_reports_the_checks_that_a_challenge_fails() -> None:
 @pytest.mark.slow
 def test_earlier_run_that_changes_an_option_keeps_the_text_of_its_draft(join: Join) -> None:
     root = Path(__file__).parents[3]
-    draft = (root / "raftviz/lessons/library/check-quorum.yaml").read_text("utf-8")
+    draft = (root / "raftviz/course/lessons/library/check-quorum.yaml").read_text("utf-8")
     sample = root / "tests/fixtures/sessions/format-2/switched-options-lesson.json"
     saved = json.loads(sample.read_text("utf-8"))
     del saved["lesson"]

@@ -10,7 +10,7 @@ import time
 import pytest
 import requests
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.errors import Error
 from raftviz.server.app import create_http_app
 from raftviz.server.content.library import LessonLibrary

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 import requests
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits, ServerQuota

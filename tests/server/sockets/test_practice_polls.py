@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from raftviz.practice.catalog import KINDS, VERSION
+from raftviz.course.practice.catalog import KINDS, VERSION
 from raftviz.server.content.practice_polls import fresh_poll, practice_poll
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.classroom import Classroom

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.simulation import Simulation
 from tests.server.process import Client, Server
 from tests.server.room_helpers import wire

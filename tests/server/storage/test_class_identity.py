@@ -16,7 +16,7 @@ from typing import Any
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.limits import Limits

@@ -13,14 +13,16 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import Simulation, lessons, session
-from raftviz.challenges.authoring import as_written, check
-from raftviz.challenges.grading import grade
-from raftviz.challenges.submissions import Submission
+from raftviz import Simulation
+from raftviz.course import lessons
+from raftviz.course.challenges.authoring import as_written, check
+from raftviz.course.challenges.grading import grade
+from raftviz.course.challenges.submissions import Submission
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.room.start import edition_id
 from raftviz.server.sockets.lesson_match import matches_library
 from raftviz.server.wire.requests import Reply
+from raftviz.simulation import session
 from tests.lessons.samples import publish
 from tests.server.publishing_helpers import drafts
 from tests.server.room.attempts import goals, open_room

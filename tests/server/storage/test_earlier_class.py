@@ -13,7 +13,7 @@ from contextlib import closing
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.report import class_csv, class_report

@@ -16,7 +16,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import lessons
+from raftviz.course import lessons
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core.limits import Limits

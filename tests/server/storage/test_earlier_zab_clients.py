@@ -13,13 +13,15 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import Simulation, lessons, session
-from raftviz.challenges.grading import grade
-from raftviz.challenges.submissions import Submission
+from raftviz import Simulation
 from raftviz.cli import main
+from raftviz.course import lessons
+from raftviz.course.challenges.grading import grade
+from raftviz.course.challenges.submissions import Submission
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import edition_id
+from raftviz.simulation import session
 from tests.server.publishing_helpers import SAMPLE as RAFT_LESSON
 from tests.server.publishing_helpers import browser, drafts, post
 from tests.server.storage_helpers import StoredRooms

@@ -12,7 +12,8 @@ import json
 
 import pytest
 
-from raftviz import Simulation, session
+from raftviz import Simulation
+from raftviz.simulation import session
 from tests.server.redis_helpers import RedisServer
 from tests.server.storage.redis_rooms import FIXTURES, load
 

@@ -209,7 +209,8 @@ def test_only_recent_events_are_simulated_when_a_room_reopens(
     server.request(room, {"advance": 9_000}, Fork(HistoryPoint("main", 1_000)), {"advance": 5_000})
     after = server.stored.restart_after_kill(tmp_path / "next")
     monkeypatch.setattr(loader, "EVENTS_PER_SECOND", 100)
-    monkeypatch.setattr("raftviz.story.teller.WINDOW", 100)  # It would span most of this short run.
+    # The real window would span most of this short run.
+    monkeypatch.setattr("raftviz.explain.story.teller.WINDOW", 100)
     waking = loader.RoomLoader(after.rooms, after.served, Limits(), *[None] * 3)
     assert waking.estimate_seconds(room.id) == 0 < after.disk.events(room.id) // 100
     for branch in after.load(room.id).branches:

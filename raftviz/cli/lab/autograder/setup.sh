@@ -36,7 +36,7 @@ useradd --create-home --user-group student
 
 # Compile Go's standard library now, for `--mit` and for `go run`, or every submission would wait for it.
 export PATH=$prefix/venv/bin:$prefix/go/bin:$PATH CGO_ENABLED=0
-HOME=$prefix/home go build -C /autograder/source/package/raftviz/lab_runner/mit/go -trimpath -buildvcs=false ./...
+HOME=$prefix/home go build -C /autograder/source/package/raftviz/lab/mit/go -trimpath -buildvcs=false ./...
 cd /home/student
 runuser -u student -- sh -c 'raftviz lab new go && go build -o /dev/null my_raft.go && rm my_raft.go'
 

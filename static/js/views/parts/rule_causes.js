@@ -16,7 +16,7 @@ const MAX_LOOKBACK = 3000;
 export const withRuleUses = (model, chain) => chain.flatMap((each) => [each, ...ruleUsesBefore(model, each)]);
 
 /**
- * Lists the decisions that differ from Raft's and lead to a violation or a stop, as `raftviz.narrate.why` does.
+ * Lists the decisions that differ from Raft's and lead to a violation or a stop, as `raftviz.explain.narrate.why` does.
  * @param {Pick<Model, 'event'>} model
  * @param {WireEvent} event
  * @returns {WireEvent[]} For each node and rule, the last one before the earliest fact, and one in the event's own step.

@@ -1,1 +1,0 @@
-"""Former name of `raftviz.cli`, kept because installed launchers import it."""

@@ -1,0 +1,1 @@
+"""What students work on: lessons, challenges, practice, grids and the manual."""

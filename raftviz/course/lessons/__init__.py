@@ -1,0 +1,95 @@
+"""The lesson format, loader and runner, and the built-in lesson library.
+
+from raftviz.course import lessons
+
+lesson = lessons.load("my-lesson.yaml")  # LessonError gives the file, line and a hint
+run = lessons.run(lesson)
+run.ok, run.failures, run.simulation, run.steps
+lessons.translate_run(run, "zh")  # the same run with its Chinese translation, if there is one
+"""
+
+from __future__ import annotations
+
+from raftviz.course.lessons.chapters import ORDER
+from raftviz.course.lessons.execution.legacy_rules import required_legacy_bugs, with_bugs
+from raftviz.course.lessons.execution.record import id_of, recorded, recording, title_of
+from raftviz.course.lessons.execution.runner import run, run_until_error, running
+from raftviz.course.lessons.format.schema import lesson_schema
+from raftviz.course.lessons.format.starter import starter_lesson
+from raftviz.course.lessons.format.translation_schema import translation_file_schema
+from raftviz.course.lessons.loader import (
+    find,
+    is_builtin,
+    is_lesson_file,
+    is_session,
+    lesson_of,
+    library,
+    load,
+    loads,
+)
+from raftviz.course.lessons.model import (
+    Ask,
+    Differs,
+    Failure,
+    Lesson,
+    Predict,
+    Prediction,
+    Run,
+    Step,
+    StepResult,
+    Translation,
+)
+from raftviz.course.lessons.translations import translate_run
+
+# Backward-compatible aliases.
+Texts = Translation
+beginning = starter_lesson
+held_with = required_legacy_bugs
+is_shipped = is_builtin
+run_as_far_as_it_goes = run_until_error
+texts_schema = translation_file_schema
+told_in = translate_run
+with_mistakes = with_bugs
+
+__all__ = [
+    "ORDER",
+    "Ask",
+    "Differs",
+    "Failure",
+    "Lesson",
+    "Predict",
+    "Prediction",
+    "Run",
+    "Step",
+    "StepResult",
+    "Texts",
+    "Translation",
+    "beginning",
+    "find",
+    "held_with",
+    "id_of",
+    "is_builtin",
+    "is_lesson_file",
+    "is_session",
+    "is_shipped",
+    "lesson_of",
+    "lesson_schema",
+    "library",
+    "load",
+    "loads",
+    "recorded",
+    "recording",
+    "required_legacy_bugs",
+    "run",
+    "run_as_far_as_it_goes",
+    "run_until_error",
+    "running",
+    "starter_lesson",
+    "texts_schema",
+    "title_of",
+    "told_in",
+    "translate_run",
+    "translation_file_schema",
+    "with_bugs",
+    "with_mistakes",
+]

@@ -1,0 +1,406 @@
+"""Building blocks of the lesson schema: text, nodes, logs, initial state and expectations.
+
+Each `description` states what is valid. The loader appends it to its error messages as a hint.
+"""
+
+from __future__ import annotations
+
+import functools
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+
+from raftviz.course.lessons.format import chosen, outlook
+from raftviz.engine.interface import notation
+from raftviz.engine.interface.fields import ValueType
+from raftviz.errors import Part
+from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS, VISIBLE
+from raftviz.utils.validation import Schema, match_name
+
+NODE_NAME = "^[A-Za-z][A-Za-z0-9_-]{0,19}$"
+INDEX = {"type": "integer", "minimum": 0, "description": Part("lesson.index")}
+POSITIVE_INTEGER = {"type": "integer", "minimum": 1, "description": Part("lesson.one")}
+TEXT = {"type": "string", "minLength": 1, "maxLength": 8000, "description": Part("lesson.text")}
+LINE = {
+    "type": "string",
+    "minLength": 1,
+    "maxLength": 300,
+    "description": Part("lesson.line"),
+}
+ID = {
+    "type": "string",
+    "pattern": "^[a-z0-9]+(-[a-z0-9]+)*$",
+    "maxLength": 60,
+    "description": Part("lesson.id"),
+}
+NODE = {
+    "type": "string",
+    "pattern": NODE_NAME,
+    "description": Part("lesson.node"),
+}
+VOTED_FOR = {
+    "anyOf": [{"type": "null"}, {"type": "integer", "minimum": 1}, NODE],
+    "description": Part("lesson.votedFor"),
+}
+PEERS = {
+    "type": "object",
+    "propertyNames": {"pattern": NODE_NAME, "description": Part("lesson.names")},
+    "additionalProperties": INDEX,
+    "description": Part("lesson.peers"),
+}
+NODES = {"type": "array", "items": NODE, "description": Part("lesson.nodes")}
+MEMBERS = {
+    "type": "array",
+    "items": NODE,
+    "minItems": 1,
+    "description": Part("lesson.members"),
+}
+FLAG = {"type": "boolean", "description": Part("lesson.flag")}
+GAP = "gap"
+"""The notation for an empty log slot, in protocols that allow gaps."""
+ENTRY: Schema = {
+    "anyOf": [
+        {"type": "integer", "minimum": 0},
+        {"type": "string", "pattern": rf"^(\(.*\)|{GAP}|–)$"},
+        {"type": "object", "title": Part("thing.entry"), "additionalProperties": False, "properties": {
+            "index": INDEX, "term": INDEX, "set": {"type": "object", "minProperties": 1}, "delete": LINE,
+            "cas": {"type": "object"}, "noop": {"const": True}, "client": LINE, "serial": INDEX,
+            "configuration": {
+                "type": "object", "title": Part("thing.configuration"), "additionalProperties": False,
+                "required": ["members"],
+                "properties": {"members": MEMBERS, "old": NODES},
+                "description": Part("lesson.configuration")}}},
+    ],
+    "description": Part("lesson.entry"),
+}  # fmt: skip
+LOG = {
+    "type": "array",
+    "items": ENTRY,
+    "maxItems": 1000,
+    "description": Part("lesson.log"),
+}
+_NUMBER, _, _MAPPING = ENTRY["anyOf"]
+EXPECTED_ENTRY = {
+    **ENTRY,
+    "anyOf": [
+        _NUMBER,
+        {"type": "string", "pattern": rf"^(\(.*\)|{GAP}|–|\d+[-:.]\d+)$"},
+        {**_MAPPING, "properties": {
+            **_MAPPING["properties"], "value": notation.COMMAND_FIELDS["value"], "slot": INDEX,
+            "zxid": notation.ZXID}},
+        {"type": "array", "minItems": 2, "maxItems": 2},
+    ],
+}  # fmt: skip
+"""An entry to compare with, which may also use the short notations of Paxos and ZAB."""
+RANGE = {
+    "type": "array",
+    "items": {"type": "number", "minimum": 0},
+    "minItems": 2,
+    "maxItems": 2,
+    "description": Part("lesson.range"),
+}
+SOURCES = {
+    "type": "array",
+    "items": LINE,
+    "maxItems": 12,
+    "description": Part("lesson.sources"),
+}
+
+CLUSTER: Schema = {
+    "type": "object",
+    "title": Part("thing.cluster"),
+    "additionalProperties": False,
+    "description": Part("lesson.cluster"),
+    "properties": {
+        "nodes": {
+            "anyOf": [
+                {"type": "integer", "minimum": 1, "maximum": 9},
+                {"type": "array", "items": NODE, "minItems": 1, "maxItems": 9},
+            ],
+            "description": Part("lesson.cluster.nodes"),
+        },
+        "seed": {"type": "integer", "minimum": 0, "description": Part("lesson.index")},
+        "protocol": {"enum": list(PROTOCOLS), "description": Part("lesson.protocol")},
+        "timers": {"enum": ["manual", "auto"]},
+        "allow_unreachable": {"type": "boolean"},
+        "timing": {
+            "type": "object",
+            "title": Part("thing.timing"),
+            "additionalProperties": False,
+            "properties": {
+                "election_timeout": RANGE,
+                "heartbeat": {
+                    "type": "number",
+                    "minimum": 0,
+                    "description": Part("lesson.milliseconds"),
+                },
+                "latency": RANGE,
+            },
+            "description": Part("lesson.timing"),
+        },
+        "options": {
+            "type": "object",
+            "description": Part("lesson.options"),
+        },
+    },
+}
+VALUE_SCHEMAS: dict[ValueType, Schema] = {
+    ValueType.WORD: {"type": ["string", "null"]},
+    ValueType.NUMBER: INDEX,
+    ValueType.RATE: {"type": "number", "minimum": 0, "description": Part("lesson.expect.clock")},
+    ValueType.FLAG: FLAG,
+    ValueType.NODE: {"anyOf": [{"type": "null"}, NODE], "description": Part("lesson.node.or.null")},
+    ValueType.VOTE: VOTED_FOR,
+    ValueType.NODES: NODES,
+    ValueType.INDEXES: PEERS,
+    ValueType.LOG: LOG,
+    ValueType.SNAPSHOT: {
+        "anyOf": [{"type": "null"}, {
+            "type": "object", "title": Part("thing.expected.snapshot"), "additionalProperties": False,
+            "minProperties": 1,
+            "properties": {"index": INDEX, "term": INDEX}}],
+        "description": Part("lesson.expect.snapshot")},
+    ValueType.VALUES: {"type": "object", "description": Part("lesson.expect.stateMachine")},
+    ValueType.SERIALS: {
+        "type": "object", "additionalProperties": INDEX,
+        "description": Part("lesson.expect.sessions")},
+}  # fmt: skip
+"""The schemas of the value types that are the same in every protocol."""
+GIVEN_OVERRIDES = {
+    "members": MEMBERS,
+    "snapshot": {
+        "type": "object", "title": Part("thing.given.snapshot"), "additionalProperties": False,
+        "required": ["index", "term"],
+        "properties": {
+            "index": POSITIVE_INTEGER, "term": POSITIVE_INTEGER,
+            "stateMachine": {"type": "object", "description": Part("lesson.pairs")}},
+        "description": Part("lesson.given.snapshot")},
+}  # fmt: skip
+PARTIAL = {
+    "type": "object",
+    "minProperties": 1,
+    "description": Part("lesson.expect.partial"),
+}
+CLUSTER_EXPECTATIONS = {
+    "leader": {
+        "anyOf": [{"type": "null"}, NODE],
+        "description": Part("lesson.expect.leader"),
+    },
+    "messages": {
+        "type": "array",
+        "items": PARTIAL,
+        "description": Part("lesson.expect.messages"),
+    },
+    "event": {
+        "anyOf": [PARTIAL, {"type": "array", "items": PARTIAL, "minItems": 1}],
+        "description": Part("lesson.expect.event"),
+    },
+    "reply": {
+        "type": "object",
+        "title": Part("thing.expected.reply"),
+        "additionalProperties": False,
+        "properties": {
+            "client": LINE,
+            "ok": {"type": "boolean", "description": Part("lesson.flag")},
+            "outcome": {"enum": ["ok", "failed", "unknown"]},
+            "value": {},
+            "why": LINE,
+            "hint": {"anyOf": [{"type": "null"}, NODE]},
+            "serial": INDEX,
+        },
+        "minProperties": 1,
+        "description": Part("lesson.expect.reply"),
+    },
+    "violations": {
+        "type": "array",
+        "items": LINE,
+        "description": Part("lesson.expect.violations"),
+    },
+    "linearizable": {
+        "anyOf": [
+            {"type": "boolean"},
+            {
+                "type": "object",
+                "title": Part("thing.expected.verdict"),
+                "additionalProperties": False,
+                "required": ["holds"],
+                "properties": {"holds": FLAG, "local_reads": FLAG},
+            },
+        ],
+        "description": Part("lesson.expect.linearizable"),
+    },
+}
+"""The schemas of the `expect` keys that are not node names."""
+
+
+@dataclass(frozen=True, slots=True)
+class NodeSchema:
+    """The node fields that a lesson may refer to under a protocol, and their schemas."""
+
+    value_types: Mapping[str, ValueType]
+    """The value type of each field, including disk fields."""
+    fields: tuple[str, ...]
+    """The names of the fields that a lesson may refer to."""
+    parts: Mapping[ValueType, str | tuple[str, ...]]
+    """The subkeys that a placeholder may use, by value type: "nodes", "any" or a fixed tuple."""
+    given: Schema
+    """The schema of `given`."""
+    expect: Schema
+    """The schema of `expect`."""
+
+
+def _labels(protocols: Iterable[str]) -> dict[str, str]:
+    fields = [field for each in protocols for field in (*VISIBLE[each], *PROTOCOLS[each].disk)]
+    return {field.label: field.name for field in fields if field.label}
+
+
+LABELS: Mapping[str, str] = _labels(PROTOCOLS)
+"""Field labels mapped to wire names, such as `ballot` to `term`. Lessons may use either."""
+
+
+def _with_labels(schema: object, labels: Mapping[str, str]) -> object:
+    """Return a copy of a JSON Schema that also accepts the aliases in `labels` as property names.
+
+    `labels` maps each alias, such as `ballot`, to the name that it stands for, such as `term`.
+    """
+    if isinstance(schema, list):
+        return [_with_labels(each, labels) for each in schema]
+    if not isinstance(schema, dict):
+        return schema
+    found = {key: _with_labels(each, labels) for key, each in schema.items()}
+    if isinstance(known := found.get("properties"), dict):
+        also = {label: known[name] for label, name in labels.items() if name in known}
+        found["properties"] = {**known, **also}
+    return found
+
+
+def _either(first: Schema, second: Schema) -> Schema:
+    """Return a schema for a field that two protocols define differently, with the first's hint."""
+    if "enum" in first and "enum" in second:
+        return {"enum": list(dict.fromkeys([*first["enum"], *second["enum"]]))}
+    return {"anyOf": [first, second], "description": first["description"]}
+
+
+@functools.cache
+def node_schema_for(protocol: str | None = DEFAULT_PROTOCOL) -> NodeSchema:
+    """Return the node fields and schemas for `protocol`, or for all protocols if it is None.
+
+    An unknown protocol falls back to the default one, and is rejected elsewhere.
+    """
+    if protocol is not None and protocol not in PROTOCOLS:
+        return node_schema_for()
+    protocols = list(PROTOCOLS) if protocol is None else [protocol]
+    fields = tuple({each.name: each for name in protocols for each in VISIBLE[name]}.values())
+    on_disk = tuple(
+        {each.name: each for name in protocols for each in PROTOCOLS[name].disk}.values()
+    )
+    roles = dict.fromkeys(role for name in protocols for role in PROTOCOLS[name].role_names)
+    labels = _labels(protocols)
+    schemas: dict[ValueType, Schema] = {**VALUE_SCHEMAS, ValueType.ROLE: {"enum": list(roles)}}
+    disk = {
+        "type": "object",
+        "title": Part("thing.expected.disk"),
+        "additionalProperties": False,
+        "minProperties": 1,
+        "properties": {field.name: schemas[field.type] for field in on_disk},
+        "description": Part("lesson.expect.disk"),
+    }
+    schemas[ValueType.DISK] = disk
+    has_acceptors = any(PROTOCOLS[name].has_acceptors for name in protocols)
+    acceptor_fields = {"promised": INDEX} if has_acceptors else {}
+    if any(PROTOCOLS[name].single_decree for name in protocols):
+        nothing = [{"type": "null"}, {"const": "none"}]
+        acceptor_fields["accepted"] = {
+            "anyOf": [*EXPECTED_ENTRY["anyOf"], *nothing],
+            "description": Part("lesson.expect.accepted"),
+        }
+    # The loader checks `chosen` and `outlook` itself, because each may also be a node's name.
+    on_chosen = {chosen.KEY: {} if protocol else chosen.SCHEMA} if has_acceptors else {}
+    has_outlook = any(PROTOCOLS[name].has_outlook for name in protocols)
+    on_outlook = {outlook.KEY: {} if protocol else outlook.SCHEMA} if has_outlook else {}
+    expect_overrides: dict[str, Schema] = {
+        "log": {**LOG, "items": EXPECTED_ENTRY},
+        "backup": {"anyOf": [{"type": "null"}, disk], "description": Part("lesson.expect.backup")},
+        "options": {
+            "anyOf": [{"type": "null"}, {"type": "object"}],
+            "description": Part("lesson.expect.options"),
+        },
+    }
+    given_node = {
+        field.name: GIVEN_OVERRIDES.get(field.name) or schemas[field.type]
+        for name in protocols
+        for field in VISIBLE[name]
+        if field.given
+    }
+    for name in protocols:
+        for key, schema in PROTOCOLS[name].given_fields.items():
+            other = given_node.get(key, schema)
+            given_node[key] = schema if other == schema else _either(other, schema)
+    given = {
+        "type": "object",
+        "title": Part("thing.given"),
+        "propertyNames": {"pattern": NODE_NAME, "description": Part("lesson.names")},
+        "additionalProperties": {
+            "type": "object",
+            "title": Part("thing.given.node"),
+            "additionalProperties": False,
+            "properties": given_node,
+            "description": Part("lesson.given.node"),
+        },
+        "description": Part("lesson.given"),
+    }
+    expected_fields: dict[str, Schema] = {}
+    for field in (each for name in protocols for each in VISIBLE[name] if each.expected):
+        schema = expect_overrides.get(field.name) or schemas[field.type]
+        other = expected_fields.get(field.name, schema)
+        expected_fields[field.name] = schema if other == schema else _either(other, schema)
+    expected_node = {
+        "type": "object",
+        "title": Part("thing.expected.node"),
+        "additionalProperties": False,
+        "minProperties": 1,
+        "properties": expected_fields | acceptor_fields,
+        "description": Part("lesson.expect.node"),
+    }
+    value_types = {field.name: field.type for field in (*on_disk, *fields)}
+    known = [field.name for field in fields if field.expected]
+    return NodeSchema(
+        value_types={**value_types, **{label: value_types[name] for label, name in labels.items()}},
+        fields=(*known, *(label for label, name in labels.items() if name in known)),
+        parts={
+            ValueType.INDEXES: "nodes",
+            ValueType.VALUES: "any",
+            ValueType.SERIALS: "any",
+            ValueType.OPTIONS: "any",
+            ValueType.SNAPSHOT: (
+                "index",
+                "term",
+                *(one for one in labels if labels[one] == "term"),
+            ),
+            ValueType.DISK: (*(field.name for field in on_disk), *labels),
+        },
+        given=given,
+        expect={
+            "type": "object",
+            "title": Part("thing.expect"),
+            "minProperties": 1,
+            "properties": CLUSTER_EXPECTATIONS | on_chosen | on_outlook,
+            "additionalProperties": _with_labels(expected_node, labels),
+            "description": Part("lesson.expect"),
+        },
+    )
+
+
+def protocol_of(lesson: object) -> str:
+    """Return the protocol name from parsed, unvalidated lesson YAML, or the default protocol."""
+    protocol = _value_of(_value_of(lesson, "cluster"), "protocol")
+    return match_name(protocol, PROTOCOLS) if isinstance(protocol, str) else DEFAULT_PROTOCOL
+
+
+def _value_of(mapping: object, name: str) -> object:
+    """Return the value of the key `name`, in any spelling, if `mapping` has one."""
+    items = mapping.items() if isinstance(mapping, dict) else ()
+    return next((value for key, value in items if match_name(key, (name,)) == name), None)
+
+
+NODE_FIELDS = node_schema_for(None).fields
+"""The node fields that lessons may refer to, across all protocols."""

@@ -1,0 +1,203 @@
+"""Rendering of lesson text: placeholder substitution, and Markdown to HTML or plain text."""
+
+from __future__ import annotations
+
+import functools
+import re
+from collections.abc import Callable, Mapping
+from typing import TYPE_CHECKING
+
+from raftviz.course.lessons.format.document import StepDocument
+from raftviz.engine.state_lines import value_text
+from raftviz.explain import narrate
+from raftviz.utils.yielding import yield_between, yield_point
+
+if TYPE_CHECKING:
+    from markdown_it import MarkdownIt
+    from markdown_it.rules_core import StateCore
+    from markdown_it.token import Token
+
+_PLACEHOLDER = re.compile(
+    r"\{([A-Za-z][A-Za-z0-9_-]*\.[A-Za-z][A-Za-z0-9_-]*(?:\.[A-Za-z0-9_-]+)?|leader)\}"
+)
+_SPECIAL = re.compile(r"([\\`*_\[\]<>&!#|~])")
+_LINE_END = re.compile(r"\s*[\r\n]\s*")
+_MARKERS = re.compile(r"[\s\d.)>*+-]*")
+_ITEM = re.compile(r"^(\d*)([-+=.)])")
+_WIDE = r"[\u2e80-\u9fff\uf900-\ufaff\uff00-\uffef]"
+# Wide character ranges compile slowly, so `re` compiles this pattern on first use.
+_WIDE_BREAK = rf"(?<={_WIDE})[^\S\n]*\n\s*(?={_WIDE})"
+
+
+def _join_wide(state: StateCore) -> None:
+    """Remove soft line breaks between two CJK characters, so that they do not render as spaces."""
+    for token in state.tokens:
+        children = token.children or []
+        for i, child in enumerate(yield_between(children)):
+            if child.type != "softbreak":
+                continue
+            before = next((each.content for each in children[i - 1 :: -1] if each.content), "")
+            after = next((each.content for each in children[i:] if each.content), "")
+            if re.match(_WIDE, before[-1:]) and re.match(_WIDE, after):
+                child.type, child.tag = "text", ""
+
+
+def _mark_picture_links(state: StateCore) -> None:
+    """Render links to the picture as spans, which look like plain text outside the lesson pane."""
+    for token in state.tokens:
+        to_picture = False
+        for child in token.children or ():
+            if child.type == "link_open":
+                target = str(child.attrs["href"])
+                if to_picture := target.startswith("@"):
+                    child.tag, child.attrs = "span", {"data-link": target[1:]}
+            elif child.type == "link_close" and to_picture:
+                child.tag = "span"
+
+
+def _yield_rule(*_: object) -> bool:
+    """Act as a parser rule that matches nothing, to put a yield point before every token."""
+    yield_point()
+    return False
+
+
+def create_markdown_parser(*, html: bool) -> MarkdownIt:
+    """Create a CommonMark parser with yield points. `html` says whether raw HTML is passed through."""
+    from markdown_it import MarkdownIt  # Imported late because the home page does not need it.
+
+    parser = MarkdownIt("commonmark", {"html": html})
+    parser.block.ruler.before("code", "yield", _yield_rule)
+    parser.inline.ruler.before("text", "yield", _yield_rule)
+    return parser
+
+
+@functools.cache
+def _parser() -> MarkdownIt:
+    """Return the parser for lesson text."""
+    parser = create_markdown_parser(html=False)
+    parser.core.ruler.push("join_wide", _join_wide)
+    parser.core.ruler.push("picture_links", _mark_picture_links)
+    return parser
+
+
+def placeholders(text: str) -> list[str]:
+    """Return the {node.field} and {leader} placeholders in `text`, without their braces."""
+    return _PLACEHOLDER.findall(text)
+
+
+def fill(text: str, value_of: Callable[[str], str]) -> str:
+    """Substitute the placeholders in Markdown `text`, escaping values that are outside code spans."""
+    filled, end = "", 0
+    for match in yield_between(_PLACEHOLDER.finditer(text)):
+        before = text[: match.start()]
+        in_code = before[before.rfind("\n\n") + 1 :].count("`") % 2 == 1
+        value = _LINE_END.sub(" ", value_of(match.group(1)))
+        filled += text[end : match.start()]
+        end = match.end()
+        if in_code:
+            filled += value.replace("`", "'")
+        else:
+            filled += _escape_markdown(value, filled, text[end : end + 1])
+    return filled + text[end:]
+
+
+def _escape_markdown(value: str, before: str, after: str) -> str:
+    """Escape Markdown syntax in `value`, including list and heading markers at a line start."""
+    value = _SPECIAL.sub(r"\\\1", value)
+    markers = _MARKERS.match(before[::-1])  # Searching forward would take quadratic time.
+    assert markers
+    if markers.end() == len(before) or "\n" in markers[0]:
+        value = _ITEM.sub(r"\1\\\2", value.lstrip(), count=1)
+        if value.isdecimal() and after in (".", ")"):
+            value += "\\"
+    return value
+
+
+def fill_title(text: str, value_of: Callable[[str], str]) -> str:
+    """Substitute the placeholders in a plain-text title, without escaping."""
+    return _PLACEHOLDER.sub(lambda match: value_of(match.group(1)), text)
+
+
+def unwrap(text: str) -> str:
+    """Join wrapped text into a single line, adding no space between CJK characters."""
+    return " ".join(re.sub(_WIDE_BREAK, "", text).split())
+
+
+def html(text: str) -> str:
+    """Render Markdown as HTML, escaping any raw HTML in it."""
+    return str(_parser().render(text)).strip()
+
+
+def plain(text: str) -> str:
+    """Render Markdown as plain text for a terminal, with one line per paragraph or list item."""
+    lines: list[str] = []
+    prefix = ""
+    for token in _parser().parse(text):
+        if token.type == "list_item_open":
+            prefix = f"{token.info}{token.markup} " if token.info else "- "
+        elif token.type == "inline":
+            lines.append(prefix + _inline(token))
+            prefix = ""
+        elif token.type in ("fence", "code_block"):
+            lines += ["    " + line for line in token.content.rstrip().split("\n")]
+    return "\n".join(lines)
+
+
+def _inline(token: Token) -> str:
+    parts = []
+    for child in token.children or ():
+        if child.type in ("softbreak", "hardbreak"):
+            parts.append(" ")
+        elif child.type in ("text", "code_inline"):
+            parts.append(child.content)
+    return "".join(parts)
+
+
+def format_value(value: object) -> str:
+    """Format a value in state notation, such as null, true, 1, [(set, k=v)] or {k: v}."""
+    if isinstance(value, Mapping):
+        return "{" + ", ".join(f"{key}: {format_value(item)}" for key, item in value.items()) + "}"
+    if isinstance(value, list | tuple):
+        return "[" + ", ".join(format_value(item) for item in value) + "]"
+    return value_text(value)
+
+
+def default_question(field: str, lang: str = "en") -> str:
+    """Return the default question for a prediction about `field`."""
+    if field == "leader":
+        return _catalog_text("predict.leader", lang)
+    node, _, rest = field.partition(".")
+    return _catalog_text("predict.field", lang, node=node, field=rest)
+
+
+def step_kind(step: StepDocument) -> str:
+    """Classify a parsed lesson step as "question", "prediction", "acts" or "looks" (no commands)."""
+    if "ask" in step:
+        return "question"
+    if "predict" in step:
+        return "prediction"
+    return "acts" if step.get("do") else "looks"
+
+
+def default_title(kind: str, lang: str = "en") -> str:
+    """Return the default title for a step of the given kind."""
+    return _catalog_text(f"title.{kind}", lang)
+
+
+def something_else(lang: str = "en") -> str:
+    """Return the localized "something else" choice, used when no wrong answer can be generated."""
+    return _catalog_text("something_else", lang)
+
+
+def choice_label(key: str, lang: str, **params: str) -> str:
+    """Return the localized label of a prediction choice, such as "nobody", "nothing" or "yes"."""
+    return _catalog_text(f"choice.{key}", lang, **params)
+
+
+def language_of(text: str) -> str:
+    """Guess the language of `text`: "zh" if it contains a CJK character, and "en" otherwise."""
+    return "zh" if re.search(_WIDE, text) else "en"
+
+
+def _catalog_text(key: str, lang: str, **params: str) -> str:
+    return narrate.text(narrate.sentence(f"lesson.{key}", **params), lang)

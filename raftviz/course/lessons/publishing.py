@@ -1,0 +1,106 @@
+"""The source of a lesson as its readers get it, without presenter notes or a challenge's solution."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Generator, Iterator, Mapping
+
+from raftviz.course.lessons.execution.legacy_rules import disabled_fixes
+from raftviz.course.lessons.format.document import LessonDocument, document_of
+from raftviz.course.lessons.model import Lesson
+from raftviz.course.lessons.syntax.yaml_writer import dumping
+from raftviz.errors import LessonError
+from raftviz.simulation import PROTOCOLS
+from raftviz.simulation.session.migrations import listed_fixes
+from raftviz.utils.version import VERSION
+from raftviz.utils.yielding import yield_between
+
+_FIXES = "# raftviz-fixes: "
+"""The start of a published lesson's last line. It is a comment, so earlier versions accept it."""
+
+_VERSION = "# raftviz-version: "
+"""Lets a later version keep the defaults that a lesson was written for. It is new in 0.8.0."""
+
+
+def publishing(
+    lesson: Lesson, max_bytes: int, *, best: int | None = None, hints: bool = True
+) -> Generator[None, None, str]:
+    """Return a lesson as YAML without presenter notes, yielding regularly.
+
+    The YAML is written from the parsed data, so no comment, anchor or spelling of the key can
+    preserve a note. Raises LessonError if it exceeds `max_bytes`.
+
+    For a challenge, the move count `best` replaces the solution, and `hints` keeps the hints.
+    """
+    document = _without_notes(lesson)
+    if lesson.challenge:
+        document["challenge"] = document["challenge"].copy()
+        if best is not None:
+            _remove_solution(document, best)
+        if not hints:
+            document["challenge"].pop("hints", None)
+    # Aliases are expanded, so a short file can stand for a text that is too long even to write.
+    if sum(map(len, yield_between(_strings(document)))) <= max_bytes:
+        source = yield from dumping(document, prose=True)
+        # List every protocol's fixes, because an edited copy keeps the line if its protocol changes.
+        known = dict.fromkeys(fix for protocol in PROTOCOLS for fix in listed_fixes(protocol))
+        fixes = [fix for fix in known if fix not in disabled_fixes(lesson)]
+        last_line = f"{_FIXES}{', '.join(fixes)}\n"
+        # Sharing a link publishes its lesson again, so one that fit without the version still must.
+        for text in (source + _version_line(lesson.tree.text) + last_line, source + last_line):
+            if len(text.encode()) <= max_bytes:
+                return text
+    raise LessonError(kind="publish.large", file=lesson.file, most=max_bytes)
+
+
+def recorded_fixes(source: str) -> list[str] | None:
+    """Return the fixes that a lesson was published with, or None if it does not list them."""
+    found = re.search(f"^{_FIXES}(.*)", source, re.MULTILINE)
+    return found[1].strip().split(", ") if found else None
+
+
+def _version_line(source: str) -> str:
+    """Return the line that names the version which first published a lesson, if that is known."""
+    if found := re.search(rf"^{_VERSION}[\w.+-]+", source, re.MULTILINE | re.ASCII):
+        return f"{found[0]}\n"
+    return "" if recorded_fixes(source) else f"{_VERSION}{VERSION}\n"
+
+
+def _without_notes(lesson: Lesson) -> LessonDocument:
+    document = document_of(lesson.tree).copy()
+    if lesson.is_only_a_challenge:
+        del document["steps"]
+    else:
+        document["steps"] = [step.copy() for step in document["steps"]]
+        for written, step in zip(document["steps"], lesson.steps):
+            written.pop("notes", None)
+            if not written:  # A step cannot be empty.
+                written["title"] = step.title
+    return document
+
+
+def _remove_solution(document: LessonDocument, best: int) -> None:
+    """Replace a challenge's solution with its move count, and remove the lesson around it."""
+    challenge = document["challenge"]
+    if "solution" in challenge:
+        del challenge["solution"]
+        challenge["best"] = best
+    # A published challenge never shows these, but they may walk through its solution.
+    steps = document.pop("steps", [])
+    document.pop("recap", None)
+    document.pop("try", None)
+    if steps and "panel" in steps[0]:  # A challenge opens with its first step's panel.
+        document["panel"] = steps[0]["panel"]
+
+
+def _strings(value: object) -> Iterator[str]:
+    """Yield all strings in a parsed YAML value, including its keys."""
+    if isinstance(value, str):
+        yield value
+    elif isinstance(value, Mapping):
+        for key, item in value.items():
+            yield key
+            yield from _strings(item)
+    elif isinstance(value, list):
+        for item in value:
+            yield from _strings(item)

@@ -1,0 +1,64 @@
+"""Non-fatal warnings about lesson YAML that is valid but probably not what the author intended."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from raftviz.course.lessons.syntax import typos
+from raftviz.course.lessons.syntax.yaml_tree import Path, Tree, plain_scalar
+from raftviz.errors import LessonError
+
+#: Keys whose values may be text or numbers.
+_DATA_KEYS = frozenset(("key", "value", "expected"))
+_VALUE_KEYS = frozenset(("choices", "answer", *_DATA_KEYS))
+
+_CODE = re.compile(r"```.*?```|~~~.*?~~~|`[^`\n]*`|^ {4}[^\n]*", re.DOTALL | re.MULTILINE)
+#: Part of the row of dashes under a table's header. YAML may have folded the rows into one line.
+_TABLE_RULE = re.compile(r"--:? ?\| ?:?--|\| ?:?-+:? ?\|")
+
+
+def find_warnings(tree: Tree, file: str) -> tuple[LessonError, ...]:
+    """Return the warnings about likely typos in a parsed lesson or translation, sorted by line."""
+    found = [typo.error(file, tree.line(path)) for path, typo in _find_typos(tree)]
+    found += (
+        LessonError(kind="typed.table", file=file, line=tree.line(path))
+        for path in _find_tables(tree.value)
+    )
+    return tuple(sorted(found, key=lambda each: each.line or 0))
+
+
+def _find_typos(tree: Tree) -> Iterator[tuple[Path, typos.Typo]]:
+    for path, comment in tree.comments.items():
+        if _key(path) in typos.TEXT_KEYS | _VALUE_KEYS or path[-2:-1] == ("comments",):
+            yield path, typos.comment_typo(comment)
+    for path, written in tree.plain.items():
+        if "rules" in path and written.startswith("!"):
+            yield path, typos.Typo("typed.negation", {"text": written})
+        if _key(path) not in _VALUE_KEYS | {"sources"}:
+            continue
+        value = plain_scalar(written)
+        if typo := typos.find_in_value(written, whole=_key(path) in _DATA_KEYS):
+            yield path, typo
+        elif (
+            isinstance(value, int | float) and not isinstance(value, bool) and str(value) != written
+        ):
+            yield path, typos.number_typo(written, value)
+
+
+def _find_tables(value: object, path: Path = ()) -> Iterator[Path]:
+    """Yield the path of each text that has a Markdown table, which lessons do not render."""
+    if isinstance(value, dict | list):
+        for key, item in value.items() if isinstance(value, dict) else enumerate(value):
+            yield from _find_tables(item, (*path, key))
+    elif isinstance(value, str) and _key(path) in typos.TEXT_KEYS and _has_table(value):
+        yield path
+
+
+def _has_table(markdown: str) -> bool:
+    return "|" in markdown and bool(_TABLE_RULE.search(_CODE.sub("", markdown)))
+
+
+def _key(path: Path) -> str | int:
+    """Return the last mapping key in `path`, skipping list indexes."""
+    return next((part for part in reversed(path) if isinstance(part, str)), "")

@@ -1,0 +1,20 @@
+"""Drawings of a cluster view: SVG for notebooks and lesson cards, and text art for terminals.
+
+from raftviz.explain.drawing import Frame, card, svg, text_art
+
+svg(simulation.view())  # a self-contained <svg>
+card([Frame(1, simulation.view())], 1, "Three nodes")  # a thumbnail in the page's colors
+text_art(simulation.view())  # a Drawing: lines of text spans, each with a color name
+"""
+
+from __future__ import annotations
+
+from raftviz.explain.drawing.card import Frame, card
+from raftviz.explain.drawing.picture import svg
+from raftviz.explain.drawing.terminal import Drawing, InkedText, text_art
+
+# Backward-compatible aliases.
+Piece = InkedText
+letters = text_art
+
+__all__ = ["Drawing", "Frame", "InkedText", "Piece", "card", "letters", "svg", "text_art"]

@@ -1,0 +1,63 @@
+"""Narration: one plain sentence per event, stating the rule that applied and citing its source."""
+
+from __future__ import annotations
+
+from raftviz.explain.narrate.commands import describe_command
+from raftviz.explain.narrate.dispatch import describe_event
+from raftviz.explain.narrate.spoken import require_language
+from raftviz.explain.narrate.waits import (
+    describe_fix,
+    describe_resolution,
+    describe_topic,
+    describe_wait,
+    wait_sources,
+)
+from raftviz.explain.narrate.why import why
+from raftviz.i18n.narration import (
+    Sentence,
+    catalog,
+    language,
+    languages,
+    sentence,
+    sources,
+    text,
+    wire,
+)
+
+# Backward-compatible aliases.
+catalogue = catalog
+say = describe_event
+say_command = describe_command
+say_help = describe_fix
+say_topic = describe_topic
+say_wait = describe_wait
+say_way_out = describe_resolution
+spoken = require_language
+
+__all__ = [
+    "Sentence",
+    "catalog",
+    "catalogue",
+    "describe_command",
+    "describe_event",
+    "describe_fix",
+    "describe_resolution",
+    "describe_topic",
+    "describe_wait",
+    "language",
+    "languages",
+    "require_language",
+    "say",
+    "say_command",
+    "say_help",
+    "say_topic",
+    "say_wait",
+    "say_way_out",
+    "sentence",
+    "sources",
+    "spoken",
+    "text",
+    "wait_sources",
+    "why",
+    "wire",
+]

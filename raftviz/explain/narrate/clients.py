@@ -1,0 +1,120 @@
+"""Narration of client requests, replies and timeouts."""
+
+from __future__ import annotations
+
+from raftviz.engine.core.events import Event
+from raftviz.engine.interface import event_data as ev
+from raftviz.explain.narrate import cas, context
+from raftviz.explain.narrate.context import Lookup
+from raftviz.explain.narrate.formatting import clip, format_stored_value, format_value, format_write
+from raftviz.i18n.narration import Sentence, first_known_key, sentence
+
+
+def request(event: Event, data: ev.ClientRequest, lookup: Lookup) -> Sentence:
+    """Narrate a client's request or retry."""
+    asked = data["request"]
+    again = data.get("attempt", 1) > 1
+    key = "client_request.again" if again else first_known_key("client_request", asked["op"])
+    key += "" if again else cas.request_suffix(asked["op"], asked.get("expected"))
+    return sentence(
+        f"{key}.{data['waits']}" if "waits" in data else key,
+        client=clip(data["client"]),
+        node=clip(data["to"]),
+        op=clip(asked["op"]),
+        key=clip(asked.get("key")),
+        value=format_value(asked.get("value")),
+        expected=format_stored_value(asked.get("expected")),
+        attempt=data.get("attempt", 1),
+    )
+
+
+def reply(event: Event, data: ev.ClientReply, lookup: Lookup) -> Sentence:
+    """Narrate a node's reply to a client."""
+    if confirmation := committed_write(event, data, lookup):
+        return confirmation
+    outcome, why, value = data["outcome"], data["why"], data["value"]
+    hint = data["hint"]
+    if outcome == "ok":
+        key = _success_key(event, why, value, lookup)
+    else:
+        key = first_known_key(
+            f"client_reply.{outcome}", f"{why}.hint" if hint else f"{why}", f"{why}"
+        )
+        key += _suffix(requested_op(event, data, lookup)) if why == "crashed" else ""
+    return sentence(
+        key,
+        node=clip(event.node),
+        client=clip(data["client"]),
+        value=format_stored_value(value),
+        hint=clip(hint),
+        index=data.get("index") or 0,
+        why=clip(why).replace("_", " "),
+    )
+
+
+def committed_write(event: Event, data: ev.ClientReply, lookup: Lookup) -> Sentence | None:
+    """Narrate the reply to a plain write that the node has just applied, or else return None.
+
+    With an injected bug or a changed rule, an applied entry is not necessarily committed.
+    """
+    if data["outcome"] != "ok" or data["why"] or event.mistaken or not event.cause:
+        return None
+    applied = lookup(event.cause).data_if(ev.APPLIED)
+    if applied is None or applied.get("duplicate") or "set" not in applied["entry"]:
+        return None
+    return sentence(
+        "client_reply.ok.committed",
+        node=clip(event.node),
+        client=clip(data["client"]),
+        entry=format_write(applied["entry"]),
+        index=applied["index"],
+    )
+
+
+def _suffix(op: str | None) -> str:
+    """Return the catalog key suffix for an operation without side effects, or "" for a write."""
+    return f".{op}" if op in ("read", "sync") else ""
+
+
+def requested_op(event: Event, data: ev.ClientReply, lookup: Lookup) -> str | None:
+    """Return the operation that a client reply answers, or None if the request is too far back."""
+    for earlier in context.preceding_events(event, lookup):
+        if (sent := earlier.data_if(ev.CLIENT_REQUEST)) and sent["client"] == data["client"]:
+            return sent["request"]["op"]
+    return None
+
+
+def _success_key(event: Event, why: str | None, value: ev.Value | None, lookup: Lookup) -> str:
+    """Return the catalog key for a successful client reply.
+
+    An immediate reply involved no replication or confirmation. It is either a read from the node's
+    own state or a write answered from the session cache.
+    """
+    handled = context.triggering_input(event, lookup).kind
+    immediate = handled == "client_request"
+    if why in ("local", "lease", "follower"):
+        return f"client_reply.ok.{why}"
+    if why == "read_index":
+        alone = context.is_alone(event, lookup)
+        if handled == "message_delivered" and not alone:
+            return "client_reply.ok.confirmed"
+        return "client_reply.ok.alone" if alone else "client_reply.ok.unconfirmed"
+    if immediate and event.cause and lookup(event.cause).kind == "client_request":
+        return "client_reply.ok.session"
+    return "client_reply.ok" if value is None else "client_reply.ok.value"
+
+
+def timed_out(event: Event, data: ev.ClientTimedOut, lookup: Lookup) -> Sentence:
+    """Narrate a client's request timing out."""
+    sent = lookup(event.cause).data_if(ev.CLIENT_REQUEST) if event.cause else None
+    key = "client_timed_out" + _suffix(sent["request"]["op"] if sent else None)
+    return sentence(key, client=clip(data["client"]), node=clip(event.node))
+
+
+def gave_up(event: Event, data: ev.ClientGaveUp, lookup: Lookup) -> Sentence:
+    """Narrate a client giving up on its request."""
+    return sentence(
+        f"client_gave_up.{data['outcome']}",
+        client=clip(data["client"]),
+        attempts=data["attempts"],
+    )

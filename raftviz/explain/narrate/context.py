@@ -1,0 +1,219 @@
+"""Queries over earlier events that supply the context a sentence needs.
+
+For example, a restart does not record what is on the node's disk, but its last write does. Every
+scan is bounded, so narrating an event costs about the same anywhere in a run.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Any, Protocol, TypedDict, runtime_checkable
+
+from raftviz.engine.core.events import Event
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.quorums import Quorums
+from raftviz.i18n.narration import Sentence, Value
+
+Lookup = Callable[[int], Event]
+
+Narrator = Callable[[Event, ev.D, Lookup], Sentence | None]
+Narrators = Mapping[str, Narrator[Any]]
+"""The narrator for each event kind. Build the items with `narrator_for`."""
+
+#: Maximum number of events that one backward scan visits.
+MAX_LOOKBACK = 3000
+
+
+def narrator_for(kind: ev.Kind[ev.D], narrator: Narrator[ev.D]) -> tuple[str, Narrator[Any]]:
+    """Pair an event kind with the function that narrates it, as an item for `Narrators`.
+
+    This lets mypy verify that `narrator` accepts that kind's data.
+    """
+    return kind, narrator
+
+
+def preceding_events(event: Event, lookup: Lookup) -> Iterator[Event]:
+    """Iterate over up to `MAX_LOOKBACK` events that precede `event`, most recent first."""
+    return map(lookup, range(event.seq - 1, max(0, event.seq - 1 - MAX_LOOKBACK), -1))
+
+
+def triggering_input(event: Event, lookup: Lookup) -> Event:
+    """Return the input that caused `event`: a message delivery, client request, timer or command."""
+    while event.cause is not None and event.kind not in INPUTS:
+        event = lookup(event.cause)
+    return event
+
+
+#: The event kinds that a node reacts to. All its other events result from one of these.
+INPUTS = ("message_delivered", "client_request", "timer_fired", "command")
+
+
+def causing_message(event: Event, lookup: Lookup) -> ev.Message | None:
+    """Return the message whose delivery directly caused `event`, or None."""
+    return lookup(event.cause).data_if(ev.MESSAGE_DELIVERED) if event.cause else None
+
+
+def sent_message(event: Event, lookup: Lookup, number: int) -> ev.Message | None:
+    """Return the message with the id `number`, or None if it was sent too long before `event`."""
+    for earlier in preceding_events(event, lookup):
+        message = earlier.data_if(ev.MESSAGE_SENT) or earlier.data_if(ev.MESSAGE_DUPLICATED)
+        if message and message.get("copy", message["message"]) == number:
+            return message
+    return None
+
+
+def changed_nothing(reply: Event, lookup: Lookup) -> bool:
+    """Return whether a node sends `reply` without any change since the request arrived."""
+    for earlier in preceding_events(reply, lookup):
+        if not earlier.kind.startswith(("timer_", ev.MESSAGE_SENT, ev.MESSAGE_DUPLICATED)):
+            return earlier.kind == ev.MESSAGE_DELIVERED and earlier.seq == reply.cause
+    return False
+
+
+def is_wipe(event: Event) -> bool:
+    """Return whether `event` is a crash that also erased the node's disk."""
+    crash = event.data_if(ev.CRASHED)
+    return crash is not None and crash.get("wiped", False)
+
+
+def disk_state(event: Event, lookup: Lookup) -> ev.Disk | None:
+    """Return the disk state of `event.node` at the time of `event`, or None if it is too far back."""
+    for earlier in preceding_events(event, lookup):
+        if earlier.node == event.node:
+            held = earlier.data_if(ev.PERSISTED) or replaced_disk_state(earlier)
+            if held is not None:
+                return held
+    return _EMPTY_DISK if event.seq <= MAX_LOOKBACK else None
+
+
+def replaced_disk_state(event: Event) -> ev.Disk | None:
+    """Return the new disk state if `event` wiped or restored a disk, or else None."""
+    return _EMPTY_DISK if is_wipe(event) else event.data_if(ev.DISK_RESTORED)
+
+
+_EMPTY_DISK: ev.Disk = {
+    "term": 0, "votedFor": None, "lastIndex": 0, "lastTerm": 0, "snapshotIndex": 0,
+}  # fmt: skip
+
+
+def surviving_events(event: Event, lookup: Lookup) -> Iterator[Event]:
+    """Yield the earlier events of `event.node` whose effects survive, most recent first.
+
+    A crash discards unpersisted changes, and a disk restore discards everything after the backup.
+    """
+    lost = restored = False
+    for earlier in preceding_events(event, lookup):
+        if earlier.node != event.node:
+            continue
+        if restored:
+            restored = earlier.kind != "disk_copied"
+        elif earlier.kind == "disk_restored":
+            lost = restored = True
+        elif earlier.kind == "crashed":
+            if is_wipe(earlier):
+                return
+            lost = True
+        elif earlier.kind == "persisted":
+            lost = False
+        elif not lost:
+            yield earlier
+
+
+def field_value(
+    event: Event, lookup: Lookup, *field: str, initial: Any = None, default: Any = None
+) -> Any:
+    """Return a visible field of `event.node` just before `event`, such as ("matchIndex", "node2").
+
+    Return `initial`, if given, for a field that has never changed. Otherwise return `default` for
+    one that has not changed within `MAX_LOOKBACK` events.
+    """
+    wanted = ("nodes", event.node, *field)
+    for earlier in preceding_events(event, lookup):
+        if earlier.node != event.node or earlier.kind.startswith(("message_", "timer_")):
+            continue
+        for path, _, value in reversed(earlier.changes):
+            if path == wanted[: len(path)]:
+                for name in wanted[len(path) :]:
+                    value = value and value.get(name)
+                return value
+    return initial if initial is not None and event.seq <= MAX_LOOKBACK else default
+
+
+def is_alone(event: Event, lookup: Lookup) -> bool:
+    """Return whether `event.node` forms a commit quorum on its own."""
+    _, commit, learners = quorum_options(lookup)
+    if commit:
+        return commit == 1
+    for earlier in surviving_events(event, lookup):
+        if configuration := earlier.data_if(ev.CONFIGURATION_CHANGED):
+            return configuration["members"] == [event.node] and not configuration["old"]
+    nodes = start_of(lookup).get("nodes")
+    return isinstance(nodes, list) and set(nodes).difference(learners) == {event.node}
+
+
+def quorum_options(lookup: Lookup) -> tuple[int | None, int | None, Sequence[str]]:
+    """Return the run's `election_quorum` and `commit_quorum`, each None if unset, and `learners`."""
+    options: Mapping[str, Any] = start_of(lookup).get("options", {})
+    return options.get("election_quorum"), options.get("commit_quorum"), options.get("learners", ())
+
+
+def changed_rules(lookup: Lookup) -> Mapping[str, str]:
+    """Return the expression of each rule that the run changes."""
+    rules: Mapping[str, str] = start_of(lookup).get("options", {}).get("rules", {})
+    return rules
+
+
+@runtime_checkable
+class Decision(Protocol):
+    """The payload of an event in which a changed rule differs from Raft's, or stops a node."""
+
+    raft: object
+    inputs: Mapping[str, Any]
+
+    def explain(self) -> Value | None:
+        """Return the reason for Raft's answer, if one is known."""
+
+    def explain_change(self, text: str) -> tuple[Sentence | None, set[str]]:
+        """Return the reason for the answer of the changed rule `text`, and the names that it cites."""
+
+    def is_closer_to_raft(self, text: str, **inputs: object) -> bool:
+        """Return whether other `inputs` would move the answer of the rule `text` toward Raft's."""
+
+
+def protocol(lookup: Lookup) -> str:
+    """Return the name of the run's protocol."""
+    return start_of(lookup).get("protocol", "raft")
+
+
+def quorums(lookup: Lookup) -> Quorums:
+    """Return the run's initial voters and its quorum sizes."""
+    return start_quorums(start_of(lookup))
+
+
+def start_quorums(start: Start) -> Quorums:
+    """Return the voters and quorum sizes of the cluster that a `start` command creates."""
+    return Quorums.of(start.get("protocol", "raft"), start_nodes(start), start.get("options", {}))
+
+
+def start_nodes(start: Start) -> list[str]:
+    """Return the names of the nodes that a `start` command creates."""
+    nodes = start.get("nodes", [])
+    return [f"node{n + 1}" for n in range(nodes)] if isinstance(nodes, int) else list(nodes)
+
+
+class Start(TypedDict, total=False):
+    """The arguments of the `start` command that narration reads."""
+
+    nodes: int | list[str]
+    protocol: str
+    program: dict[str, object]
+    timing: dict[str, list[float]]
+    options: dict[str, Any]
+
+
+def start_of(lookup: Lookup) -> Start:
+    """Return the arguments of the run's `start` command."""
+    first = lookup(1)
+    payload: Any = first.payload  # `data` would copy it, and every event asks.
+    start: Start = payload["command"].get("start", {}) if first.kind == ev.COMMAND else {}
+    return start

@@ -1,0 +1,123 @@
+"""The beats of clients: reads, rejected requests and unknown outcomes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from raftviz.engine.core.events import Event
+from raftviz.engine.interface import event_data as ev
+from raftviz.explain.narrate import describe_event
+from raftviz.explain.narrate.context import triggering_input
+from raftviz.explain.narrate.formatting import format_requested_write, format_stored_value
+from raftviz.explain.story.kinds import BeatKind
+from raftviz.explain.story.moment import Beat
+from raftviz.explain.story.notable import narrate
+from raftviz.explain.story.scene import MAX_NAMED_ENTRIES, Scene
+from raftviz.explain.story.topics import Fact, Request
+from raftviz.i18n.narration import Sentence, catalog
+
+
+def requests_of(scene: Scene, request: Request) -> Iterator[Event]:
+    """Yield the attempts of a request, given by its client and serial number, the latest first."""
+    for each in reversed(scene.client_events):
+        asked = each.data_if(ev.CLIENT_REQUEST)
+        if asked and (asked["client"], asked["serial"]) == request:
+            yield each
+
+
+def request_of(scene: Scene, event: Event) -> ev.Operation | None:
+    """Return the request that a reply answers. The view has only each client's latest one."""
+    reply = event.data_as(ev.CLIENT_REPLY)
+    asked = next(requests_of(scene, (reply["client"], reply["serial"])), None)
+    return asked.data_as(ev.CLIENT_REQUEST)["request"] if asked else None
+
+
+def is_acknowledged(scene: Scene, request: Request) -> bool:
+    """Return whether any attempt of a request has received an OK."""
+    for event in reversed(scene.client_events):
+        reply = event.data_if(ev.CLIENT_REPLY)
+        if reply and reply["outcome"] == "ok" and (reply["client"], reply["serial"]) == request:
+            return True
+    return False
+
+
+def unknown_outcomes(scene: Scene, node: str) -> tuple[Sentence, ...]:
+    """Tell which writes a node leaves without an outcome in this step, if any."""
+    by_request: dict[Request, str] = {}
+    for event, reply in scene.find(ev.CLIENT_REPLY, node):
+        request = request_of(scene, event) if reply["outcome"] == "unknown" else None
+        if request and request["op"] not in ("read", "sync") and event.seq not in scene.covered:
+            scene.covered.add(event.seq)
+            scene.told.add(event.seq)
+            key = reply["client"], reply["serial"]
+            if not is_acknowledged(scene, key):
+                by_request[key] = format_requested_write(request)
+    writes = [*by_request.values()]
+    clients = {client for client, _ in by_request}
+    claim = "unknown.several" if len(clients) > 1 else "unknown"
+    if len(writes) > MAX_NAMED_ENTRIES or len({*writes}) < len(writes):
+        return (scene.say(f"{claim}.count", count=len(writes)),)
+    return (scene.say(claim, entries=writes),) if writes else ()
+
+
+def requested(scene: Scene, event: Event, data: ev.ClientRequest) -> Beat | None:
+    """Tell why a leader does not answer a read at once."""
+    node, request, key = str(event.node), data["request"], (data["client"], data["serial"])
+    if request["op"] != "read" or node not in scene.leaders or scene.has(ev.CLIENT_REPLY):
+        return None
+    if not scene.is_faithful or (not scene.has(ev.MESSAGE_SENT) and "waits" not in data):
+        return None
+    claim = "read.waits" if "waits" in data else "read.asked"
+    said = [scene.say(claim, node=node, key=request["key"])]
+    if scene.reaches_majority(node) is False:
+        said.append(scene.say("campaign.minority"))
+    return Beat("read", event.seq, (node,), tuple(said), Fact((key, node)))
+
+
+def replied(scene: Scene, event: Event, data: ev.ClientReply) -> Beat:
+    """Tell a reply that no other beat accounts for. The same rejection is told once."""
+    node = str(event.node)
+    request = request_of(scene, event) if data["outcome"] == "ok" else None
+    if request and request["op"] == "read":
+        beat = _narrate_reply(scene, event, "read")
+        beat.holds = True
+        is_confirmed = data["why"] in ("read_index", "log") and scene.needs_majority(node)
+        if is_confirmed and len(scene.voters(node)) > 1:
+            value = format_stored_value(data["value"])
+            beat.said = (scene.say("read", node=node, key=request["key"], value=value),)
+        elif data["why"] == "local":
+            beat.said += _tell_stale(scene, node, request["key"], data["value"])
+        return beat
+    beat = _narrate_reply(scene, event, "redirect" if data["why"] == "not_leader" else "event")
+    is_immediate = triggering_input(event, scene.lookup).kind == ev.CLIENT_REQUEST
+    if request and request["op"] != "sync" and is_immediate and not scene.find(ev.APPLIED, node):
+        # Only a client's session lets a node answer a write that it does not apply.
+        beat.said = (scene.say("duplicate.ok", node=node, entry=format_requested_write(request)),)
+    if beat.kind == "redirect":
+        # A client that retries may be turned away by one node after another.
+        beat.topic = Fact((data["client"], data["serial"]))
+    elif data["outcome"] != "ok":
+        beat.topic = Fact(beat.said)
+    return beat
+
+
+def _tell_stale(scene: Scene, node: str, key: str, value: object) -> tuple[Sentence, ...]:
+    """Tell the latest committed write that a local read misses, if it has another value."""
+    witness = max(scene.nodes, key=lambda each: scene.nodes[each]["commitIndex"])
+    for entry in reversed(scene.entries_after(witness, scene.nodes[node]["commitIndex"])):
+        if entry["index"] <= scene.nodes[witness]["commitIndex"] and key in entry.get("set", ()):
+            said = scene.say("read.stale", node=node, entry=scene.label(entry))
+            return (said,) if scene.is_safe and entry["set"][key] != value else ()
+    return ()
+
+
+def _narrate_reply(scene: Scene, event: Event, kind: BeatKind) -> Beat:
+    """Narrate a reply, without its aside if an earlier reply had the same one."""
+    beat = narrate(event, scene.lookup, kind)
+    (said,) = beat.said
+    if claim := catalog()[said.key].get("brief"):
+        replies = (scene.lookup(each.about) for each in scene.earlier(kind, ()))
+        earlier = (describe_event(each, scene.lookup) for each in replies)
+        if any(each and each.key == said.key for each in earlier):
+            beat.said = (scene.say(claim, **said.params),)
+    return beat

@@ -1,0 +1,207 @@
+"""The beats of an election's results: new leaders, their followers, and step-downs."""
+
+from __future__ import annotations
+
+from itertools import islice, takewhile
+
+from raftviz.engine.core.events import Event
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.description import LEADER
+from raftviz.explain.narrate.context import triggering_input
+from raftviz.explain.story.attempts import (
+    Attempt,
+    find_occasion,
+    first_early_timeout,
+    has_blamed_heartbeats,
+    is_summed_up,
+    keeps_changing,
+)
+from raftviz.explain.story.campaigns import campaign
+from raftviz.explain.story.causes import explain_lost_replies
+from raftviz.explain.story.clients import unknown_outcomes
+from raftviz.explain.story.heartbeats import explain_quorum_check, recall_timeout
+from raftviz.explain.story.kinds import FRESH_STARTS
+from raftviz.explain.story.leftovers import inherited
+from raftviz.explain.story.moment import Beat
+from raftviz.explain.story.recovery import discovered
+from raftviz.explain.story.scene import Scene
+from raftviz.explain.story.topics import Fact, Rejoin
+from raftviz.i18n.narration import Sentence
+
+_NAMED = ("news", "failing")
+"""The occasions on which a campaign is told with its term."""
+
+
+def role_changed(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat | None:
+    """Tell a new leader, a step-down or a Paxos campaign. Only remember other role changes."""
+    if data["to"] == LEADER:
+        return _elected(scene, event, data["term"])
+    if data["from"] == LEADER:
+        return _step_down(scene, event, data)
+    if data["to"] == "preparing":
+        return campaign(scene, event, data["term"])
+    return Beat("role", event.seq, (str(event.node),))
+
+
+def phase_changed(scene: Scene, event: Event, data: ev.PhaseChanged) -> Beat | None:
+    """Tell that a ZAB node has won the vote and why, or has finished discovery."""
+    if data["why"] == "answers" and data["to"] == "synchronization":
+        return discovered(scene, event)
+    node = str(event.node)
+    if data["why"] != "majority" or node in scene.leaders:
+        return None
+    said = [scene.say("agreed" if scene.needs_majority(node) else "agreed.plain", node=node)]
+    said += _outranks(scene, node)
+    if scene.needs_majority(node) and not any(scene.earlier("agreed", ())):
+        said.append(scene.say("agreed.next"))
+    # Name the winner's uncommitted entries now, because it commits them as it becomes the leader.
+    if left := scene.uncommitted(node):
+        said.append(scene.say("inherited.plain", entries=scene.labels(left)))
+    elif is_summed_up(scene):
+        said = []
+    return Beat("agreed", event.seq, (node,), tuple(said), Fact(node, FRESH_STARTS))
+
+
+def _outranks(scene: Scene, node: str) -> list[Sentence]:
+    """Compare a ZAB winner with the best of the nodes that vote for it."""
+
+    def history(each: str) -> tuple[int, int, int]:
+        state = scene.nodes[each]
+        last = state["log"][-1] if state["log"] else state["snapshot"] or {"term": 0}
+        return state["term"], last["term"], scene.last_index(each)
+
+    own, order = history(node), list(scene.nodes)
+    others = [each for each in scene.voters(node) if each != node and history(each) <= own]
+    backers = [each for each in others if scene.nodes[each]["vote"] == scene.nodes[node]["vote"]]
+    if not (other := max(backers or others, key=history, default=None)):
+        return []
+    if history(other) < own:
+        claim = "outranks.epoch" if history(other)[0] < own[0] else "outranks.history"
+    else:
+        claim = "outranks.lower" if order.index(node) < order.index(other) else "outranks.higher"
+    return [scene.say(claim, other=other)]
+
+
+def leader_known(scene: Scene, event: Event, data: ev.LeaderKnown) -> Beat | None:
+    """Tell that a node has found the leader after a restart, a cut-off pre-vote or a ZAB election."""
+    node, leader = str(event.node), data["leader"]
+    if leader is None or leader == node:
+        return None
+    restart = next((b for b in scene.earlier("restart", ()) if node in b.nodes), None)
+    before = next((b for b in scene.earlier("rejoin", ()) if b.nodes[0] == node), None)
+    is_back = restart is not None and (before is None or before.about < restart.about)
+    is_back = is_back or _ends_hopeless_pre_vote(scene, node)
+    has_synchronized = any(d["why"] == "synchronised" for _, d in scene.find(ev.ROLE_CHANGED, node))
+    is_new_leader = any(scene.earlier("elected"))
+    others = scene.reachable_voters(leader) - {leader}
+    is_early = has_synchronized and any(
+        scene.nodes[each]["leader"] != leader and not scene.nodes[each]["paused"] for each in others
+    )
+    beat = Beat("rejoin", event.seq, (node, leader), topic=Rejoin(node, leader, is_early))
+    if (is_back or has_synchronized) and not is_new_leader and not is_early:
+        # The beat of the last follower to synchronize also names the followers before it.
+        early = takewhile(lambda each: each.is_early, scene.topics(Rejoin))
+        joined = {node, *(each.node for each in early if each.leader == leader)}
+        nodes = [each for each in scene.nodes if each in joined]
+        if all(_left_untold(scene, each) for each in nodes):
+            return beat
+        term = scene.nodes[node]["term"]
+        # A ZAB node that returns within its epoch can follow before its missing entries arrive.
+        is_behind = min(map(scene.last_index, nodes)) < scene.nodes[leader]["commitIndex"]
+        claim = "rejoin.behind" if has_synchronized and is_behind else "rejoin"
+        beat.said = (scene.say(claim, nodes=nodes, leader=leader, term=term),)
+    return beat
+
+
+def _ends_hopeless_pre_vote(scene: Scene, node: str) -> bool:
+    """Return whether a node gives up a pre-vote that it began while it was cut off."""
+    if not scene.find(ev.ROLE_CHANGED, node):
+        return False
+    latest = next((each for each in scene.topics(Attempt, ()) if each.node == node), None)
+    return latest is not None and latest.is_pre_vote and latest.is_hopeless
+
+
+def _left_untold(scene: Scene, node: str) -> bool:
+    """Return whether the story has left out a node's latest timeout after lost heartbeats."""
+    for attempt in (each for each in scene.topics(Attempt) if each.node == node):
+        if find_occasion(scene, attempt):
+            return False
+        if attempt.is_due_to("lost"):
+            return True
+    return False
+
+
+def _elected(scene: Scene, event: Event, term: int) -> Beat:
+    node = str(event.node)
+    tallies = [d["votes"] for _, d in scene.find(ev.VOTE_COUNTED, node) if not d.get("pre")]
+    tallies += [d["promises"] for _, d in scene.find(ev.PROMISE_COUNTED, node)]
+    tallies += [d["answers"] for _, d in scene.find(ev.ANSWER_COUNTED, node)]
+    if is_summed_up(scene):
+        said = [scene.say("elected.plain", node=node, term=term)]
+    elif keeps_changing(scene, event.seq):
+        said = _repeated_election(scene, event, term)
+    else:
+        said = _untold_campaign(scene, node, term)
+        if tallies and not scene.nodes[node].get("oldMembers"):
+            claim = "elected" if scene.needs_majority(node) else "elected.counted"
+            size = len(scene.voters(node))
+            said.append(scene.say(claim, node=node, term=term, count=tallies[-1], size=size))
+        else:
+            said.append(scene.say("elected.plain", node=node, term=term))
+    said += inherited(scene, node, term)
+    stale = [other for other in scene.leaders if scene.nodes[other]["term"] < term]
+    if is_summed_up(scene):
+        is_same_leader = next(scene.earlier("elected")).nodes[0] == node
+        if is_same_leader and len(said) == 1:
+            said = []
+    elif stale:
+        said.append(scene.say("stale", nodes=stale))
+    return Beat("elected", event.seq, (node, *stale), tuple(said))
+
+
+def _repeated_election(scene: Scene, event: Event, term: int) -> list[Sentence]:
+    """Tell one of a series of elections, and any untold timeout between heartbeats behind it."""
+    node, previous = str(event.node), islice(scene.earlier("elected", before=event.seq), 2)
+    is_same = all(each.nodes[0] == node for each in previous)
+    said = [scene.say("elected.again" if is_same else "elected.changing", node=node, term=term)]
+    early = first_early_timeout(scene, event.seq)
+    if early and not has_blamed_heartbeats(scene):
+        said.append(recall_timeout(scene, early))
+    return said
+
+
+def _untold_campaign(scene: Scene, node: str, term: int) -> list[Sentence]:
+    """Tell a winner's campaign if it seemed to be a mere repeat when it began."""
+    # In ZAB, `phase_changed` has already named the winner. A lone voter wins without a campaign.
+    if scene.protocol.shared_rounds or any(each.kind == "campaign" for each in scene.found):
+        return []
+    latest = next((each for each in scene.topics(Attempt, ()) if each.node == node), None)
+    if not latest or find_occasion(scene, latest) in _NAMED:
+        return []
+    return [scene.say("campaign.untold", node=node, term=term)]
+
+
+def _step_down(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat:
+    node, why = str(event.node), data["why"]
+    message = triggering_input(event, scene.lookup).data_if(ev.MESSAGE_DELIVERED)
+    if why in ("check_quorum", "no_quorum") and scene.needs_majority(node):
+        claim = "step_down.minority"
+    elif why == "removed":
+        claim = "step_down.removed"
+    elif not message:
+        claim = "step_down.plain"
+    elif why in ("higher_term", "higher_ballot", "newer_epoch"):
+        # A bug or a changed rule may have made the node ignore the term that it saw.
+        is_true = scene.is_faithful or (why == "higher_term" and message["term"] == data["term"])
+        claim = "step_down" if is_true else "step_down.message"
+    else:
+        claim = "step_down.message"
+    said = scene.say(claim, node=node, term=data["term"], sender=message["from"] if message else "")
+    unknown = unknown_outcomes(scene, node)
+    if is_summed_up(scene) and not unknown and why != "removed":
+        return Beat("step_down", event.seq, (node,))
+    lacks_cause = claim == "step_down.minority" and not first_early_timeout(scene, event.seq)
+    cause = explain_quorum_check(scene, event) if lacks_cause else ()
+    if lacks_cause and not cause and not any(scene.earlier("step_down")):
+        cause = explain_lost_replies(scene, event)
+    return Beat("step_down", event.seq, (node,), (said, *cause, *unknown))

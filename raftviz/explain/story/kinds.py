@@ -1,0 +1,98 @@
+"""The kinds of moment. Each is declared here, with everything that depends on its kind."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Literal
+
+from raftviz.engine.interface import event_data as ev
+
+BeatKind = Literal[
+    "violation",
+    "lost",
+    "step_down",
+    "elected",
+    "crash",
+    "chosen",
+    "commit",
+    "campaign",
+    "refused",
+    "agreed",
+    "discovery",
+    "append",
+    "learn",
+    "read",
+    "redirect",
+    "replaced",
+    "snapshot",
+    "members",
+    "cut",
+    "heal",
+    "restart",
+    "rejoin",
+    "caught_up",
+    "event",
+    "action",
+    "carried",
+    "role",
+    "vote",
+]
+"""The kinds of moment, and four more that only inform later steps."""
+
+ORDINARY = 6
+"""The rank of most kinds. Among equal ranks, the earliest beat gives the moment its kind."""
+
+
+@dataclass(frozen=True, slots=True)
+class MomentKind:
+    """The properties of one kind of moment, and of the beats that have this kind."""
+
+    rank: int = ORDINARY
+    """The beat with the lowest rank gives a moment its kind, and comes first in its `ranked` text."""
+    pace: Literal["slow", "hold"] | None = None
+    """Whether narrated playback continues in slow motion, or holds."""
+    max_new: int | None = None
+    """How many beats of this kind are new after one action. The rest are mere repeats."""
+    is_outcome: bool = False
+    """Whether the moment tells an action's result. A handout selects these moments by default."""
+    is_fault: bool = False
+    """Whether the beat begins or ends a fault, after which repeated beats are told again."""
+    is_aside: bool = False
+    """Whether the beat's nodes are left out of a moment that takes its kind from another beat."""
+    covers: tuple[str, ...] = ()
+    """The kinds of event that the beat tells for its node, which a step's narration then omits."""
+
+
+_ROLE = (ev.ROLE_CHANGED, ev.PHASE_CHANGED)
+
+KINDS: Mapping[BeatKind, MomentKind] = {
+    "violation": MomentKind(0, is_outcome=True),
+    "lost": MomentKind(1, "hold", 3, is_outcome=True, covers=(ev.LOG_TRUNCATED,)),
+    "step_down": MomentKind(2, "hold", 3, is_outcome=True, covers=(ev.ROLE_CHANGED,)),
+    "elected": MomentKind(3, "hold", 3, is_outcome=True, covers=_ROLE),
+    "crash": MomentKind(4, is_fault=True),
+    "chosen": MomentKind(5, "hold", is_outcome=True),
+    "commit": MomentKind(5, "hold", is_outcome=True, covers=(ev.INDEX_CHANGED, ev.CHOSEN)),
+    "campaign": MomentKind(pace="slow", covers=(*_ROLE, ev.VOTE_CHANGED)),
+    "refused": MomentKind(pace="slow", max_new=2),
+    "agreed": MomentKind(pace="slow", max_new=3),
+    "discovery": MomentKind(ORDINARY + 3, "slow", 3, is_aside=True, covers=(ev.PHASE_CHANGED,)),
+    "append": MomentKind(pace="slow"),
+    "learn": MomentKind(),
+    "read": MomentKind(pace="slow", is_outcome=True),
+    "redirect": MomentKind(pace="hold", is_outcome=True),
+    "replaced": MomentKind(pace="hold", max_new=3, is_outcome=True, covers=(ev.LOG_TRUNCATED,)),
+    "snapshot": MomentKind(covers=(ev.SNAPSHOT_TAKEN, ev.SNAPSHOT_INSTALLED)),
+    "members": MomentKind(pace="slow", covers=(ev.LOG_APPENDED, ev.CONFIGURATION_CHANGED)),
+    "cut": MomentKind(is_fault=True),
+    "heal": MomentKind(pace="slow", is_fault=True),
+    "restart": MomentKind(pace="slow", is_fault=True),
+    "rejoin": MomentKind(is_aside=True),
+    "caught_up": MomentKind(ORDINARY + 1, "hold", is_outcome=True, is_aside=True),
+    "event": MomentKind(ORDINARY + 2),
+}
+
+FAULTS = tuple(name for name, kind in KINDS.items() if kind.is_fault)
+FRESH_STARTS: tuple[BeatKind, ...] = ("action", "elected")
+"""The kinds of beat after which an election is news again."""

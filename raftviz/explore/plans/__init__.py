@@ -1,0 +1,1 @@
+"""Each protocol's additions to the search."""

@@ -1,0 +1,1 @@
+"""Everything that a Paxos node executes. Start with `preparing`."""

@@ -1,0 +1,173 @@
+"""Narration of primary-backup replication."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from raftviz.engine.core.events import Event
+from raftviz.engine.interface import event_data as ev
+from raftviz.explain.narrate import clients, plain
+from raftviz.explain.narrate.common import narrate_with
+from raftviz.explain.narrate.context import (
+    Lookup,
+    Narrators,
+    changed_nothing,
+    field_value,
+    narrator_for,
+    preceding_events,
+    triggering_input,
+)
+from raftviz.explain.narrate.formatting import (
+    clip,
+    format_entry,
+    format_requested_write,
+    format_stored_value,
+    format_value,
+    format_write,
+)
+from raftviz.explain.narrate.messages import message_params
+from raftviz.i18n.narration import Sentence, Value, sentence
+from raftviz.protocols.primary_backup import events
+
+PREFIX = "primary_backup."
+MAX_NAMED_VALUES = 3
+
+
+def describe(event: Event, lookup: Lookup) -> Sentence | None:
+    """Return the sentence for an event of a primary-backup cluster."""
+    return narrate_with(_NARRATORS, event, lookup, PREFIX)
+
+
+def _say(key: str, event: Event, /, **params: Value) -> Sentence:
+    return sentence(PREFIX + key, **{"node": clip(event.node), **params})
+
+
+def _message_sent(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
+    if data["reply"]:
+        key = "reply.success" if data["success"] else "reply.behind"
+        if data["success"] and data["type"] != "Ping" and changed_nothing(event, lookup):
+            key = "reply.again"
+    else:
+        key = data["type"].lower()
+    return _say(f"message_sent.{key}", event, **message_params(event, data))
+
+
+def _message_delivered(event: Event, data: ev.Message, lookup: Lookup) -> Sentence | None:
+    """Say what an acknowledgment means to its receiver. That of a heartbeat is not worth a scan."""
+    if not data["reply"] or (data["type"] == "Ping" and data["success"]):
+        return plain.NARRATORS[event.kind](event, data, lookup)
+    field = partial(field_value, event, lookup)
+    if field("state") == "backup":
+        key = "backup"
+    elif field("term", default=0) > data["term"]:
+        key = "old_epoch"
+    elif not data["success"]:
+        key = "behind"
+    else:
+        awaited = field("waitingFor", initial=(), default=[data["from"]])
+        key = "awaited" if data["from"] in awaited else "unneeded"
+    return _say(f"message_delivered.{key}", event, **message_params(event, data))
+
+
+def _message_dropped(event: Event, data: ev.MessageDropped, lookup: Lookup) -> Sentence:
+    params = message_params(event, data)
+    name = sentence("plain.reply" if data["reply"] else "plain.request", **params)
+    return _say(f"message_dropped.{data['why']}", event, **params, name=name)
+
+
+def _timer_fired(event: Event, data: ev.Timer, lookup: Lookup) -> Sentence:
+    return _say(f"timer_fired.{data['name']}", event)
+
+
+def _role_changed(event: Event, data: ev.RoleChanged, lookup: Lookup) -> Sentence:
+    return _say(f"role_changed.{data['why']}", event)
+
+
+def _took_over(event: Event, data: events.TookOver, lookup: Lookup) -> Sentence:
+    key = "took_over" if data["replaces"] else "took_over.again"
+    return _say(key, event, epoch=data["epoch"], old=clip(data["replaces"]))
+
+
+def _other_primary(event: Event, data: events.Followed, lookup: Lookup) -> Sentence:
+    return _say(event.kind, event, primary=clip(data["primary"]), epoch=data["epoch"])
+
+
+def _primary_ignored(event: Event, data: events.Followed, lookup: Lookup) -> Sentence:
+    """Name the primary that wins a tie, if the node's latest epoch is the sender's."""
+    for earlier in preceding_events(event, lookup):
+        if earlier.node != event.node:
+            continue
+        followed = earlier.data_if(events.FOLLOWED)
+        known = followed or earlier.data_if(events.TOOK_OVER)
+        if known and known["epoch"] == data["epoch"]:
+            other = followed["primary"] if followed else str(event.node)
+            names = {"other": clip(other), "primary": clip(data["primary"])}
+            return _say("primary_ignored.tie", event, epoch=data["epoch"], **names)
+        if known or earlier.kind == ev.DISK_RESTORED:
+            break
+    return _other_primary(event, data, lookup)
+
+
+def _store_copied(event: Event, data: events.StoreCopied, lookup: Lookup) -> Sentence:
+    """Name the values that the copy overwrites or lacks, or else show the new store."""
+    primary, store = clip(data["primary"]), data["store"]
+    old_stores = (old for path, old, _ in event.changes if path[-1] == "stateMachine")
+    before: dict[str, ev.Value] = next(old_stores, {})
+    values = [format_write({"set": {k: v}}) for k, v in before.items() if store.get(k) != v]
+    if not values:
+        return _say(event.kind, event, primary=primary, store=format_value(store))
+    if len(values) > MAX_NAMED_VALUES:
+        return _say("store_copied.discards.count", event, primary=primary, count=len(values))
+    return _say("store_copied.discards", event, primary=primary, values=values)
+
+
+def _write(event: Event, data: events.Write, lookup: Lookup) -> Sentence:
+    return _say(f"{event.kind}.{data['why']}", event, write=format_entry(data["write"]))
+
+
+def _backup(event: Event, data: events.Backup, lookup: Lookup) -> Sentence:
+    return _say(event.kind, event, backup=clip(data["backup"]))
+
+
+def _client_reply(event: Event, data: ev.ClientReply, lookup: Lookup) -> Sentence:
+    if data["outcome"] != "ok":
+        return clients.reply(event, data, lookup)
+    if data["why"] != "local":
+        return _write_acknowledged(event, data, lookup)
+    key = "client_reply.read"
+    asked = triggering_input(event, lookup).data_if(ev.CLIENT_REQUEST)
+    if asked and asked["request"].get("mode") == "local":
+        key = "client_reply.read.local"
+    return _say(key, event, client=clip(data["client"]), value=format_stored_value(data["value"]))
+
+
+def _write_acknowledged(event: Event, data: ev.ClientReply, lookup: Lookup) -> Sentence:
+    """Name the write that a reply answers, unless its request is too long ago to find."""
+    client = clip(data["client"])
+    for earlier in preceding_events(event, lookup):
+        asked = earlier.data_if(ev.CLIENT_REQUEST)
+        if asked and (asked["client"], asked["serial"]) == (data["client"], data["serial"]):
+            write = format_requested_write(asked["request"])
+            return _say("client_reply.write", event, client=client, write=write)
+    return _say("client_reply.write.earlier", event, client=client)
+
+
+_NARRATORS: Narrators = dict(
+    [
+        *plain.NARRATORS.items(),
+        narrator_for(ev.MESSAGE_SENT, _message_sent),
+        narrator_for(ev.MESSAGE_DELIVERED, _message_delivered),
+        narrator_for(ev.MESSAGE_DROPPED, _message_dropped),
+        narrator_for(ev.TIMER_FIRED, _timer_fired),
+        narrator_for(ev.ROLE_CHANGED, _role_changed),
+        narrator_for(ev.CLIENT_REPLY, _client_reply),
+        narrator_for(events.TOOK_OVER, _took_over),
+        narrator_for(events.FOLLOWED, _other_primary),
+        narrator_for(events.PRIMARY_IGNORED, _primary_ignored),
+        narrator_for(events.STORE_COPIED, _store_copied),
+        narrator_for(events.WRITE_QUEUED, _write),
+        narrator_for(events.WRITE_APPLIED, _write),
+        narrator_for(events.BACKUP_ACKNOWLEDGED, _backup),
+        narrator_for(events.BACKUP_JOINED, _backup),
+    ]
+)

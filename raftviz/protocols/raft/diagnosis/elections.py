@@ -1,0 +1,277 @@
+"""Explanations of which node could become leader and which votes a candidate lacks.
+
+Votes are predicted by sending requests to copies of the voters.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from math import inf
+
+from raftviz.engine.interface.base import NodeId
+from raftviz.engine.interface.node import ELECTION
+from raftviz.engine.interface.waits import (
+    CommandSequence,
+    GlobalState,
+    Reason,
+    Tally,
+    Wait,
+    WaitPhrase,
+    phrase,
+)
+from raftviz.explain.diagnosis.connections import (
+    count_with_status,
+    heartbeat_command,
+    missing_members,
+    peers_phrase,
+    sent_messages,
+    simulate_exchange,
+    timeout_command,
+)
+from raftviz.protocols.raft.algorithm import membership
+from raftviz.protocols.raft.algorithm.core import Core
+from raftviz.protocols.raft.algorithm.messages import (
+    PreVote,
+    PreVoteReply,
+    RequestVote,
+    RequestVoteReply,
+)
+from raftviz.protocols.raft.algorithm.node import RaftNode
+from raftviz.protocols.raft.algorithm.state import NodeState
+from raftviz.protocols.raft.algorithm.types import Role
+from raftviz.protocols.raft.diagnosis.cluster_view import (
+    ClusterView,
+    current_term,
+    election_tallies,
+    is_leader,
+)
+
+MAX_TIMEOUTS = 3
+"""Maximum number of election attempts to simulate. A node may first have to learn of a later term.
+"""
+
+DENIAL_PHRASES = {
+    "refused_log_behind": "ahead",
+    "refused_already_voted": "voted",
+    "refused_leader_stickiness": "loyal",
+    "refused_leader_alive": "loyal",
+    "refused_stale_term": "term",
+}
+"""Mapping from the reason for a denied vote to the name of its phrase."""
+
+
+@dataclass(frozen=True, slots=True)
+class ElectionResult:
+    """The result of a simulated election.
+
+    It records whether the node `wins`, how many `timeouts` it needs, and each voter's last reply.
+    """
+
+    node: Core
+    wins: bool
+    timeouts: int
+    replies: Mapping[NodeId, str]
+
+
+def simulate_election(cluster: ClusterView, node_id: NodeId) -> ElectionResult:
+    """Simulate an election for a node, using copies of all nodes and the current connectivity."""
+    nodes: dict[NodeId, RaftNode] = {}
+
+    def copy_of(each: NodeId) -> RaftNode:
+        if each not in nodes:
+            nodes[each] = cluster.resume(each, cluster.nodes[each].state)
+        return nodes[each]
+
+    def can_reach(source: NodeId, target: NodeId) -> bool:
+        is_cut = (source, target) in cluster.situation.cuts
+        return target in cluster.nodes and cluster.can_act(target) and not is_cut
+
+    # A node with a stalled disk cannot vote, but it can grant a pre-vote, which needs no write.
+    stalled = cluster.situation.stalled
+    candidate = copy_of(node_id)
+    replies: dict[NodeId, str] = {}
+    for timeouts in range(1, MAX_TIMEOUTS + 1):
+        before, replies = replies, {}
+        for source, _, message in simulate_exchange(
+            copy_of, sent_messages(node_id, candidate.timer(ELECTION)), can_reach, stalled
+        ):
+            if is_leader(candidate.state):
+                break
+            if isinstance(message, RequestVoteReply | PreVoteReply) and source not in stalled:
+                replies[source] = message.reason
+        if is_leader(candidate.state):
+            return ElectionResult(cluster.nodes[node_id], True, timeouts, replies)
+        if replies == before:
+            break
+    return ElectionResult(cluster.nodes[node_id], False, MAX_TIMEOUTS, replies)
+
+
+def explain_no_leader(cluster: ClusterView) -> Reason:
+    """Explain, for a cluster without a leader, which node could be elected and what that requires."""
+    if cluster.situation.headline_only:
+        return Reason(())
+    found = [
+        simulate_election(cluster, node_id)
+        for node_id, node in cluster.nodes.items()
+        if node_id not in cluster.situation.stalled
+        and node_id not in cluster.superseded
+        and membership.may_campaign(node)
+    ]
+    due = cluster.election_deadlines()
+    winners = [each for each in found if each.wins]
+    winners.sort(key=lambda each: (due.get(each.node.id, inf), each.timeouts))
+    fixes: tuple[CommandSequence, ...] = tuple(election_commands(cluster))
+    if winners:
+        fixes = ((timeout_command(winners[0].node.id),) * winners[0].timeouts,)
+    campaigning = [each.node.id for each in found if each.node.state.candidate is not None]
+    electable = [each.node.id for each in winners]
+    if campaigning and cluster.has_in_flight:
+        awaited = () if {*campaigning} & {*electable} else cluster.explain_winning_timer(electable)
+        return Reason((peers_phrase("campaigns", campaigning, ""), *awaited), fixes)
+    if winners:
+        explanation = phrase("waits.leader.timer", node=winners[0].node.id)
+        return Reason((explanation, *cluster.explain_next_election(electable)), fixes)
+    if not found:
+        stalled = [each for each in cluster.nodes if each in cluster.situation.stalled]
+        return Reason((phrase("waits.leader.none"), *cluster.explain_obstacles("", stalled)), fixes)
+    best = max(found, key=lambda each: list(each.replies.values()).count("granted"))
+    statuses = {**best.replies, best.node.id: "granted"}
+    key = "waits.leader.halves" if best.node.configuration.old else "waits.leader.votes"
+    explanation = phrase(key, members=best.node.configuration.voters)
+    others = missing_members(election_tallies(best.node, statuses), "granted")
+    return Reason((explanation, *_explain_denials(cluster, best.node, others, best.replies)), fixes)
+
+
+def election_commands(cluster: ClusterView) -> list[CommandSequence]:
+    """Return, for each eligible node, commands that connect it to a quorum and start an election.
+
+    The shortest sequence comes first. Each begins by waiting out recent leader contact, which
+    blocks voting.
+    """
+    fixes = [
+        (
+            *cluster.expire_contact_commands(),
+            *cluster.quorum_commands(
+                node_id, election_tallies(node, {node_id: "granted"}), "granted"
+            ),
+            # A superseded leader has no election timer until a reply makes it step down.
+            *((heartbeat_command(node_id),) if node_id in cluster.superseded else ()),
+            *(timeout_command(node_id),) * MAX_TIMEOUTS,
+        )
+        for node_id in cluster.in_timeout_order(cluster.nodes)
+        if membership.may_campaign(node := cluster.nodes[node_id])
+    ]
+    return sorted(fixes, key=len)
+
+
+def leaderless_wait(cluster: ClusterView, no_leader: Reason) -> Wait:
+    """Return the cluster-wide diagnosis that explains why the cluster has no leader."""
+    superseded = max(map(current_term, cluster.superseded.values()), default=0)
+
+    def over(later: GlobalState) -> bool:
+        return any(
+            is_leader(state)
+            and state.persistent.current_term > superseded
+            and each not in later.stalled
+            for each, state in later.states.items()
+        )
+
+    summary = tuple(map(cluster.explain_superseded, cluster.superseded))
+    explanation = (*(summary or (phrase("waits.leader"),)), *no_leader.said)
+    return Wait(("cluster",), Reason(explanation, no_leader.fixes), over, main=True)
+
+
+def _explain_denials(
+    cluster: ClusterView, node: Core, others: Sequence[NodeId], replies: Mapping[NodeId, str]
+) -> tuple[WaitPhrase, ...]:
+    """Return phrases that explain why the nodes in `others` do not vote for `node`."""
+    denied: dict[str, list[NodeId]] = {}
+    for other in others:
+        if replies.get(other) in DENIAL_PHRASES:
+            why = DENIAL_PHRASES[replies[other]]
+            if why == "loyal":
+                why = _stickiness_reason(cluster.nodes[other].state)
+            denied.setdefault(why, []).append(other)
+    silent = [other for other in others if replies.get(other) not in DENIAL_PHRASES]
+    explanation = (peers_phrase(why, group, node.id) for why, group in denied.items())
+    return (*explanation, *cluster.explain_obstacles(node.id, silent))
+
+
+def _stickiness_reason(state: NodeState) -> str:
+    """Return a code for why a node denies all votes.
+
+    It is "leads" for a leader, "loyal" after recent leader contact, or "bound" if the node may have
+    acknowledged a lease before it restarted or before its current term.
+    """
+    if is_leader(state):
+        return "leads"
+    return "loyal" if state.volatile.leader_id is not None else "bound"
+
+
+def candidate_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
+    """Yield a diagnosis for each candidate or pre-candidate, explaining which votes it lacks."""
+    for node_id, node in cluster.nodes.items():
+        votes = node.state.candidate
+        if votes is None or not cluster.is_up(node_id):
+            continue
+        denied = dict.fromkeys(votes.votes_refused, "refused")
+        statuses = {**denied, **dict.fromkeys(votes.votes_granted, "granted")}
+        tallies = election_tallies(node, statuses, "open")
+        missing = missing_members(tallies, "granted")
+        if not missing:
+            continue  # it has won and is about to become leader
+        silent = [each for each in missing if cluster.obstacle(node_id, each) == "silent"]
+        asked = [each for each in missing if each != node_id and (each in denied or each in silent)]
+        replies = {each: _simulate_vote(cluster, node, each) for each in asked}
+        lost = [each for each in silent if replies.get(each) == "granted"]
+        others = [each for each in missing if each not in lost]
+        explanation = (
+            *_explain_votes(node, tallies),
+            *_explain_denials(cluster, node, others, replies),
+        )
+        if lost and node_id not in cluster.situation.stalled:  # else it may not have asked yet
+            explanation = (*explanation, peers_phrase("lost", lost, node_id))
+        again: CommandSequence = ({"timeout": node_id},)
+        leader = cluster.leader_of(node_id)
+        fixes = (
+            (*cluster.reconnect_commands(leader.id, node_id), heartbeat_command(leader.id))
+            if leader
+            else again,
+            again,
+            *(no_leader.fixes if no_leader else ()),
+            (*cluster.quorum_commands(node_id, tallies, "granted"), *again * MAX_TIMEOUTS),
+        )
+        reason = Reason(explanation, fixes, tallies)
+        yield Wait(("node", node_id), reason, _has_leader_predicate(node_id), main=True)
+
+
+def _simulate_vote(cluster: ClusterView, node: Core, voter: NodeId) -> str:
+    """Simulate a candidate's vote request on a copy of `voter`, and return the reply's reason code."""
+    log, term = node.state.persistent.log, current_term(node)
+    request: RequestVote | PreVote = RequestVote(term, node.id, log.last_index, log.last_term)
+    if node.state.role is Role.PRECANDIDATE:
+        request = PreVote(term + 1, node.id, log.last_index, log.last_term)
+    copy = cluster.resume(voter, cluster.nodes[voter].state)
+    for _, _, message in sent_messages(voter, copy.receive(node.id, request)):
+        if isinstance(message, RequestVoteReply | PreVoteReply):
+            return message.reason
+    return ""
+
+
+def _explain_votes(node: Core, tallies: Sequence[Tally]) -> Iterator[WaitPhrase]:
+    """Yield a phrase with the votes received and needed, for each member set that lacks a quorum."""
+    stem = "waits.votes.pre" if node.state.role is Role.PRECANDIDATE else "waits.votes"
+    suffixes = ("",) if len(tallies) == 1 else (".new", ".old")
+    for suffix, count in zip(suffixes, tallies, strict=True):
+        granted = count_with_status(count, "granted")
+        if granted < count.needed:
+            yield phrase(f"{stem}{suffix}", node=node.id, have=granted, needed=count.needed)
+
+
+def _has_leader_predicate(node_id: NodeId) -> Callable[[GlobalState], bool]:
+    def over(later: GlobalState) -> bool:
+        state = later.states[node_id]
+        return is_leader(state) or state.volatile.leader_id is not None
+
+    return over

@@ -1,0 +1,99 @@
+"""The answer about a Raft cluster as a whole."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from raftviz.engine.interface.base import NodeId
+from raftviz.engine.interface.waits import Reason, Wait, WaitPhrase, phrase
+from raftviz.explain.diagnosis.electorate import Protection
+from raftviz.explain.diagnosis.overview import Overview
+from raftviz.protocols.raft.algorithm.commitment import blocking_index
+from raftviz.protocols.raft.algorithm.core import TRANSFER
+from raftviz.protocols.raft.algorithm.membership import may_campaign
+from raftviz.protocols.raft.diagnosis.cluster_view import (
+    ClusterView,
+    commit_tallies,
+    current_term,
+    followers,
+    log_end,
+)
+from raftviz.protocols.raft.diagnosis.elections import leaderless_wait
+
+
+class _RaftOverview(Overview):
+    def __init__(self, cluster: ClusterView) -> None:
+        self._nodes = cluster.nodes
+        leaders = (node.id for node in cluster.nodes.values() if node.state.leader)
+        super().__init__(cluster, list(filter(cluster.is_up, leaders)))
+
+    def voters(self, node: NodeId) -> Collection[NodeId]:
+        return self._nodes[node].configuration.voters
+
+    def is_commit_quorum(self, node: NodeId, side: Collection[NodeId]) -> bool:
+        return self._nodes[node].is_commit_quorum(side)
+
+    def is_election_quorum(self, node: NodeId, side: Collection[NodeId]) -> bool:
+        return may_campaign(self._nodes[node]) and self._nodes[node].is_election_quorum(side)
+
+    def followers(self, leader: NodeId) -> Collection[NodeId]:
+        return followers(self._nodes[leader])
+
+    def would_vote(self, voter: NodeId, candidate: NodeId) -> bool:
+        return log_end(self._nodes[candidate]) >= log_end(self._nodes[voter])
+
+    def checks_quorum(self, leader: NodeId) -> bool:
+        return self._nodes[leader].options.check_quorum
+
+    def is_loyal(self, node: NodeId) -> bool:
+        return self._nodes[node].options.tracks_leader_contact
+
+    def protection(self, leader: NodeId) -> Protection | None:
+        # One node without the option is enough to vote for a challenger, or to be one.
+        options = [node.options for node in self._nodes.values()]
+        if all(each.pre_vote for each in options):
+            return "pre_vote"
+        return "stickiness" if all(each.leader_stickiness for each in options) else None
+
+    def outsiders(self) -> list[NodeId]:
+        if self._now.voided:  # After force_new_cluster, for example, the logs are unrelated.
+            return []
+        # The most up-to-date log has every committed configuration.
+        latest = max(self._nodes.values(), key=log_end)
+        log = latest.state.persistent.log
+        committed = log.configuration_at(min(self._now.last_committed, log.last_index))
+        if committed is None:
+            return []
+        members = {*committed.voters, *latest.configuration.voters, *followers(latest)}
+        return [
+            node
+            for node in self._working
+            if node not in members and may_campaign(self._nodes[node])
+        ]
+
+    def explain_deadlock(self, contender: NodeId) -> WaitPhrase:
+        ahead = [each for each in self._side(contender) if not self.would_vote(each, contender)]
+        return phrase("waits.cluster.behind", node=contender, peers=ahead)
+
+    def describe_leader(self, leader: NodeId, key: str) -> WaitPhrase:
+        if key == "leader.alone" and self._nodes[leader].configuration.old:
+            key = "leader.alone.joint"
+        return phrase(f"waits.{key}", node=leader, term=str(current_term(self._nodes[leader])))
+
+
+def cluster_wait(cluster: ClusterView, no_leader: Reason | None) -> Wait:
+    """Return the cluster-wide diagnosis, which says who can commit and what holds back the rest."""
+    overview, leader = _RaftOverview(cluster), cluster.leader
+    if leader is None:
+        assert no_leader is not None
+        return overview.without_leader(leaderless_wait(cluster, no_leader))
+    alone = commit_tallies(leader, {leader.id: "counted"})
+    unblock, busy = cluster.quorum_commands(leader.id, alone, "counted"), None
+    if leader.state.leader is not None and leader.state.leader.transfer_to is not None:
+        unblock = (*unblock, {"timer": {"node": leader.id, "name": TRANSFER}})
+        busy = "leader.transfer"
+    elif leader.id not in leader.configuration.members:
+        busy = "leader.leaving"
+    elif blocking_index(leader) is not None:
+        busy = "cluster.leads"  # It has a quorum, but a bug keeps it from committing.
+    return overview.with_leader(leader.id, leader.state.persistent.log.last_index, unblock, busy)

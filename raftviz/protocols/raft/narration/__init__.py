@@ -1,0 +1,87 @@
+"""Narration of Raft's events: the rule that applied, and its source in the paper."""
+
+from __future__ import annotations
+
+from raftviz.engine.core.events import Event
+from raftviz.engine.interface import event_data as ev
+from raftviz.explain.narrate import context
+from raftviz.explain.narrate.common import NARRATORS as COMMON
+from raftviz.explain.narrate.common import narrate_with
+from raftviz.explain.narrate.context import Lookup, Narrators, narrator_for
+from raftviz.explain.narrate.formatting import clip
+from raftviz.i18n.narration import Sentence, first_known_key, sentence
+from raftviz.protocols.raft.narration import bugs, logs, lookback, messages, program, rules, votes
+from raftviz.protocols.raft.narration.quorums import with_quorums
+from raftviz.protocols.raft.narration.unfinished import with_unfinished_work
+
+
+def describe(event: Event, lookup: Lookup) -> Sentence | None:
+    """Return the sentence for an event of a Raft run, or of a program that implements Raft."""
+    if "program" in context.start_of(lookup) and (narrator := _FOR_PROGRAMS.get(event.kind)):
+        return narrator(event, event.data, lookup)
+    phrase = narrate_with(NARRATORS, event, lookup)
+    if phrase is None:
+        return None
+    phrase = rules.with_changed_rules(with_quorums(phrase, event, lookup), event, lookup)
+    return with_unfinished_work(phrase, event, lookup)
+
+
+def _timer_fired(event: Event, data: ev.Timer, lookup: Lookup) -> Sentence:
+    key = first_known_key("timer_fired", data["name"], data["name"].partition("_")[0])
+    if data["name"] == "leader_contact" and not lookback.has_heard_leader(event, lookup):
+        key += ".restarted"
+    return sentence(key, node=clip(event.node), name=clip(data["name"]))
+
+
+def _crashed(event: Event, data: ev.Crashed, lookup: Lookup) -> Sentence:
+    if data.get("wiped"):
+        return sentence("crashed.wiped", node=clip(event.node))
+    key = "crashed.forget_vote" if bugs.forgets_vote(event, data, lookup) else "crashed"
+    return sentence(key, node=clip(event.node))
+
+
+def _restarted(event: Event, data: ev.NoData, lookup: Lookup) -> Sentence:
+    disk = context.disk_state(event, lookup)
+    if disk is None:
+        return sentence("restarted.other", node=clip(event.node))
+    index = disk["snapshotIndex"]
+    key = "restarted.snapshot" if index else "restarted"
+    return sentence(key, node=clip(event.node), index=index)
+
+
+def _disk(event: Event, data: ev.Disk, lookup: Lookup) -> Sentence:
+    """Narrate a disk being backed up or restored."""
+    index = data["lastIndex"]
+    held = sentence("held" if index else "held.empty", term=data["term"], index=index)
+    return sentence(event.kind, node=clip(event.node), held=held)
+
+
+NARRATORS: Narrators = dict(
+    [
+        narrator_for(ev.TIMER_FIRED, _timer_fired),
+        narrator_for(ev.MESSAGE_SENT, messages.sent),
+        narrator_for(ev.MESSAGE_DELIVERED, messages.delivered),
+        narrator_for(ev.ROLE_CHANGED, votes.role_changed),
+        narrator_for(ev.TERM_CHANGED, votes.term_changed),
+        narrator_for(ev.VOTED, votes.voted),
+        narrator_for(ev.PRE_VOTED, votes.voted),
+        narrator_for(ev.VOTE_CLEARED, votes.vote_cleared),
+        narrator_for(ev.VOTE_COUNTED, votes.vote_counted),
+        narrator_for(ev.TRANSFER_CHANGED, votes.transfer_changed),
+        narrator_for(ev.LEASE_CHANGED, votes.lease_changed),
+        narrator_for(ev.LOG_APPENDED, logs.log_appended),
+        narrator_for(ev.INDEX_CHANGED, logs.index_changed),
+        narrator_for(ev.APPLIED, logs.applied),
+        narrator_for(ev.PERSISTED, logs.persisted),
+        narrator_for(ev.CONFIGURATION_CHANGED, logs.configuration_changed),
+        narrator_for(ev.LEARNER_CHANGED, logs.learner_changed),
+        narrator_for(ev.CLUSTER_FORCED, logs.cluster_forced),
+        narrator_for(ev.CRASHED, _crashed),
+        narrator_for(ev.RESTARTED, _restarted),
+        narrator_for(ev.DISK_COPIED, _disk),
+        narrator_for(ev.DISK_RESTORED, _disk),
+        narrator_for(ev.RULE_USED, rules.used),
+        narrator_for(ev.PROGRAM_FAILED, rules.stopped),
+    ]
+)
+_FOR_PROGRAMS: Narrators = {**COMMON, **NARRATORS, **program.OVERRIDES}

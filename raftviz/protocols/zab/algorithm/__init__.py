@@ -1,0 +1,1 @@
+"""Everything that a ZAB node executes. Start with `electing`."""

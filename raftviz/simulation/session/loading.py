@@ -1,0 +1,285 @@
+"""Loading of a session by replaying its command logs."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
+from contextlib import closing
+
+from raftviz.engine.core.commands import validate
+from raftviz.engine.core.events import Event
+from raftviz.engine.core.gc import pause_gc
+from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.command_types import Command
+from raftviz.engine.journal import CommandLogItem
+from raftviz.errors import Error, SessionError, format_user_value
+from raftviz.simulation import Simulation
+from raftviz.simulation.session.migrations import (
+    cluster_with_bugs,
+    command_with_bugs,
+    fork_point,
+    unfixed_bugs,
+    with_harmless_fixes,
+)
+from raftviz.simulation.session.model import Moment, SavedBranch, Session
+from raftviz.simulation.session.parsing import parse
+from raftviz.simulation.session.recordings import start_cluster
+from raftviz.simulation.session.saving import matches_digest
+from raftviz.simulation.session.schema import BranchDocument, SavedCluster, SessionDocument
+from raftviz.simulation.session.validation import measuring, validating
+from raftviz.utils.generators import finish
+
+EVENTS_AT_ONCE = 1_000_000
+"""Default limit on the events that one command in a file may cause."""
+
+LARGE_COMMAND_PARTS = 1_000
+"""Size above which a command goes to the `check` callback before it is validated."""
+
+SLICE_US = 5_000
+SLICE_EVENTS = 1_000
+"""Target number of events per slice when replaying the passage of time."""
+
+Check = Callable[[Command, str], None]
+"""Callback that receives a command and its path in the file, and raises Error to reject it."""
+
+
+def events_in(value: object) -> int:
+    """Return the number of events that a parsed session file declares, without replaying it."""
+    branches = value.get("branches") if isinstance(value, Mapping) else None
+    spans = [
+        (branch.get("events"), branch.get("at", 0))
+        for branch in (branches if isinstance(branches, Sequence) else ())
+        if isinstance(branch, Mapping)
+    ]
+    return sum(max(0, end - at) for end, at in spans if type(end) is type(at) is int)
+
+
+def loads(text: str) -> Session:
+    """Load a session from a JSON string. Raise SessionError if it is invalid."""
+    return load(parse(text))
+
+
+def load(value: object) -> Session:
+    """Load a session from parsed JSON by replaying it. Raise SessionError if it is invalid."""
+    with pause_gc():
+        return _warn(finish(replay(value)))
+
+
+def _warn(session: Session) -> Session:
+    """Log a session's warnings and return it. Python warnings would be errors under `-W error`."""
+    for each in session.warnings:
+        logging.getLogger("raftviz.session").warning("%s", each)
+    return session
+
+
+def replay(
+    value: object,
+    check: Check | None = None,
+    max_events: int = EVENTS_AT_ONCE,
+    on_event: Callable[[Event], object] | None = None,
+    follow: Callable[[SavedBranch], object] | None = None,
+) -> Generator[int, None, Session]:
+    """Load a session incrementally, yielding the number of new events every few milliseconds.
+
+    The generator returns the session. No command may cause more than `max_events` events.
+    `on_event` is called for every replayed event. `follow` is called with the current branch before
+    each yield, even in the middle of a command, and may free memory it no longer needs.
+
+    Raise SessionError with the path in the file if the session is invalid.
+    """
+    saved = with_harmless_fixes((yield from validating(value)))
+    return (yield from redo(saved, check, max_events, on_event, follow))
+
+
+def redo(
+    saved: SessionDocument,
+    check: Check | None = None,
+    max_events: int = EVENTS_AT_ONCE,
+    on_event: Callable[[Event], object] | None = None,
+    follow: Callable[[SavedBranch], object] | None = None,
+    known: Iterable[SavedBranch] = (),
+    started: Mapping[str, SavedBranch] | None = None,
+) -> Generator[int, None, Session]:
+    """Replay a validated saved session, yielding event counts, and return the loaded session.
+
+    `known` holds branches that are already loaded. The branches in `saved` are added after them.
+    `started` holds branches, by id, that are partly replayed: `saved` has the rest of their logs.
+    See `replay` for the other arguments.
+    """
+    legacy_bugs = unfixed_bugs(saved["cluster"])
+    config = cluster_with_bugs(saved["cluster"], legacy_bugs)
+    lines = {line.id: line for line in known}
+    differs: list[str] = []
+    for position, branch in enumerate(saved["branches"]):
+        where = f"session.branches[{position}]"
+        line = (started or {}).get(branch["id"])
+        line = line or _start_branch(config, branch, lines, where, max_events)
+        if follow is not None:
+            follow(line)
+        yield len(line.simulation.event_log) - (line.at or 0)
+        line.simulation.on_event = on_event
+        for number, entry in enumerate(branch["log"]):
+            if "command" in entry:
+                entry = {**entry, "command": command_with_bugs(entry["command"], legacy_bugs)}
+            for written in _replay_entry(line.simulation, entry, f"{where}.log[{number}]", check):
+                if follow is not None:
+                    follow(line)
+                yield written
+        line.simulation.on_event = None
+        lines[line.id] = line
+        saved_digest = branch.get("digest")
+        same = len(line.simulation.event_log) == branch["events"]
+        if not same or (
+            saved_digest is not None
+            and not matches_digest(line.simulation, saved_digest, legacy_bugs)
+        ):
+            differs.append(line.id)
+    moment = _moment(saved, lines, differs)
+    return Session(
+        tuple(lines.values()),
+        saved.get("title", ""),
+        saved.get("lesson"),
+        moment,
+        tuple(differs),
+    )
+
+
+def _start_branch(
+    cluster: SavedCluster,
+    branch: BranchDocument,
+    lines: dict[str, SavedBranch],
+    where: str,
+    max_events: int,
+) -> SavedBranch:
+    """Create a saved branch in its initial state, by forking its parent or starting a new cluster.
+
+    Raise SessionError if the branch is invalid.
+    """
+    parent, at = branch.get("parent"), branch.get("at")
+    if branch["id"] in lines:
+        raise SessionError(
+            kind="session.twice",
+            where=f"{where}.id",
+            id=format_user_value(branch["id"]),
+        )
+    if (parent is None) != (at is None) or (parent is None) != (not lines):
+        raise SessionError(
+            kind="session.begin",
+            where=where,
+        )
+    try:
+        if parent is None:
+            simulation = start_cluster(cluster, max_events)
+        elif parent in lines:
+            at = fork_point(cluster, lines[parent].simulation, at)
+            simulation = lines[parent].simulation.fork(at=at)
+        else:
+            raise SessionError(
+                kind="session.parent",
+                where=f"{where}.parent",
+                id=format_user_value(parent),
+                known=list(lines),
+            )
+    except SessionError:
+        raise
+    except Error as error:
+        raise _to_session_error(
+            error, "session.cluster" if parent is None else f"{where}.at"
+        ) from None
+    simulation.max_events = max_events
+    inherited = simulation.command_log if parent is not None else ()
+    return SavedBranch(branch["id"], branch["name"], simulation, parent, at, inherited)
+
+
+def _replay_entry(
+    simulation: Simulation, entry: CommandLogItem, where: str, check: Check | None
+) -> Generator[int, None, None]:
+    """Replay one command log entry, yielding event counts and advancing time in slices.
+
+    Raise SessionError if the entry fails.
+    """
+    if ("command" in entry) == ("run_to" in entry):
+        raise SessionError(
+            kind="session.done",
+            where=where,
+        )
+    stop = entry.get("stop")
+    try:
+        if "command" in entry:
+            parts = yield from measuring(entry["command"], f"{where}.command")
+            if check is not None and parts > LARGE_COMMAND_PARTS:
+                check(entry["command"], f"{where}.command")
+            command = validate(entry["command"])
+            if check is not None:
+                check(command.to_json(), f"{where}.command")
+            yield from _counting(simulation.redoing(command, stop))
+            return
+        slice_us = SLICE_US
+        until = entry["run_to"]
+        while True:
+            next_us = until
+            if not simulation.nothing_pending:
+                next_us = min(until, simulation.now_us + slice_us)
+            events = yield from _counting(simulation.running_to(next_us, stop=stop))
+            if simulation.now_us >= until or _has_stopped(simulation, events, stop):
+                return
+            slice_us = slice_us * 2 if len(events) < SLICE_EVENTS else max(1_000, slice_us // 2)
+    except SessionError:
+        raise
+    except Error as error:
+        raise _to_session_error(error, where) from None
+
+
+def _counting(work: Generator[int, None, list[Event]]) -> Generator[int, None, list[Event]]:
+    """Run an incremental command, and also yield the number of events after its last pause."""
+    counted = 0
+    with closing(work):
+        while True:
+            try:
+                count = next(work)
+            except StopIteration as done:
+                events: list[Event] = done.value
+                break
+            counted += count
+            yield count
+    yield len(events) - counted
+    return events
+
+
+def _has_stopped(simulation: Simulation, events: Sequence[Event], stop: int | None) -> bool:
+    """Return whether the run reached event `stop` or was halted by a property violation."""
+    violated = any(event.kind == ev.INVARIANT_VIOLATED for event in events)
+    return violated or (stop is not None and len(simulation.event_log) >= stop)
+
+
+def _moment(
+    saved: SessionDocument, lines: Mapping[str, SavedBranch], differs: Sequence[str]
+) -> Moment | None:
+    """Return the saved viewing position, if any. Raise SessionError if it does not exist."""
+    moment = saved.get("moment")
+    if moment is None:
+        return None
+    line = lines.get(moment["branch"])
+    if line is None:
+        raise SessionError(
+            kind="branch",
+            where="session.moment.branch",
+            id=format_user_value(moment["branch"]),
+            known=list(lines),
+        )
+    last = len(line.simulation.event_log)
+    if moment["event"] > last and line.id not in differs:
+        raise SessionError(
+            kind="session.moment",
+            where="session.moment.event",
+            event=str(moment["event"]),
+            branch=line.id,
+            last=str(last),
+        )
+    return Moment(line.id, min(moment["event"], last))
+
+
+def _to_session_error(error: Error, where: str | None = None) -> SessionError:
+    """Convert `error` to a SessionError, prefixing its location with the path `where`."""
+    path = error.where if where is None else f"{where}: {error.where}" if error.where else where
+    return SessionError.of(error, path)

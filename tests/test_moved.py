@@ -1,0 +1,107 @@
+"""The module names of earlier releases keep working, and raftviz itself uses none that has moved."""
+
+import pickle
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from raftviz.moved import MOVED, current_name
+
+ROOT = Path(__file__).resolve().parent.parent
+FIXTURES = ROOT / "tests" / "fixtures"
+RELEASED = FIXTURES / "api" / "modules-0.11.0.txt"
+
+
+def run(code: str) -> None:
+    """Run `code` in a fresh interpreter, because the order of the imports matters."""
+    subprocess.run([sys.executable, "-c", code], cwd=ROOT, check=True)
+
+
+def has_source(module: str) -> bool:
+    path = ROOT.joinpath(*module.split("."))
+    return path.with_suffix(".py").is_file() or (path / "__init__.py").is_file()
+
+
+def test_every_released_module_has_a_source_file() -> None:
+    names = [*RELEASED.read_text("utf-8").split(), *MOVED]
+    assert len(names) > 900
+    assert [name for name in names if not has_source(current_name(name) or name)] == []
+
+
+def test_former_name_is_the_same_module() -> None:
+    import raftviz.raft.messages
+    from raftviz.lessons import course
+    from raftviz.protocols.raft.algorithm import election, messages
+
+    assert raftviz.raft is sys.modules["raftviz.protocols.raft"]
+    assert raftviz.raft.messages is messages
+    assert raftviz.raft.election is election
+    assert course is sys.modules["raftviz.course.lessons.material"]
+
+
+def test_lab_keeps_the_names_of_the_package_that_it_replaced() -> None:
+    from raftviz import lab
+    from raftviz.simulation import programs
+
+    assert lab.simulate is programs.simulate
+    assert lab.wire is programs.wire
+
+
+def test_unknown_name_in_a_moved_package_is_reported_as_written() -> None:
+    from raftviz import raft
+
+    assert not hasattr(raft, "nothing")
+    with pytest.raises(ModuleNotFoundError, match=r"raftviz\.raft\.nothing"):
+        import raftviz.raft.nothing  # noqa: F401
+
+
+def test_results_pickled_before_the_move_still_load() -> None:
+    """0.11.0 wrote these. They name its private modules, such as `raftviz.raft.messages`."""
+    saved = pickle.loads((FIXTURES / "api" / "results-0.11.0.pickle").read_bytes())
+    simulation = saved["simulation"]
+    assert saved["events"] == list(simulation.events)
+    assert saved["story"] == simulation.story()
+    assert saved["waits"] == tuple(simulation.waiting())
+    assert saved["analysis"].verdict == "possible"
+
+
+@pytest.mark.slow
+def test_every_released_module_imports_and_no_file_loads_twice() -> None:
+    run(f"""
+import importlib, sys
+for name in open({str(RELEASED)!r}).read().split():
+    importlib.import_module(name)
+modules = {{module for name, module in sys.modules.items() if name.startswith("raftviz")}}
+assert len({{module.__file__ for module in modules}}) == len(modules)
+from raftviz import drawing, narrate
+assert all(map(callable, (drawing.card, narrate.why, narrate.spoken)))
+""")
+
+
+@pytest.mark.slow
+def test_old_pickle_does_not_replace_a_function_with_its_module() -> None:
+    run("""
+import pickle
+from raftviz import drawing
+assert pickle.loads(b"craftviz.drawing.card\\nFrame\\n.") is drawing.Frame
+assert callable(drawing.card)
+""")
+
+
+@pytest.mark.slow
+def test_raftviz_names_no_moved_module_in_a_string() -> None:
+    run("""
+import sys
+from raftviz.explore.plan import plan_for
+from raftviz.moved import current_name
+from raftviz.server import create_app
+from raftviz.simulation import PROTOCOLS, Simulation, snapshot
+create_app()
+for protocol in PROTOCOLS.values():
+    plan_for(protocol)
+    list(snapshot.dump(Simulation(protocol=protocol)))
+stale = [name for name in sys.modules if current_name(name)]
+assert not stale, stale
+""")
