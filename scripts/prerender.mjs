@@ -37,10 +37,10 @@ Reflect.set(window.Animation.prototype, 'cancel', never);
 
 // The modules read the globals and the protocols when they load.
 document.head.append(Object.assign(document.createElement('meta'), { name: 'protocols', content: protocols }));
-const { startChallenge } = await import('../static/js/challenge/challenge.js');
+const { startChallenge } = await import('../static/js/features/challenge/challenge.js');
 const { LESSON_RATE, sandboxSpeed } = await import('../static/js/controllers/speed.js');
 const { setLanguage } = await import('../static/js/lib/i18n.js');
-const { createInertStage, createPicture, stillOf } = await import('../static/js/opening/picture.js');
+const { createInertStage, createPicture, stillOf } = await import('../static/js/features/opening/picture.js');
 const { createLessonPlayer } = await import('../static/js/store/lesson_player.js');
 const { createModel, createUiState } = await import('../static/js/store/model.js');
 const { createPlayer } = await import('../static/js/store/player.js');
@@ -49,7 +49,7 @@ const { createViews } = await import('../static/js/views/index.js');
 
 /** @returns {Promise<Record<string, any>>} The translations whose key, or its start, occurs in the stage's code. */
 async function findStageWords() {
-  const entry = fileURLToPath(new URL('../static/js/opening/picture.js', import.meta.url));
+  const entry = fileURLToPath(new URL('../static/js/features/opening/picture.js', import.meta.url));
   const { outputFiles } = await build({ entryPoints: [entry], bundle: true, minify: true, write: false });
   const code = outputFiles[0].text;
   const prefixes = [...code.matchAll(/`([\w.-]+\.)\$\{/g)].map(([, prefix]) => prefix);

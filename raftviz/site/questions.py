@@ -21,7 +21,7 @@ from raftviz.server.wire.serialize import Encoded
 from raftviz.site.packs import pack
 
 SEEDS_PER_PACK = 36
-"""How many questions share a pack of proofs, matching `static/js/practice/loading.js`."""
+"""How many questions share a pack of proofs, matching `static/js/features/practice/loading.js`."""
 
 
 class Batch(NamedTuple):

@@ -8,7 +8,7 @@
 /** @typedef {string} NodeId The name of a node, for example "node1". */
 
 /**
- * The roles of all protocols. See lib/protocol.js for what each one does.
+ * The roles of all protocols. See queries/cluster/protocol.js for what each one does.
  * @typedef {(
  *   'follower'|'precandidate'|'candidate'|'leader'|'acceptor'|'preparing'|'proposing'|'idle'|'looking'|'observer'
  * )} Role
@@ -265,7 +265,7 @@
  * @property {Timing} timing
  * @property {Record<string, any>} options
  * @property {LessonInfo|null} [lesson]
- * @property {import('./challenge/progress.js').Challenge} [challenge]
+ * @property {import('./features/challenge/progress.js').Challenge} [challenge]
  * @property {boolean} [draft] Whether the lesson is a draft or a published one. Its id means nothing to the server.
  * @property {boolean} [outdated] Whether the server's lesson has other steps by now, so that its texts do not apply.
  * @property {Array<any>} [differences] The points on which the lessons' source document differs from the paper.
@@ -496,7 +496,7 @@
 /**
  * Everything on screen at one moment. The page builds a new model after every change.
  * @typedef {object} Model
- * @property {import('./lib/protocol.js').Protocol} protocol The protocol of the displayed run.
+ * @property {import('./queries/cluster/protocol.js').Protocol} protocol The protocol of the displayed run.
  * @property {Coverage} [coverage] Present for the run of a program or a trace.
  * @property {View} view The state at the cursor.
  * @property {View|null} previous The baseline for highlighting changes: the state before the lesson step, or else
@@ -521,7 +521,8 @@
  * @property {import('./store/lesson_screen.js').Screen} screen The layout requested by the lesson and the user.
  * @property {{branch: string, events: number[], bug?: ReplayedBug}|null} stops The events of a branch at which Play pauses, in order.
  * @property {boolean} isQuestionOpen Whether a question, a poll or a prediction awaits its answer.
- * @property {import('./trail/trail.js').Trail|null} [trail] What a still picture adds to the state, to show its text.
+ * @property {import('./stage/trail/trail.js').Trail|null} [trail] What a still picture adds to the state, to show its
+ *   text.
  * @property {WireEvent|null} violation The latest safety violation at or before the cursor.
  * @property {boolean} inspect Whether the Inspect drawer is open.
  * @property {boolean} trying Whether a lesson shows the sandbox's tools.
@@ -530,7 +531,8 @@
  * @property {boolean} everything Whether the user chose to show features that a lesson has not introduced yet.
  * @property {TimeWindow} scrub The time range of the scrubber.
  * @property {number} step The 0-based step at the cursor; -1 if there is none.
- * @property {import('./lib/step_move.js').Move|null} move The next step's move, if the Next button may name it.
+ * @property {import('./queries/lesson/step_move.js').Move|null} move The next step's move, if the Next button may name
+ *   it.
  * @property {number} [stopEvent] The event to tell, while a bug's run rests at a stop. That counts as a step.
  * @property {number|null} steppedFrom The event at which the user last pressed a step button; null after any other move.
  * @property {() => Pick<import('./store/undo_record.js').UndoRecord, 'actions'|'undone'>} undoRecord
@@ -592,7 +594,7 @@
  * @property {Mark[]} marks The timeline marks, sorted by p. The array grows in place, so also compare `last` to detect
  *   changes.
  * @property {StoryMoment[]} moments The branch's known moments in order, also those after the cursor and verdicts that
- *   wait: select with lib/moments.js. The first few may precede event `first`. The array grows in place.
+ *   wait: select with queries/run/moments.js. The first few may precede event `first`. The array grows in place.
  * @property {number[]} actions The stored commands that do more than let time pass, by sequence number.
  * @property {number} reveal The furthest event shown so far.
  * @property {[number, number]} span The first and last presentation time of the branch.
@@ -710,7 +712,7 @@
  *   | {type: 'tryHere'}
  *   | {type: 'composeQuestion'}
  *   | {type: 'askPractice', kind: string}
- *   | {type: 'askClass', question: import('./classroom/compose.js').OwnQuestion}
+ *   | {type: 'askClass', question: import('./features/classroom/compose.js').OwnQuestion}
  *   | {type: 'closeQuestion'}
  *   | {type: 'skipQuestion'}
  *   | {type: 'replyClass', choice: number}

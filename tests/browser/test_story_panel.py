@@ -1,4 +1,4 @@
-"""The story panel beside the cluster. `tests/js/views/story_list.test.js` tests its list."""
+"""The story panel beside the cluster. `tests/js/views/story/story_list.test.js` tests its list."""
 
 from __future__ import annotations
 

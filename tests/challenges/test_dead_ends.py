@@ -43,7 +43,7 @@ DETOURS = {
 
 
 def first_moves(name: str) -> list[Commands]:
-    """Return all that the main button offers at the start. See static/js/challenge/buttons.js."""
+    """Return all that the main button offers at the start. See static/js/features/challenge/buttons.js."""
     simulation, rules = prepare(BUILTIN[name])
     view = simulation.view()
     if view["messages"]:

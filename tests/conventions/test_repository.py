@@ -42,6 +42,7 @@ def test_no_merge_conflict_markers() -> None:
 
 def test_no_test_is_skipped() -> None:
     tests = [path for path in source_files() if path.is_relative_to(ROOT / "tests")]
+    assert tests
     others = [path for path in tests if path != Path(__file__)]
     assert_no_violations(matches(SKIPPED, others, "tests may not be skipped"))
 

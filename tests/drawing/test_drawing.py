@@ -62,7 +62,7 @@ def images(simulation: Simulation) -> list[str]:
 
 
 def test_palette_matches_the_style_sheet() -> None:
-    tokens = (Path(__file__).parents[2] / "static/css/tokens.css").read_text(encoding="utf-8")
+    tokens = (Path(__file__).parents[2] / "static/css/ui/tokens.css").read_text(encoding="utf-8")
     for name, (light, dark) in PALETTE.items():
         assert f"--{name}: var(--light, {light}) var(--dark, {dark});" in tokens
 

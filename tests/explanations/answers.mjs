@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 
 import '../js/english.js';
 
-const { protocolNamed } = await import('../../static/js/lib/protocol.js');
+const { protocolNamed } = await import('../../static/js/queries/cluster/protocol.js');
 const { createJournal } = await import('../../static/js/store/journal.js');
-const { answerFor, summarizeWait } = await import('../../static/js/views/parts/answers.js');
+const { answerFor, summarizeWait } = await import('../../static/js/queries/why/answers.js');
 
 const seqs = (events) => events.map(({ seq }) => seq);
 

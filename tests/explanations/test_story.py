@@ -18,7 +18,7 @@ ROOT = Path(__file__).parents[2]
 def test_story_ends_with_the_lost_write(seeds):
     path = os.pathsep.join([str(Path(sys.executable).parent), os.environ["PATH"]])
     subprocess.run(
-        ["node", "--import", "./tests/js/english.js", "tests/js/views/story.test.js"],
+        ["node", "--import", "./tests/js/english.js", "tests/js/views/story/story.test.js"],
         cwd=ROOT,
         env={**os.environ, "PATH": path, "STORY_SEEDS": seeds},
         check=True,

@@ -63,7 +63,7 @@ test.slow('the check reports stale files, and the build replaces only those', ()
   const checkout = smallCheckout('stale');
   assert.equal(build(checkout).status, 0);
   const original = builtFiles(checkout);
-  fs.appendFileSync(join(checkout, 'static/css/error.css'), 'p { color: red; }\n');
+  fs.appendFileSync(join(checkout, 'static/css/pages/error.css'), 'p { color: red; }\n');
 
   const { status, stderr } = build(checkout, '--check');
   assert.equal(status, 1);
@@ -89,7 +89,7 @@ test.slow('the build rejects lazy modules that export the same name', () => {
 
 test.slow('the build rejects a style sheet with a stray brace', () => {
   const checkout = smallCheckout('brace');
-  fs.appendFileSync(join(checkout, 'static/css/error.css'), '}\np { color: red; }\n');
+  fs.appendFileSync(join(checkout, 'static/css/pages/error.css'), '}\np { color: red; }\n');
   const { status, stderr } = build(checkout);
   assert.equal(status, 1);
   assert.match(stderr, /error\.css/);

@@ -9,10 +9,10 @@ const served = JSON.parse(
 );
 
 Reflect.set(globalThis, 'document', { querySelector: () => ({ getAttribute: () => served.protocols }) });
-await import('../../static/js/lib/protocols.js');
+await import('../../static/js/queries/cluster/protocols.js');
 Reflect.deleteProperty(globalThis, 'document');
 
-const { setRoutinePrefixes } = await import('../../static/js/lib/routine.js');
+const { setRoutinePrefixes } = await import('../../static/js/queries/run/routine.js');
 setRoutinePrefixes(served.routine);
 
 const { setLanguage } = await import('../../static/js/lib/i18n.js');

@@ -11,8 +11,8 @@ import { createPlayer } from '../../static/js/store/player.js';
 import { situationAt } from '../../static/js/store/situations.js';
 import { createStore } from '../../static/js/store/store.js';
 import { createViews } from '../../static/js/views/index.js';
-import { createSettingsPanel } from '../../static/js/views/parts/settings_panel.js';
-import '../../static/js/views/strip/suggestion.js'; // Loaded now, so that the lazy import ends within a flush.
+import { createSettingsPanel } from '../../static/js/views/header/settings/settings_panel.js';
+import '../../static/js/views/story/suggestion.js'; // Loaded now, so that the lazy import ends within a flush.
 import { flush } from './fake_dom.js';
 import { useHappyDom } from './happy_dom.js';
 

@@ -1,6 +1,6 @@
 // The split-brain demo in a real room, for tests of what retells a run.
 
-import { freezeRun } from '../../static/js/export/model_at.js';
+import { freezeRun } from '../../static/js/features/export/model_at.js';
 import { openRoom } from './room_page.js';
 
 /** Returns the room's run as an export sees it. */

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 
-import { findStep } from '../../static/js/lib/steps.js';
+import { findStep } from '../../static/js/queries/run/steps.js';
 import { request } from './room_page.js';
 import { test } from './suite.js';
 

@@ -6,3 +6,13 @@ const unless = (suite) => (process.env.SUITE === suite ? () => {} : nodeTest);
 
 /** Defines a test of the default suite. `test.slow` defines one that exceeds its time budget. */
 export const test = Object.assign((...definition) => unless('rest')(...definition), { slow: unless('default') });
+
+/**
+ * Returns a `test` that calls `setUp` first. A top-level `beforeEach` would also apply to every later file, because all
+ * files run in one process.
+ */
+export const testWith = (setUp) => (name, body) =>
+  test(name, (context) => {
+    setUp();
+    return body(context);
+  });

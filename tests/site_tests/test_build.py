@@ -113,7 +113,7 @@ def test_packs_have_the_questions_and_proofs_that_a_server_sends(
 
 
 def test_pages_expect_as_many_seeds_per_pack_as_the_build_writes() -> None:
-    script = (ROOT / "static/js/practice/loading.js").read_text("utf-8")
+    script = (ROOT / "static/js/features/practice/loading.js").read_text("utf-8")
     assert f"SEEDS_PER_PACK = {questions.SEEDS_PER_PACK};" in script
 
 

@@ -1,6 +1,6 @@
 """A question as JSON data in one language, for the browser to show and grade.
 
-Sentences keep their `**bold**` and backtick markup. `static/js/practice/picture.js` has the types.
+Sentences keep their `**bold**` and backtick markup. `static/js/features/practice/picture.js` has the types.
 """
 
 from __future__ import annotations

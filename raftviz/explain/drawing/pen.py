@@ -1,7 +1,7 @@
 """SVG primitives in the page's colors.
 
 Each shape has its colors twice: as attributes, so that an image stands on its own, and as classes,
-so that a page that inlines the image can apply its own theme (static/css/picture.css).
+so that a page that inlines the image can apply its own theme (static/css/pages/picture.css).
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from html import escape
 
-#: Light and dark colors by token name, matching static/css/tokens.css.
+#: Light and dark colors by token name, matching static/css/ui/tokens.css.
 PALETTE: Mapping[str, tuple[str, str]] = {
     "stage": ("#f5f4ef", "#121519"),
     "card": ("#ffffff", "#1a1e24"),

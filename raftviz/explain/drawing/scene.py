@@ -30,7 +30,7 @@ SYMBOLS = {
 }
 
 _TERM_COLORS = 12
-"""Number of term colors before they repeat (static/css/tokens.css)."""
+"""Number of term colors before they repeat (static/css/ui/tokens.css)."""
 
 Point = tuple[float, float]
 """An (x, y) position, with y pointing down."""

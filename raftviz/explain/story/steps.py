@@ -1,6 +1,6 @@
 """Division of a run into steps: one input or command, with its consequences.
 
-These are the steps of `static/js/lib/steps.js`, except that a step which has ended never grows. A
+These are the steps of `static/js/queries/run/steps.js`, except that a step which has ended never grows. A
 message that is due at the instant of a command therefore has its own step. So does each move of a
 `duel`.
 """

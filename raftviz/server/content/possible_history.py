@@ -71,7 +71,7 @@ class HistoryPage:
     """Each `?` read, with the values that it may return."""
     assumptions: list[str] = field(default_factory=list)
     picture: dict[str, object] | None = None
-    """The argument of `drawHistory` in static/js/practice/history_bars.js."""
+    """The argument of `drawHistory` in static/js/features/practice/history_bars.js."""
 
 
 def build_history_page(text: str, language: str) -> HistoryPage:

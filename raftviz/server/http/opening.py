@@ -6,7 +6,7 @@
    allows by hash.
 3. One script, `static/js/pages/opening.js`, applies the saved theme and lays out its own copy of
    the stage. It then requests the other scripts, the translations and the run, all at once.
-4. `static/js/opening/handover.js` replaces the markup with the views within one frame, and replays
+4. `static/js/features/opening/handover.js` replaces the markup with the views within one frame, and replays
    the clicks and key presses so far.
 5. A lesson plays from the fetched run, and keeps its position when the room opens.
 
@@ -14,7 +14,7 @@ A page without a current entry gets the ordinary room page. A later step skips t
 as does a first step that needs a lazily loaded view.
 
 The built-in challenges and the default sandbox open in the same way, from the starts in
-`raftviz/server/content/previews.py`. `static/js/opening/start.js` checks the query again, because
+`raftviz/server/content/previews.py`. `static/js/features/opening/start.js` checks the query again, because
 a static host ignores it.
 
 The script and styles are inline because linking them delays the first picture, by 24% for the

@@ -27,7 +27,7 @@ _TERM_KEYS = (
 
 @functools.cache
 def protocols_json() -> str:
-    """Return the descriptions by name, as `static/js/lib/protocol.js` declares them."""
+    """Return the descriptions by name, as `static/js/queries/cluster/protocol.js` declares them."""
     described = {name: _describe(protocol) for name, protocol in registered().items()}
     return json.dumps(described, ensure_ascii=False, separators=(",", ":"))
 

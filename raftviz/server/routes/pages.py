@@ -37,7 +37,7 @@ _THEMES = ("auto", "light", "dark")
 _NEED_A_ROOM = ("event", "edition", "branch", "compare", "class", "screen")
 
 #: Query parameters that leave the start of a sandbox or a challenge as it is. The browser has the
-#: same list, in opening/start.js.
+#: same list, in features/opening/start.js.
 _KEEP_THE_START = {locale.COOKIE, "play"}
 
 

@@ -4,8 +4,8 @@
  */
 
 import { language } from '../lib/i18n.js';
-import { isWithheld } from '../lib/choice_verdict.js';
-import { revealedStep } from '../lib/class_activity.js';
+import { isWithheld } from '../queries/lesson/choice_verdict.js';
+import { revealedStep } from '../queries/screen/class_activity.js';
 
 /** @typedef {{events: import('../types.js').WireEvent[], now: number}} Outcome */
 

@@ -1,12 +1,12 @@
 /** Handles *Show me*, and loads the guide once the page shows a bug's run. */
 
-import { linkedBug, offersBugRun } from '../lib/bug_runs.js';
+import { linkedBug, offersBugRun } from '../queries/screen/bug_runs.js';
 import { errorReporter } from '../lib/error_text.js';
 
 /** @import { Model, ViewPart } from '../types.js' */
 
 /**
- * @param {import('../bugs/guide.js').GuideContext} context
+ * @param {import('../features/bugs/guide.js').GuideContext} context
  * @returns {ViewPart & {show: (name: string) => Promise<void>}}
  */
 export function createBugSlot(context) {
@@ -18,7 +18,7 @@ export function createBugSlot(context) {
   let isOpening = false;
 
   async function load() {
-    const { createBugGuide } = await import('../bugs/guide.js');
+    const { createBugGuide } = await import('../features/bugs/guide.js');
     guide ??= createBugGuide(/** @type {HTMLElement} */ (document.getElementById('stage-notes')), context);
     context.changed();
   }
@@ -28,7 +28,7 @@ export function createBugSlot(context) {
       const model = latest;
       if (isOpening || !model || !offersBugRun(model, name)) return;
       isOpening = true;
-      await import('../bugs/runs.js').then(({ openBugRun }) => openBugRun(context, model, name)).catch(report);
+      await import('../features/bugs/runs.js').then(({ openBugRun }) => openBugRun(context, model, name)).catch(report);
       isOpening = false;
     },
     update(model, previous) {

@@ -5,16 +5,16 @@ import { SOLUTION, linkedSolution } from '../lib/solution_link.js';
 import { readStoredValue, tabStorage } from '../lib/storage.js';
 import { loadStylesheet } from '../lib/stylesheet.js';
 
-/** @import { Status } from '../challenge/progress.js' */
-/** @import { Handlers } from '../lib/dispatch.js' */
+/** @import { Status } from '../features/challenge/progress.js' */
+/** @import { Handlers } from './dispatch.js' */
 
-/** The challenge code, once it has arrived. @type {typeof import('../challenge/challenge.js')|null} */
+/** The challenge code, once it has arrived. @type {typeof import('../features/challenge/challenge.js')|null} */
 let code = null;
 
 /** Loads the challenge code, and its styles unless the page links them. */
 async function loadCode() {
   const { kind, challengeSheet = '' } = document.body.dataset;
-  const loaded = await import('../challenge/challenge.js');
+  const loaded = await import('../features/challenge/challenge.js');
   if (kind !== 'challenge') await loadStylesheet(challengeSheet);
   return (code = loaded);
 }
@@ -45,14 +45,14 @@ function followSolutionLinks() {
  * Creates the part of the page that runs a challenge. It does nothing in other rooms.
  * @param {Omit<import('./actions.js').Context, 'copyState'>} context
  * @param {Handlers} handlers
- * @param {Pick<import('../challenge/challenge.js').Page, 'dispatch'|'newRoom'> & {previousRoom?: string|null}} page
- *   `previousRoom` is the room that the tab showed before a reload.
+ * @param {Pick<import('../features/challenge/challenge.js').Page, 'dispatch'|'newRoom'> & {previousRoom?: string|null}}
+ *   page `previousRoom` is the room that the tab showed before a reload.
  * @returns {{handlers: Handlers, part: import('../types.js').ViewPart, status: () => Status|null}}
  */
 export function withChallenge(context, handlers, page) {
   const { store, uiState, room, changed } = context;
   const all = { ...handlers };
-  /** @type {ReturnType<typeof import('../challenge/challenge.js').startChallenge>|null} */
+  /** @type {ReturnType<typeof import('../features/challenge/challenge.js').startChallenge>|null} */
   let view = null;
   let isRequested = false;
   /** Why the server did not accept the solution that the page opened with. @type {string|null} */

@@ -1,13 +1,13 @@
 /** Handles the user's actions on the cluster, with Undo and Redo. An action consists of one or more commands. */
 
 import { t } from '../lib/i18n.js';
-import { hasLeaders, hasSilentLeader, protocolNamed } from '../lib/protocol.js';
-import { TIME_COMMANDS } from '../lib/steps.js';
-import { isTimerSwitch, playStartsTimers, timersRun } from '../lib/timers.js';
+import { hasLeaders, hasSilentLeader, protocolNamed } from '../queries/cluster/protocol.js';
+import { TIME_COMMANDS } from '../queries/run/steps.js';
+import { isTimerSwitch, playStartsTimers, timersRun } from '../queries/cluster/timers.js';
 import { respondsByItself } from '../store/lesson_texts.js';
 import { isRunning } from '../store/running.js';
 import { lastScriptedEvent } from '../store/undo_groups.js';
-import { gestureText } from '../ui/gesture_text.js';
+import { gestureText } from '../queries/words/gesture_text.js';
 import { MAX_COMMAND_TIME } from './commands.js';
 
 /** @typedef {Record<string, any>} Command */

@@ -1,11 +1,11 @@
 /** Handles the actions that move the cursor: steps, jumps, and changes of branch or lesson step. */
 
 import { t } from '../lib/i18n.js';
-import { jumpKindsOf, markKindsOf } from '../lib/jump_kinds.js';
-import { toldMoments } from '../lib/moments.js';
-import { isPresenting } from '../lib/presenting.js';
-import { canNarrate, protocolNamed, supportsAction } from '../lib/protocol.js';
-import { timersRun } from '../lib/timers.js';
+import { jumpKindsOf, markKindsOf } from '../queries/run/jump_kinds.js';
+import { toldMoments } from '../queries/run/moments.js';
+import { isPresenting } from '../queries/screen/presenting.js';
+import { canNarrate, protocolNamed, supportsAction } from '../queries/cluster/protocol.js';
+import { timersRun } from '../queries/cluster/timers.js';
 import { MAX_EVENT_TIME } from '../store/lesson_player.js';
 import { createModel, dismissAnswer } from '../store/model.js';
 import { adjacentEvent, nextMark, previousMark } from '../store/queries.js';

@@ -3,10 +3,10 @@
  * use, and created once.
  */
 
-import { createLessonComparison } from '../compare/lesson_comparison.js';
+import { createLessonComparison } from '../features/compare/lesson_comparison.js';
 import { errorReporter } from '../lib/error_text.js';
 import { lazyParts } from '../lib/idle.js';
-import { openDropdown } from '../views/parts/dropdown.js';
+import { openDropdown } from '../ui/dropdown.js';
 
 /**
  * @typedef {object} Source The page state and callbacks that the dialogs need.
@@ -36,11 +36,11 @@ export function createDialogs(source, dispatch, store) {
   const comparedRun = () => comparison.get()?.comparedRun() ?? null;
 
   const exportDialog = lazy(
-    () => import('../export/dialog.js'),
+    () => import('../features/export/dialog.js'),
     ({ createExportDialog }) => createExportDialog({ ...source, print, handout, comparedRun }),
   );
   const sharePanel = lazy(
-    () => Promise.all([import('../export/share.js'), import('../publish/linked_lesson.js')]),
+    () => Promise.all([import('../features/export/share.js'), import('../features/publish/linked_lesson.js')]),
     ([{ createShare }, { createDraftSharing }]) =>
       createShare({
         ...source,
@@ -50,22 +50,22 @@ export function createDialogs(source, dispatch, store) {
       }),
   );
   const comparison = lazy(
-    () => import('../compare/compare.js'),
+    () => import('../features/compare/compare.js'),
     ({ createCompare }) => createCompare({ ...source, dispatch }),
   );
   const tourCard = lazy(
-    () => Promise.all([import('../ui/tour.js'), import('../geometry/card_position.js')]),
+    () => Promise.all([import('../ui/help/tour.js'), import('../ui/card_position.js')]),
     ([{ createTour }, { cardPosition }]) => createTour({ cardPosition }),
   );
   const helpDialog = lazy(
-    () => import('../ui/help.js'),
+    () => import('../ui/help/help.js'),
     ({ createHelp }) => createHelp(tour),
   );
   const printer = lazy(
-    () => import('../export/print.js'),
+    () => import('../features/export/print.js'),
     ({ createPrint }) => createPrint({ ...source, comparedRun, handoutSheet: () => handoutDialog?.sheet() ?? null }),
   );
-  /** @type {import('../handout/dialog.js').Handout|undefined} */
+  /** @type {import('../features/handout/dialog.js').Handout|undefined} */
   let handoutDialog;
 
   /** The latest request made while a preview was shown without its room. @type {(() => void)|null} */
@@ -93,7 +93,7 @@ export function createDialogs(source, dispatch, store) {
   function handout() {
     // The printer also serves the browser's own print command.
     const show = async (/** @type {{print: () => void}} */ { print: printPage }) => {
-      const { createHandout } = await import('../handout/dialog.js');
+      const { createHandout } = await import('../features/handout/dialog.js');
       (handoutDialog ??= createHandout({ ...source, print: printPage })).show();
     };
     inRoom(() => printer.use((part) => void show(part).catch(report)));
@@ -106,7 +106,7 @@ export function createDialogs(source, dispatch, store) {
   /** An exported page has no server to replay the commands under another protocol. */
   const recorded = 'recorded' in document.body.dataset;
 
-  /** @param {(compare: import('../compare/compare.js').Compare) => void} callback */
+  /** @param {(compare: import('../features/compare/compare.js').Compare) => void} callback */
   function withComparison(callback) {
     const nothingElse = (recorded || store.session()?.program) && store.branches().length < 2;
     if (!nothingElse) inRoom(() => comparison.use(callback));

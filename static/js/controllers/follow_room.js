@@ -3,19 +3,19 @@
  * playback.
  */
 
-import { isDeparture } from '../lib/departures.js';
+import { isDeparture } from '../queries/run/departures.js';
 import { fetchAndSeek } from './earlier_events.js';
 import { FLIGHT_LIMIT, showsFlightLimit } from '../lib/error_text.js';
 import { language, t } from '../lib/i18n.js';
-import { answersToRestore } from '../lib/lesson_progress.js';
-import { canNarrate, hasSilentLeader, isExpectedViolation, protocolNamed } from '../lib/protocol.js';
+import { answersToRestore } from '../saved/lesson_progress.js';
+import { canNarrate, hasSilentLeader, isExpectedViolation, protocolNamed } from '../queries/cluster/protocol.js';
 import { PLAY_FLAGS } from '../net/protocol.js';
 import { dismissAnswer } from '../store/model.js';
 import { violationAt } from '../store/violations.js';
 import { LESSON_RATE, sandboxSpeed } from './speed.js';
 import { goToEvent, goToStep, isOutsideStep } from './start_position.js';
 
-/** @import { SavedPosition } from '../net/reload_memory.js' */
+/** @import { SavedPosition } from '../saved/reload_memory.js' */
 /** @import { Listeners } from '../net/room.js' */
 /** @import { Opened, Playing, Session, Speed } from '../types.js' */
 

@@ -6,8 +6,8 @@
 import { language } from '../lib/i18n.js';
 import { readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js';
 
-/** @import { Status } from '../challenge/progress.js' */
-/** @import { SavedPosition } from '../net/reload_memory.js' */
+/** @import { Status } from '../features/challenge/progress.js' */
+/** @import { SavedPosition } from '../saved/reload_memory.js' */
 /** @import { Action, Dispatch } from '../types.js' */
 
 /** A tab keeps one picture, so that it cannot fill the storage. */

@@ -1,6 +1,6 @@
 /** Keeps the URL in sync with the current lesson step, so that copied links and bookmarks open that step. */
 
-import { editionNumber } from '../lib/lesson_editions.js';
+import { editionNumber } from '../queries/lesson/lesson_editions.js';
 
 /** The debounce delay for URL updates, ms. Browsers reject overly frequent history changes. */
 const DEBOUNCE_DELAY = 250;

@@ -1,6 +1,6 @@
 /** Leaves a lesson's summary for the next lesson, when there is no class to take along. */
 
-import { plannedLessons } from '../lib/lesson_plan.js';
+import { plannedLessons } from '../queries/lesson/lesson_plan.js';
 import { urlOf } from '../lib/urls.js';
 import { replacePage } from './class/page.js';
 

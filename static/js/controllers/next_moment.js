@@ -1,8 +1,8 @@
 /** Builds the commands that advance a cluster to its next election or commit, and the notices shown if none occurs. */
 
-import { lastIndex } from '../lib/log.js';
-import { kindOf, protocolText } from '../lib/protocol.js';
-import { isVoter, quorumSize } from '../lib/quorums.js';
+import { lastIndex } from '../queries/cluster/log.js';
+import { kindOf, protocolText } from '../queries/cluster/protocol.js';
+import { isVoter, quorumSize } from '../queries/cluster/quorums.js';
 import { t } from '../lib/i18n.js';
 
 /** @typedef {'election'|'commit'} MomentKind */
@@ -31,7 +31,7 @@ export function advanceCommand(kind, head) {
 
 /**
  * @param {View} view
- * @param {import('../lib/protocol.js').Protocol} protocol
+ * @param {import('../queries/cluster/protocol.js').Protocol} protocol
  * @returns {string|null} The leader that reaches enough voters to keep its position; null if there is none.
  */
 function stableLeader(view, protocol) {
@@ -53,7 +53,7 @@ function stableLeader(view, protocol) {
  * Returns a notice that explains why no further election or commit occurs, and how to cause one.
  * @param {MomentKind} kind
  * @param {View} head
- * @param {import('../lib/protocol.js').Protocol} protocol
+ * @param {import('../queries/cluster/protocol.js').Protocol} protocol
  * @returns {string}
  */
 export function explainNoMoment(kind, head, protocol) {

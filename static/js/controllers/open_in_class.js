@@ -1,14 +1,14 @@
 /** The editor's dialog that opens the draft in one of this browser's running classes. */
 
-import { formatJoinCode } from '../classroom/bar.js';
+import { formatJoinCode } from '../features/classroom/bar.js';
 import { createButton, firstClickOnly, html, text, toggle } from '../lib/dom.js';
 import { messageOf } from '../lib/error_text.js';
 import { language, t } from '../lib/i18n.js';
-import { rememberEnded, rememberTaught, runningClasses } from '../lib/taught_rooms.js';
+import { rememberEnded, rememberTaught, runningClasses } from '../saved/taught_rooms.js';
 import { PROTOCOL, REQUEST, RequestError } from '../net/protocol.js';
-import { createReloadStorage } from '../net/reload_memory.js';
+import { createReloadStorage } from '../saved/reload_memory.js';
 import { createLink } from '../net/socket.js';
-import { closeButton } from '../views/parts/icons.js';
+import { closeButton } from '../ui/icons.js';
 
 /**
  * Joins a room as its teacher, moves the class to a draft, and leaves. Rejects with a user-facing message.

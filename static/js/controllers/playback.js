@@ -1,7 +1,7 @@
 /** Handles Play, Pause and the speed. The page replays the events that it has, and then the room plays on. */
 
 import { t } from '../lib/i18n.js';
-import { playStartsTimers } from '../lib/timers.js';
+import { playStartsTimers } from '../queries/cluster/timers.js';
 import { PLAY_FLAGS, RequestError } from '../net/protocol.js';
 import { isRunning } from '../store/running.js';
 import { nextViolationStop } from '../store/violation_stops.js';

@@ -1,6 +1,6 @@
 /** Asks a sandbox or an experiment to wait while its tab is hidden or gets no input. A shared room plays on. */
 
-import { isPresenting } from '../lib/presenting.js';
+import { isPresenting } from '../queries/screen/presenting.js';
 
 /** How long a run plays without input, ms. The text `banner.inactive` mentions this value. */
 const INACTIVITY_TIMEOUT = 5 * 60_000;

@@ -1,7 +1,7 @@
 /** Loads the rules pane when it is first opened, and keeps the URL's `edit` parameter in sync with it. */
 
 import { errorReporter } from '../lib/error_text.js';
-import { showsRules } from '../lib/rule_editing.js';
+import { showsRules } from '../queries/screen/rule_editing.js';
 
 /** @param {string|null} rule */
 function writeUrl(rule) {
@@ -13,7 +13,7 @@ function writeUrl(rule) {
 
 /**
  * Creates the part of the page that shows the rules pane in the place of a lesson's text.
- * @param {import('../rules/pane.js').PaneContext} context
+ * @param {import('../features/rules/pane.js').PaneContext} context
  * @returns {import('../types.js').ViewPart}
  */
 export function createRulesSlot(context) {
@@ -24,11 +24,11 @@ export function createRulesSlot(context) {
   let inUrl = uiState.editing;
   const isOpenedByUrl = inUrl !== null;
 
-  /** @param {import('../lib/protocol.js').Rulebook} rulebook */
+  /** @param {import('../queries/cluster/protocol.js').Rulebook} rulebook */
   async function load(rulebook) {
     isLoading = true;
     try {
-      const { createRulesPane } = await import('../rules/pane.js');
+      const { createRulesPane } = await import('../features/rules/pane.js');
       const root = /** @type {HTMLElement} */ (document.getElementById('lesson'));
       pane = createRulesPane(root, rulebook, context, isOpenedByUrl);
       changed();

@@ -8,13 +8,13 @@ import { fetchWhenIdle } from '../lib/idle.js';
 import { isSite, urlOf } from '../lib/urls.js';
 import { language, t } from '../lib/i18n.js';
 import { RequestError } from '../net/protocol.js';
-import { deleteRun, recordSuccessor, storeRun, storedRun, successorOf } from '../net/stored_runs.js';
+import { deleteRun, recordSuccessor, storeRun, storedRun, successorOf } from '../saved/stored_runs.js';
 import { parseRun, hasUserCommands } from '../store/saved_run.js';
 import { copyUndoRecord } from '../store/undo_record.js';
-import { MAX_SESSION_BYTES, fitToServer } from '../export/packing.js';
+import { MAX_SESSION_BYTES, fitToServer } from '../features/export/packing.js';
 
 /** @import { SavedRun } from '../store/saved_run.js' */
-/** @import { SavedPosition } from '../net/reload_memory.js' */
+/** @import { SavedPosition } from '../saved/reload_memory.js' */
 /** @import { Room } from '../net/room.js' */
 /** @import { Opened } from '../types.js' */
 
@@ -44,13 +44,13 @@ function runAt(run, position) {
  * @param {SavedPosition|null} before The page's position before the reload.
  * @param {{
  *   room: () => Room,
- *   memory: () => ReturnType<typeof import('../net/reload_memory.js').createReloadStorage>,
+ *   memory: () => ReturnType<typeof import('../saved/reload_memory.js').createReloadStorage>,
  *   draft?: string,
  * }} page Getters for the room connection and the reload storage, and the source of a draft or published lesson.
  */
 export function createRunAutosave({ store, player, lessonPlayer, uiState, changed }, before, page) {
   const { room, memory, draft } = page;
-  const loadSessionFile = fetchWhenIdle(() => import('../export/session_file.js'));
+  const loadSessionFile = fetchWhenIdle(() => import('../features/export/session_file.js'));
   const text = before && storedRun(before.room);
   const found = parseRun(text);
   /** The position to restore in the room being joined. @type {SavedPosition|null} */

@@ -3,7 +3,7 @@
  * browser's Back button returns to the previous run.
  */
 
-import { historyEntryTime } from '../net/reload_memory.js';
+import { historyEntryTime } from '../saved/reload_memory.js';
 import { dateNow } from '../store/clock.js';
 import { createTimeWindows } from '../store/time_window.js';
 

@@ -1,7 +1,7 @@
 /** Chooses the speed at which a page starts, and remembers the one that the user picks for new sandboxes. */
 
-import { NARRATED_RATE, snapRate } from '../lib/format.js';
-import { canNarrate } from '../lib/protocol.js';
+import { NARRATED_RATE, snapRate } from '../queries/words/format.js';
+import { canNarrate } from '../queries/cluster/protocol.js';
 import { readStoredValue, writeStoredValue } from '../lib/storage.js';
 
 /** @import { Session, Speed } from '../types.js' */

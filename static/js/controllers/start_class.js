@@ -1,11 +1,11 @@
 /** Opens a class's room from the Teach page, which has no stage, and shows the "Start a class" dialog for it. */
 
-import { createTeachPanel } from '../classroom/panel.js';
+import { createTeachPanel } from '../features/classroom/panel.js';
 import { createButton, firstClickOnly, html } from '../lib/dom.js';
 import { language, t } from '../lib/i18n.js';
-import { rememberEnded, rememberTaught } from '../lib/taught_rooms.js';
+import { rememberEnded, rememberTaught } from '../saved/taught_rooms.js';
 import { urlOf } from '../lib/urls.js';
-import { createReloadStorage } from '../net/reload_memory.js';
+import { createReloadStorage } from '../saved/reload_memory.js';
 import { createRoom } from '../net/room.js';
 import { createLink } from '../net/socket.js';
 import { emptyClassroom } from '../store/classroom.js';
@@ -22,7 +22,7 @@ import { createStore } from '../store/store.js';
 /**
  * @typedef {object} OpenClass
  * @property {string} choice The ClassChoice, as JSON.
- * @property {import('../classroom/panel.js').ClassModel} model
+ * @property {import('../features/classroom/panel.js').ClassModel} model
  * @property {import('../net/room.js').Room['ask']} ask
  * @property {() => void} leave Disconnects from the room, which stays open.
  */

@@ -3,10 +3,10 @@
  * visit ended.
  */
 
-import { parseBranchTarget } from '../compare/targets.js';
+import { parseBranchTarget } from '../features/compare/targets.js';
 import { t } from '../lib/i18n.js';
 
-/** @import { SavedPosition } from '../net/reload_memory.js' */
+/** @import { SavedPosition } from '../saved/reload_memory.js' */
 /** @import { LessonInfo } from '../types.js' */
 /** @import { Player } from '../store/player.js' */
 /** @import { LessonPlayer } from '../store/lesson_player.js' */

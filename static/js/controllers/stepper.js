@@ -1,11 +1,11 @@
 /** Handles Step forward and its reverse, in a recorded run and at its end, where the server must take the steps. */
 
-import { protocolNamed } from '../lib/protocol.js';
+import { protocolNamed } from '../queries/cluster/protocol.js';
 import { MAX_EVENT_TIME } from '../store/lesson_player.js';
-import { idleStretchAround } from '../lib/idle_stretch.js';
-import { eventsOfPress, findStep, findStop, idleLeader, messagesBefore, runOf } from '../lib/steps.js';
+import { idleStretchAround } from '../queries/run/idle_stretch.js';
+import { eventsOfPress, findStep, findStop, idleLeader, messagesBefore, runOf } from '../queries/run/steps.js';
 
-/** @import { Run } from '../lib/steps.js' */
+/** @import { Run } from '../queries/run/steps.js' */
 
 /** Keeps rapid presses well within the server's default rate limit: a burst of requests, and then one per interval, ms. */
 const PACE = Object.freeze({ burst: 25, interval: 80 });

@@ -13,7 +13,7 @@ export function createTrailSlot(changed) {
   /** @type {((model: Model) => Model['trail'])|null} */
   let trailOf = null;
   const load = fetchWhenIdle(async () => {
-    trailOf = (await import('../trail/trail.js')).createTrailCache();
+    trailOf = (await import('../stage/trail/trail.js')).createTrailCache();
     changed();
   });
   return (model) => {

@@ -3,7 +3,7 @@
  * switch back to it. Undoing an action in the past returns to the run that it left instead.
  */
 
-import { isTimerSwitch, playStartsTimers } from '../lib/timers.js';
+import { isTimerSwitch, playStartsTimers } from '../queries/cluster/timers.js';
 import { lastScriptedEvent, owningPosition } from '../store/undo_groups.js';
 import { actionOf, loadUndoRecord, saveUndoRecord } from '../store/undo_record.js';
 

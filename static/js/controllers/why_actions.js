@@ -3,10 +3,10 @@
  * would unblock it.
  */
 
-import { topicOfSelection } from '../lib/why_topic.js';
+import { topicOfSelection } from '../queries/run/why_topic.js';
 import { t } from '../lib/i18n.js';
-import { hasLog, protocolNamed } from '../lib/protocol.js';
-import { timersRun } from '../lib/timers.js';
+import { hasLog, protocolNamed } from '../queries/cluster/protocol.js';
+import { timersRun } from '../queries/cluster/timers.js';
 import { consequenceQuestion } from '../store/consequence.js';
 import { questionOf } from '../store/question.js';
 import { questionSeq, waitsFor } from '../store/waits.js';
@@ -25,7 +25,7 @@ const CACHE_SIZE = 50;
  * Creates the action handlers for "why?" questions.
  * @param {Context} context
  * @param {(commands: Array<Record<string, any>>) => Promise<void>} gesture Runs commands as one action.
- * @returns {Pick<import('../lib/dispatch.js').Handlers, 'why'|'ask'|'askAgain'|'applyHint'>}
+ * @returns {Pick<import('./dispatch.js').Handlers, 'why'|'ask'|'askAgain'|'applyHint'>}
  */
 export function createWhyActions({ store, player, lessonPlayer, uiState, room, changed }, gesture) {
   /** The latest diagnosis requests, by moment. @type {Map<string, Promise<Wait[]>>} */

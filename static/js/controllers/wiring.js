@@ -7,7 +7,7 @@ import { withClassActions } from './class/actions.js';
 import { followRoom } from './follow_room.js';
 import { withLessonActions } from './lesson_actions.js';
 
-/** @import { Handlers } from '../lib/dispatch.js' */
+/** @import { Handlers } from './dispatch.js' */
 /** @import { Listeners } from '../net/room.js' */
 /** @import { Model } from '../types.js' */
 /** @typedef {Parameters<typeof followRoom>[0]} Context */
@@ -54,7 +54,7 @@ export function wireRoom(context, link, address, page, listen) {
      * @param {Omit<Parameters<typeof createHandlers>[0] & Parameters<typeof withLessonActions>[0] &
      *   Parameters<typeof withClassActions>[0], keyof Context|'room'>} services
      * @param {Parameters<typeof createHandlers>[1]} dialogHandlers
-     * @param {Pick<Handlers, import('../lib/dispatch.js').RunAction>} pageHandlers
+     * @param {Pick<Handlers, import('./dispatch.js').RunAction>} pageHandlers
      */
     createActions(services, dialogHandlers, pageHandlers) {
       const all = { ...context, room, ...services };

@@ -1,6 +1,6 @@
 /** Replaces the socket on a static site, where the room runs in a Web Worker of the page. */
 
-import { loadEngine } from '../lib/engine.js';
+import { loadEngine } from '../site/engine_access.js';
 import { createPendingRequests } from './pending_requests.js';
 import { PUSH, REQUEST, RequestError } from './protocol.js';
 import { fitRequest } from './socket.js';

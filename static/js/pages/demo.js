@@ -3,7 +3,7 @@
  * paint.
  */
 
-import { startDemo } from '../demo/demo.js';
+import { startDemo } from '../features/demo/demo.js';
 import { fetchTranslations, setLanguage, t } from '../lib/i18n.js';
 import { urlOf } from '../lib/urls.js';
 

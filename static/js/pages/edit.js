@@ -3,10 +3,10 @@
  * edit, and the draft is saved in the browser.
  */
 
-import { createCodeEditor } from '../editor/code_editor.js';
-import { createDraftCheck } from '../editor/draft_check.js';
-import { exerciseAfter, isSolved } from '../editor/exercise.js';
-import { problemItem } from '../editor/problem_list.js';
+import { createCodeEditor } from '../features/editor/code_editor.js';
+import { createDraftCheck } from '../features/editor/draft_check.js';
+import { exerciseAfter, isSolved } from '../features/editor/exercise.js';
+import { problemItem } from '../features/editor/problem_list.js';
 import { html, text } from '../lib/dom.js';
 import {
   MAX_DRAFT_BYTES,
@@ -18,15 +18,15 @@ import {
   readExercise,
   storeDraft,
   storeExercise,
-} from '../lib/draft.js';
-import { fetchComputed } from '../lib/engine.js';
+} from '../saved/draft.js';
+import { fetchComputed } from '../site/engine_access.js';
 import { describeError, messageOf } from '../lib/error_text.js';
-import { onTaughtRoomsChanged, runningClasses } from '../lib/taught_rooms.js';
+import { onTaughtRoomsChanged, runningClasses } from '../saved/taught_rooms.js';
 import { readText } from '../lib/text_file.js';
 import { isSite, urlOf } from '../lib/urls.js';
 import { fetchTranslations, language, setLanguage, t } from '../lib/i18n.js';
-import { download } from '../export/session_file.js';
-import { hasLesson, readLesson } from '../publish/lesson_link.js';
+import { download } from '../features/export/session_file.js';
+import { hasLesson, readLesson } from '../features/publish/lesson_link.js';
 
 const pageLanguage = document.documentElement.lang;
 setLanguage(pageLanguage, await fetchTranslations(urlOf(`/static/words/${pageLanguage}.json`)));
@@ -85,7 +85,7 @@ addEventListener('message', ({ origin, source, data }) => {
 frame.contentWindow?.postMessage({ raftviz: 'ready?' }, location.origin);
 
 /**
- * @param {import('../editor/draft_check.js').Outcome} outcome
+ * @param {import('../features/editor/draft_check.js').Outcome} outcome
  * @returns {string} The status line for the result of a check.
  */
 function statusOf({ state, problems, run }) {
@@ -301,7 +301,9 @@ byId('to-class').addEventListener('click', () => {
     .catch(showError);
 });
 byId('publish').addEventListener('click', () => {
-  import('../publish/dialog.js').then(({ showPublishDialog }) => showPublishDialog(code.text())).catch(showError);
+  import('../features/publish/dialog.js')
+    .then(({ showPublishDialog }) => showPublishDialog(code.text()))
+    .catch(showError);
 });
 
 /** Loads the template, unless the user starts writing while it is on its way. */

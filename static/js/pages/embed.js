@@ -4,24 +4,24 @@
  * URL's fragment, or the editor's draft.
  */
 
-import { createMark } from '../lib/choice_verdict.js';
+import { createMark } from '../queries/lesson/choice_verdict.js';
 import { attr, createButton, hide, html, text } from '../lib/dom.js';
 import { messageOf } from '../lib/error_text.js';
 import { fetchResource } from '../lib/fetching.js';
 import { createFrameLoop } from '../lib/frame_loop.js';
-import { linkedEdition } from '../lib/lesson_editions.js';
-import { scoreText } from '../lib/lesson_progress.js';
-import { shownStep } from '../lib/shown_step.js';
+import { linkedEdition } from '../queries/lesson/lesson_editions.js';
+import { scoreText } from '../saved/lesson_progress.js';
+import { shownStep } from '../queries/lesson/shown_step.js';
 import { describeBadValues } from '../lib/page_query.js';
-import { protocolNamed } from '../lib/protocol.js';
+import { protocolNamed } from '../queries/cluster/protocol.js';
 import { isSite, lessonRunUrl, urlOf } from '../lib/urls.js';
 import { fetchTranslations, setLanguage, t } from '../lib/i18n.js';
 import { goToEvent, goToStep, isOutsideStep } from '../controllers/start_position.js';
 import { createTrailSlot } from '../controllers/trail_slot.js';
-import { lessonsOf, readEmbedQuery } from '../publish/embed_query.js';
-import { createEmbedQuestion } from '../publish/embed_question.js';
-import { asPublished, readLesson } from '../publish/lesson_link.js';
-import { post, publishedLink } from '../publish/publication.js';
+import { lessonsOf, readEmbedQuery } from '../features/publish/embed_query.js';
+import { createEmbedQuestion } from '../features/publish/embed_question.js';
+import { asPublished, readLesson } from '../features/publish/lesson_link.js';
+import { post, publishedLink } from '../features/publish/publication.js';
 import { wallNow } from '../store/clock.js';
 import { createLessonPlayer } from '../store/lesson_player.js';
 import { fetchLessonTranslation } from '../store/lesson_texts.js';
@@ -29,14 +29,14 @@ import { createModel, createUiState } from '../store/model.js';
 import { createPlayer } from '../store/player.js';
 import { createStore } from '../store/store.js';
 import { actionFor } from '../ui/keys.js';
-import { createStaticStage } from '../export/offscreen_stage.js';
-import { createChangedRulesNotice } from '../views/changed_rules_notice.js';
-import { icon, iconButton } from '../views/parts/icons.js';
-import { comparisonText, createMisconception } from '../views/parts/narration.js';
-import { richText } from '../views/parts/rich_text.js';
-import { createTermMarker } from '../views/parts/term_marker.js';
-import { prefersReducedMotion, stageSize } from '../views/parts/when_visible.js';
-import { describeCluster } from '../views/stage/summary.js';
+import { createStaticStage } from '../features/export/offscreen_stage.js';
+import { createChangedRulesNotice } from '../views/banners/changed_rules_notice.js';
+import { icon, iconButton } from '../ui/icons.js';
+import { comparisonText, createMisconception } from '../views/lesson/narration.js';
+import { richText } from '../ui/rich_text.js';
+import { createTermMarker } from '../views/lesson/term_marker.js';
+import { prefersReducedMotion, stageSize } from '../ui/when_visible.js';
+import { describeCluster } from '../stage/summary.js';
 
 /** @import { Opened } from '../types.js' */
 

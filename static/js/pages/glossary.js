@@ -1,6 +1,6 @@
 /** The entry point of /glossary. Its search field filters the terms by name or, if no name matches, by definition. */
 
-import { matchingTerms, normalizeText, wordsOf } from '../catalog/search.js';
+import { matchingTerms, normalizeText, wordsOf } from '../features/catalog/search.js';
 
 /** @param {string} selector */
 const all = (selector) => [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(selector))];

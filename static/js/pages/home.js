@@ -3,13 +3,13 @@
  * and the session file picker.
  */
 
-import { createFinder } from '../catalog/finder.js';
-import { unfold, unfoldAnchors } from '../catalog/folds.js';
-import { createCourseProgress } from '../catalog/progress.js';
+import { createFinder } from '../features/catalog/finder.js';
+import { unfold, unfoldAnchors } from '../features/catalog/folds.js';
+import { createCourseProgress } from '../features/catalog/progress.js';
 import { html } from '../lib/dom.js';
 import { afterPaint } from '../lib/frame_loop.js';
 import { fetchWhenIdle, onceIdle } from '../lib/idle.js';
-import { taughtRooms } from '../lib/taught_rooms.js';
+import { taughtRooms } from '../saved/taught_rooms.js';
 import { urlOf } from '../lib/urls.js';
 import { fetchTranslations, setLanguage, t } from '../lib/i18n.js';
 import { guardCharacterKeys } from '../ui/character_keys.js';
@@ -42,7 +42,7 @@ if (demo) {
 
 const [actions] = document.querySelectorAll('.page-error .page-actions');
 if (actions) {
-  import('./closed_room.js').then(
+  import('../features/catalog/closed_room.js').then(
     ({ offerSavedRun, roomIdFromPath }) => offerSavedRun(roomIdFromPath(location.pathname) ?? '', actions),
     () => {}, // The user left the page, or the server is unreachable.
   );
@@ -50,7 +50,7 @@ if (actions) {
 
 const roomList = document.getElementById('open-rooms');
 if (roomList && taughtRooms().length > 0) {
-  import('./open_rooms.js').then(
+  import('../features/catalog/open_rooms.js').then(
     ({ offerOpenRooms }) => offerOpenRooms(roomList, taughtRooms()),
     () => {}, // The page works without the room list.
   );
@@ -63,7 +63,7 @@ if (opener) {
   // A file can be dropped anywhere on the page, and the picker shows what is wrong with it.
   addEventListener('drop', () => unfold(opener));
   fetchWhenIdle(async () => {
-    const { createSessionPicker } = await import('../export/session_file.js');
+    const { createSessionPicker } = await import('../features/export/session_file.js');
     opener.append(createSessionPicker(document.body));
   });
 }

@@ -1,7 +1,7 @@
 /** The first script of every page of a static site, where each language has its own folder. It picks the folder. */
 
 import { languageRoots, urlInLanguage } from '../lib/language_url.js';
-import { firstOffered, preferredLanguage, rememberLanguage } from '../lib/site_language.js';
+import { firstOffered, preferredLanguage, rememberLanguage } from '../site/site_language.js';
 
 const current = document.documentElement.lang;
 const offered = Object.keys(languageRoots());

@@ -18,30 +18,30 @@ import { createObserverSlot } from '../controllers/observer_slot.js';
 import { createPresence } from '../controllers/presence.js';
 import { createTrailSlot } from '../controllers/trail_slot.js';
 import { wireRoom } from '../controllers/wiring.js';
-import { isUnderWay } from '../lib/class_activity.js';
-import { createDispatch } from '../lib/dispatch.js';
-import { presentedDraft } from '../lib/draft.js';
-import { prefetchEngine } from '../lib/engine.js';
+import { isUnderWay } from '../queries/screen/class_activity.js';
+import { createDispatch } from '../controllers/dispatch.js';
+import { presentedDraft } from '../saved/draft.js';
+import { prefetchEngine } from '../site/engine_access.js';
 import { messageOf } from '../lib/error_text.js';
 import { fetchOptionalJson } from '../lib/fetching.js';
 import { createFrameLoop } from '../lib/frame_loop.js';
 import { deferIdleUntilDrawn } from '../lib/idle.js';
-import { linkedEdition } from '../lib/lesson_editions.js';
-import { createProgress } from '../lib/lesson_progress.js';
+import { linkedEdition } from '../queries/lesson/lesson_editions.js';
+import { createProgress } from '../saved/lesson_progress.js';
 import { applyLoss, describeBadValues, readPosition } from '../lib/page_query.js';
-import { presentsOnF5 } from '../lib/presenting.js';
+import { presentsOnF5 } from '../queries/screen/presenting.js';
 import { whenSettled } from '../lib/settled.js';
 import { linkedSolution } from '../lib/solution_link.js';
 import { isSite, lessonRunUrl, urlOf } from '../lib/urls.js';
 import { fetchTranslations, language, setLanguage, t } from '../lib/i18n.js';
-import { protocolNamed } from '../lib/protocol.js';
+import { protocolNamed } from '../queries/cluster/protocol.js';
 import { createLessonLink } from '../net/lesson_link.js';
 import { createOfflineLink, isOfflinePage } from '../net/offline_link.js';
-import { createReloadStorage, roomPageKey } from '../net/reload_memory.js';
+import { createReloadStorage, roomPageKey } from '../saved/reload_memory.js';
 import { createLink } from '../net/socket.js';
 import { createWorkerLink } from '../net/worker_link.js';
-import { takeOver } from '../opening/handover.js';
-import { previewUrl } from '../opening/preview_url.js';
+import { takeOver } from '../features/opening/handover.js';
+import { previewUrl } from '../features/opening/preview_url.js';
 import { followLinkChanges, openLinkedRun } from '../controllers/linked_run.js';
 import { createRulesSlot } from '../controllers/rules_slot.js';
 import { createRunAutosave } from '../controllers/run_autosave.js';
@@ -62,15 +62,15 @@ import { listenToQuestions } from '../ui/ask_why.js';
 import { copy } from '../ui/clipboard.js';
 import { guardFocus } from '../ui/focus.js';
 import { listenToKeys } from '../ui/keys.js';
-import { createPhrases } from '../ui/phrases.js';
+import { createPhrases } from '../queries/words/phrases.js';
 import { createProgressBanner } from '../ui/progress.js';
 import { createTheme } from '../ui/theme.js';
 import { createWakeLock } from '../ui/wake_lock.js';
 import { createViews } from '../views/index.js';
-import { skipBetweenEvents } from '../views/parts/between_events.js';
-import { notationLines, lineText } from '../views/notation.js';
-import { stepText } from '../views/strip/last_step.js';
-import { prefersReducedMotion } from '../views/parts/when_visible.js';
+import { skipBetweenEvents } from '../queries/run/between_events.js';
+import { notationLines, lineText } from '../queries/words/notation.js';
+import { stepText } from '../views/story/last_step.js';
+import { prefersReducedMotion } from '../ui/when_visible.js';
 
 /** @import { Model } from '../types.js' */
 
@@ -109,7 +109,7 @@ const packed =
   page.kind === 'run'
     ? await openLinkedRun(location.hash)
     : page.kind === 'published'
-      ? await (await import('../publish/linked_lesson.js')).openLinkedLesson(location.hash)
+      ? await (await import('../features/publish/linked_lesson.js')).openLinkedLesson(location.hash)
       : null;
 const texts = packed ? await fetchLessonTranslation(packed.texts) : lessonTexts;
 

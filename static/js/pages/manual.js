@@ -1,6 +1,6 @@
 /** The entry point of the manual's pages. It sets up their search, and the install command. */
 
-import { createFinder } from '../catalog/finder.js';
+import { createFinder } from '../features/catalog/finder.js';
 import { fetchTranslations, setLanguage } from '../lib/i18n.js';
 import { urlOf } from '../lib/urls.js';
 import { showWheelAddress } from '../lib/wheel_address.js';

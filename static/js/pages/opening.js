@@ -4,21 +4,21 @@
  */
 
 import { nextFrame } from '../lib/frame_loop.js';
-import { fitLessonText } from '../lib/fit_text.js';
+import { fitLessonText } from '../ui/fit_text.js';
 import { setLanguage } from '../lib/i18n.js';
 import { readPosition } from '../lib/page_query.js';
-import { NO_SUGGESTIONS_KEY, SHOW_EVERYTHING_KEY } from '../lib/preference_keys.js';
-import { restoreProjectorMode } from '../lib/projector_mode.js';
+import { NO_SUGGESTIONS_KEY, SHOW_EVERYTHING_KEY } from '../saved/preference_keys.js';
+import { restoreProjectorMode } from '../ui/projector_mode.js';
 import { readStored, tabStorage } from '../lib/storage.js';
-import { createReloadStorage, roomPageKey } from '../net/reload_memory.js';
-import { loadAssets } from '../opening/assets.js';
-import { recordInput, showSkeleton } from '../opening/handover.js';
-import { createPicture } from '../opening/picture.js';
-import { startsElsewhere } from '../opening/start.js';
+import { createReloadStorage, roomPageKey } from '../saved/reload_memory.js';
+import { loadAssets } from '../features/opening/assets.js';
+import { recordInput, showSkeleton } from '../features/opening/handover.js';
+import { createPicture } from '../features/opening/picture.js';
+import { startsElsewhere } from '../features/opening/start.js';
 import { dateNow } from '../store/clock.js';
 import { createTheme } from '../ui/theme.js';
-import { createStoryPlacer } from '../views/parts/story_place.js';
-import { stageSize } from '../views/parts/when_visible.js';
+import { createStoryPlacer } from '../views/desk/story_place.js';
+import { stageSize } from '../ui/when_visible.js';
 
 const page = document.body.dataset;
 

@@ -1,7 +1,7 @@
 /** The script that is inlined in every page of a static website. */
 
-import { reloadWhenOutdated } from '../lib/outdated.js';
-import { explainAddress } from '../lib/wrong_address.js';
+import { reloadWhenOutdated } from '../site/outdated.js';
+import { explainAddress } from '../site/wrong_address.js';
 
 const assets = document.documentElement.dataset.assets ?? '';
 const explanation = explainAddress(location, assets, document.currentScript?.dataset ?? {});

@@ -2,13 +2,13 @@
  * The entry point of /remote. It exchanges the pairing code in the URL's fragment for a room key and opens the remote.
  */
 
-import { remoteUrl } from '../classroom/pairing.js';
+import { remoteUrl } from '../features/classroom/pairing.js';
 import { text } from '../lib/dom.js';
 import { messageOf } from '../lib/error_text.js';
 import { fetchTranslations, setLanguage, t } from '../lib/i18n.js';
 import { urlOf } from '../lib/urls.js';
 import { PROTOCOL, REQUEST } from '../net/protocol.js';
-import { createReloadStorage } from '../net/reload_memory.js';
+import { createReloadStorage } from '../saved/reload_memory.js';
 import { createLink } from '../net/socket.js';
 const pageLanguage = document.documentElement.lang;
 setLanguage(pageLanguage, await fetchTranslations(urlOf(`/static/words/${pageLanguage}.json`)));

@@ -1,6 +1,6 @@
 /** The entry point of /possible for a set of logs. */
 
-import { loadAnswer } from '../lib/load_answer.js';
-import { setUpGrid } from '../possible/grid.js';
+import { loadAnswer } from '../features/possible/load_answer.js';
+import { setUpGrid } from '../features/possible/grid.js';
 
 setUpGrid(loadAnswer);

@@ -1,6 +1,6 @@
 /** The entry point of /possible for a client history. */
 
-import { loadAnswer } from '../lib/load_answer.js';
-import { setUpHistory } from '../possible/history.js';
+import { loadAnswer } from '../features/possible/load_answer.js';
+import { setUpHistory } from '../features/possible/history.js';
 
 setUpHistory(loadAnswer);

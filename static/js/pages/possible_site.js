@@ -4,12 +4,12 @@
  */
 
 import { attr, hide, text } from '../lib/dom.js';
-import { fetchComputed, prefetchEngine } from '../lib/engine.js';
+import { fetchComputed, prefetchEngine } from '../site/engine_access.js';
 import { describeError } from '../lib/error_text.js';
 import { fetchTranslations, setLanguage } from '../lib/i18n.js';
 import { urlOf } from '../lib/urls.js';
-import { setUpGrid } from '../possible/grid.js';
-import { setUpHistory } from '../possible/history.js';
+import { setUpGrid } from '../features/possible/grid.js';
+import { setUpHistory } from '../features/possible/history.js';
 
 /** @param {string} selector */
 const find = (selector) => /** @type {HTMLElement} */ (document.querySelector(selector));

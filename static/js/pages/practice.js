@@ -2,10 +2,10 @@
 
 import { attr } from '../lib/dom.js';
 import { fetchTranslations, setLanguage } from '../lib/i18n.js';
-import { createMastery, onMasteryChanged } from '../lib/mastery.js';
+import { createMastery, onMasteryChanged } from '../saved/mastery.js';
 import { urlOf } from '../lib/urls.js';
-import { chooseKind, readCatalog } from '../practice/choosing.js';
-import { masteryStatus } from '../views/parts/mastery_marks.js';
+import { chooseKind, readCatalog } from '../features/practice/choosing.js';
+import { masteryStatus } from '../ui/mastery_marks.js';
 
 const pageLanguage = document.documentElement.lang;
 const { kinds } = readCatalog();

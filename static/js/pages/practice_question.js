@@ -6,19 +6,19 @@
 import { attr } from '../lib/dom.js';
 import { fetchOptionalJson } from '../lib/fetching.js';
 import { setLanguage, t } from '../lib/i18n.js';
-import { languageLinks } from '../lib/languages.js';
-import { createMastery, onMasteryChanged } from '../lib/mastery.js';
+import { languageLinks } from '../ui/languages.js';
+import { createMastery, onMasteryChanged } from '../saved/mastery.js';
 import { sharedBaseUrl, urlOf } from '../lib/urls.js';
-import { chooseKind, chooseSeed, readCatalog } from '../practice/choosing.js';
-import { mistakesIn } from '../practice/feedback.js';
-import { loadQuestion, needsEngine } from '../practice/loading.js';
-import { createQuestionView } from '../practice/question_view.js';
+import { chooseKind, chooseSeed, readCatalog } from '../features/practice/choosing.js';
+import { mistakesIn } from '../features/practice/feedback.js';
+import { loadQuestion, needsEngine } from '../features/practice/loading.js';
+import { createQuestionView } from '../features/practice/question_view.js';
 import { copy } from '../ui/clipboard.js';
-import { masteredMark, streakDots } from '../views/parts/mastery_marks.js';
+import { masteredMark, streakDots } from '../ui/mastery_marks.js';
 
-/** @import { Address, Failure } from '../practice/loading.js' */
-/** @import { Question } from '../practice/picture.js' */
-/** @import { Answer } from '../practice/question_view.js' */
+/** @import { Address, Failure } from '../features/practice/loading.js' */
+/** @import { Question } from '../features/practice/picture.js' */
+/** @import { Answer } from '../features/practice/question_view.js' */
 
 /** The version of a link that has a seed but no version. It never changes, so such a link keeps its question. */
 const FIRST_VERSION = '1';
@@ -43,7 +43,7 @@ function currentKind() {
   return catalog.kinds.find(({ id }) => id === decodeURIComponent(name)) ?? catalog.kinds[0];
 }
 
-/** @param {import('../practice/choosing.js').KindInfo} kind @returns {Address} */
+/** @param {import('../features/practice/choosing.js').KindInfo} kind @returns {Address} */
 function freshAddress(kind) {
   const seed = chooseSeed(catalog, kind, mastery.of(kind.id).counted);
   return { version: String(catalog.version), kind: kind.id, seed: String(seed) };

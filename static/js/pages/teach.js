@@ -1,13 +1,13 @@
 /** The entry point of /teach: choosing a lecture or a lesson, starting a class with it, and this browser's classes. */
 
-import { formatJoinCode } from '../classroom/bar.js';
-import { setUpQuestionBank } from '../classroom/question_bank.js';
-import { MAX_DRAFT_BYTES } from '../lib/draft.js';
+import { formatJoinCode } from '../features/classroom/bar.js';
+import { setUpQuestionBank } from '../features/classroom/question_bank.js';
+import { MAX_DRAFT_BYTES } from '../saved/draft.js';
 import { attr, hide, html, text } from '../lib/dom.js';
 import { messageOf } from '../lib/error_text.js';
 import { fetchTranslations, setLanguage, t } from '../lib/i18n.js';
 import { fetchWhenIdle } from '../lib/idle.js';
-import { onTaughtRoomsChanged, rememberTaught, taughtRooms } from '../lib/taught_rooms.js';
+import { onTaughtRoomsChanged, rememberTaught, taughtRooms } from '../saved/taught_rooms.js';
 import { readText } from '../lib/text_file.js';
 import { isSite, urlOf } from '../lib/urls.js';
 

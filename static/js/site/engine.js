@@ -2,13 +2,13 @@
  * The page's client for the worker that runs Python on a static site. It starts the worker at the first call, and
  * keeps calls until the worker is ready, also across a failed start and its retry.
  *
- * This is a bundle of its own with no translations, so lib/engine.js passes in the page's `t`.
+ * This is a bundle of its own with no translations, so site/engine_access.js passes in the page's `t`.
  */
 
 import { readStored, tabStorage, writeStored } from '../lib/storage.js';
-import { createEnginePanel } from '../lib/engine_panel.js';
+import { createEnginePanel } from './engine_panel.js';
 
-/** @import { Failure, Translate } from '../lib/engine_panel.js' */
+/** @import { Failure, Translate } from './engine_panel.js' */
 /** @import { Call, Report } from './worker.js' */
 /** @typedef {ReturnType<typeof createEngine>} Engine */
 

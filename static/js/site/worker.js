@@ -18,7 +18,7 @@ import { boot, loadHttp } from './boot.js';
  * @typedef {(
  *   | {loaded: number}
  *   | {ready: true}
- *   | {failed: import('../lib/engine_panel.js').Failure}
+ *   | {failed: import('./engine_panel.js').Failure}
  *   | {pushes: string[], answer?: {id: number, json: string}}
  * )} Report A message to the page.
  */

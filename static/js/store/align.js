@@ -3,7 +3,7 @@
  * serve as anchors. Between and after the anchors, virtual time determines the mapping.
  */
 
-import { COMMAND_GAP } from '../lib/presentation_gaps.js';
+import { COMMAND_GAP } from '../queries/run/presentation_gaps.js';
 
 /** @import { Branch, WireEvent } from '../types.js' */
 /** @import { Journal } from './journal.js' */

@@ -15,7 +15,7 @@ const OPTIONAL_FIELDS = ['backup', 'options'];
 
 /**
  * Gives a node the fields that its protocol may lack, so that code that reads a log or a term needs no special case.
- * The views hide them (`lacks` in lib/protocol.js).
+ * The views hide them (`lacks` in queries/cluster/protocol.js).
  * @param {any} node
  * @returns {import('../types.js').NodeView}
  */

@@ -1,6 +1,6 @@
 /** Classroom state: the data from the server and the user's own choices. */
 
-/** @import { Feedback, Picture } from '../practice/picture.js' */
+/** @import { Feedback, Picture } from '../features/practice/picture.js' */
 /** @import { Question, Selection } from '../types.js' */
 
 /**

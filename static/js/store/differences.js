@@ -3,8 +3,8 @@
  * Runs of different protocols are compared by node behavior and data, because terms and ballots are not comparable.
  */
 
-import { lastIndex } from '../lib/log.js';
-import { kindOf, usesField, voteOf } from '../lib/protocol.js';
+import { lastIndex } from '../queries/cluster/log.js';
+import { kindOf, usesField, voteOf } from '../queries/cluster/protocol.js';
 
 /** @import { ClientView, NodeId, NodeView, View } from '../types.js' */
 /** @import { Journal } from './journal.js' */

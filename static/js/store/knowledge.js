@@ -6,7 +6,7 @@
 import { REPORTS } from './reports.js';
 
 /** @import { Entry, NodeId, Role, WireEvent } from '../types.js' */
-/** @import { Protocol } from '../lib/protocol.js' */
+/** @import { Protocol } from '../queries/cluster/protocol.js' */
 
 /**
  * An immutable record of what a node has heard from one peer. Unknown fields are null.

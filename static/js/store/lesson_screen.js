@@ -3,7 +3,7 @@
  * and the features hidden until they are introduced.
  */
 
-import { isPresenting } from '../lib/presenting.js';
+import { isPresenting } from '../queries/screen/presenting.js';
 import { isGuided, respondsByItself } from './lesson_texts.js';
 
 /** @import { LessonStep } from './lesson_texts.js' */

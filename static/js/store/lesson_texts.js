@@ -2,9 +2,9 @@
  * Applies a lesson's translation. Rooms are language-independent, so the page replaces the text that the room sends.
  */
 
-import { isWithheld } from '../lib/choice_verdict.js';
+import { isWithheld } from '../queries/lesson/choice_verdict.js';
 import { fetchOptionalJson } from '../lib/fetching.js';
-import { isPresenting } from '../lib/presenting.js';
+import { isPresenting } from '../queries/screen/presenting.js';
 
 /**
  * @typedef {{question: string, choices: string[], answer?: string, why?: string, wrong?: string[], pinned?: number}} Ask
@@ -139,7 +139,7 @@ export function withAnswers(session, questions) {
 export const isGuided = (lesson, { everything }) =>
   !everything && Boolean(lesson?.steps.some(({ experiment }) => experiment));
 
-/** @typedef {import('../lib/presenting.js').Audience} Audience */
+/** @typedef {import('../queries/screen/presenting.js').Audience} Audience */
 
 /**
  * Returns whether the cluster responds to each action by itself: in a guided lesson, and in any lesson that is presented.

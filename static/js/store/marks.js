@@ -1,12 +1,12 @@
 /** Derives the timeline marks and each node's role history from events. */
 
-import { differsFromRaft } from '../lib/changed_rules.js';
-import { isDecided } from '../lib/log.js';
-import { COMMAND_GAP } from '../lib/presentation_gaps.js';
-import { propertyName } from '../lib/property_names.js';
+import { differsFromRaft } from '../queries/run/changed_rules.js';
+import { isDecided } from '../queries/cluster/log.js';
+import { COMMAND_GAP } from '../queries/run/presentation_gaps.js';
+import { propertyName } from '../queries/cluster/property_names.js';
 import { hasTranslation, t } from '../lib/i18n.js';
-import { isLeading } from '../lib/protocol.js';
-import { isTimerSwitch } from '../lib/timers.js';
+import { isLeading } from '../queries/cluster/protocol.js';
+import { isTimerSwitch } from '../queries/cluster/timers.js';
 
 /** @import { Mark, NodeId, Role, RoleSpan, View, WireEvent } from '../types.js' */
 

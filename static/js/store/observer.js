@@ -3,7 +3,7 @@
  * messages, links and the other nodes' role histories are hidden.
  */
 
-import { entryAt, lastIndex } from '../lib/log.js';
+import { entryAt, lastIndex } from '../queries/cluster/log.js';
 import { createKnowledge } from './knowledge.js';
 
 /** @import { Arrow, Entry, Model, NodeView } from '../types.js' */

@@ -3,8 +3,8 @@
  * stretches. A paced movement is a series of legs.
  */
 
-import { idleStretches } from '../lib/idle_stretch.js';
-import { runOf } from '../lib/steps.js';
+import { idleStretches } from '../queries/run/idle_stretch.js';
+import { runOf } from '../queries/run/steps.js';
 import { countUpTo } from './bisect.js';
 import { stillStretches } from './still_stretches.js';
 

@@ -3,7 +3,7 @@
  * independent of lessons and the server, and takes the wall time as an argument.
  */
 
-import { protocolNamed } from '../lib/protocol.js';
+import { protocolNamed } from '../queries/cluster/protocol.js';
 import { countUpTo } from './bisect.js';
 import { JITTER, createClock, followHead } from './clock.js';
 import {

@@ -3,10 +3,10 @@
  * guess, and scoring a guess.
  */
 
-import { lastIndex } from '../lib/log.js';
-import { canLead, hasRole, isVoter } from '../lib/quorums.js';
+import { lastIndex } from '../queries/cluster/log.js';
+import { canLead, hasRole, isVoter } from '../queries/cluster/quorums.js';
 
-/** @import { Protocol } from '../lib/protocol.js' */
+/** @import { Protocol } from '../queries/cluster/protocol.js' */
 /** @import { NodeId, NodeView, View, WireEvent } from '../types.js' */
 
 /**

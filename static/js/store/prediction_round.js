@@ -52,7 +52,7 @@ export function withTurn(round, turn, journal) {
  * Returns the user's unsubmitted prediction of the next state change, or undefined if it is no longer possible.
  * @param {Round|null} round
  * @param {View} view
- * @param {import('../lib/protocol.js').Protocol} protocol
+ * @param {import('../queries/cluster/protocol.js').Protocol} protocol
  * @returns {Guess|null|undefined}
  */
 export function pendingGuess(round, view, protocol) {
@@ -67,7 +67,7 @@ export function pendingGuess(round, view, protocol) {
  * Returns the prediction state, extended with the fields and values that the user can guess.
  * @param {Round|null} round
  * @param {View} view
- * @param {import('../lib/protocol.js').Protocol} protocol
+ * @param {import('../queries/cluster/protocol.js').Protocol} protocol
  * @returns {ShownRound|null}
  */
 export function shownRound(round, view, protocol) {

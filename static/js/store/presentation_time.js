@@ -7,7 +7,7 @@
  * Presentation time depends only on the journal.
  */
 
-import { ARRIVAL_GAP, COMMAND_GAP, MIN_FLIGHT_TIME } from '../lib/presentation_gaps.js';
+import { ARRIVAL_GAP, COMMAND_GAP, MIN_FLIGHT_TIME } from '../queries/run/presentation_gaps.js';
 
 /** @import { Arrow, Message, WireEvent } from '../types.js' */
 

@@ -1,6 +1,6 @@
 /** Pure functions that query a journal at the cursor. */
 
-import { differsFromRaft } from '../lib/changed_rules.js';
+import { differsFromRaft } from '../queries/run/changed_rules.js';
 import { countUpTo } from './bisect.js';
 import { flightProgress } from './presentation_time.js';
 

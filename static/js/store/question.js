@@ -1,6 +1,6 @@
 /** Converts the topic of a "why?" question into a question about the state at the cursor. */
 
-import { parseTopic } from '../lib/why_topic.js';
+import { parseTopic } from '../queries/run/why_topic.js';
 
 /** @import { Question } from '../types.js' */
 /** @import { Journal } from './journal.js' */
@@ -22,7 +22,7 @@ function messageQuestion({ presentation }, id, at) {
 
 /**
  * Decodes the "why?" question about a node, field, entry, message or other object that the user selected.
- * @param {string} text A topic, encoded by lib/why_topic.js.
+ * @param {string} text A topic, encoded by queries/run/why_topic.js.
  * @param {Pick<Journal, 'presentation'>} journal
  * @param {number} at The event at the cursor.
  * @returns {Question|null} The question; null if the topic is an unknown message.

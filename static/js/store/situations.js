@@ -3,7 +3,7 @@
  * A frame describes only its end, so the events between its first and last change are a gap until the page asks.
  */
 
-import { isRoutine } from '../lib/routine.js';
+import { isRoutine } from '../queries/run/routine.js';
 import { countUpTo } from './bisect.js';
 
 /** @import { Situation, SituationUpdate, WireEvent } from '../types.js' */

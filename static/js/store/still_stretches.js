@@ -1,6 +1,6 @@
 /** Finds the stretches of a run in which nothing visible changes, such as a wait under manual timers. */
 
-import { isLeading } from '../lib/protocol.js';
+import { isLeading } from '../queries/cluster/protocol.js';
 import { LINGER } from './queries.js';
 
 /** @import { NodeView, WireEvent } from '../types.js' */

@@ -3,7 +3,7 @@
  * connection writes to it.
  */
 
-import { setRoutinePrefixes } from '../lib/routine.js';
+import { setRoutinePrefixes } from '../queries/run/routine.js';
 import { createJournal, stateBefore } from './journal.js';
 import { withAnswers, withTranslation } from './lesson_texts.js';
 import { savedRun } from './saved_run.js';

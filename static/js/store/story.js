@@ -1,6 +1,6 @@
 /** Collects a branch's moments and the user's actions from its events. */
 
-import { isAction } from '../lib/steps.js';
+import { isAction } from '../queries/run/steps.js';
 
 /** @import { StoryMoment, WireEvent } from '../types.js' */
 

@@ -1,6 +1,6 @@
 /** Finds the safety violations that stop a replay. The server's counterpart is `RoomPlayer.stops_at_violations`. */
 
-import { isAction } from '../lib/steps.js';
+import { isAction } from '../queries/run/steps.js';
 
 /**
  * Returns the mark of the next violation that is its property's first since an action.

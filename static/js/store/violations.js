@@ -1,6 +1,6 @@
 /** Finds the safety violation that is in effect at the cursor. */
 
-import { isDeparture } from '../lib/departures.js';
+import { isDeparture } from '../queries/run/departures.js';
 
 /** @import { Journal } from './journal.js' */
 /** @import { WireEvent } from '../types.js' */

@@ -1,10 +1,10 @@
 /** Announces a run's moments and the user's steps to screen readers. Announcements are throttled. */
 
-import { branchName } from '../lib/format.js';
+import { branchName } from '../queries/words/format.js';
 import { t } from '../lib/i18n.js';
-import { describeCrossing } from '../lib/idle_stretch.js';
-import { latestMoment, momentsAt, momentText } from '../lib/moments.js';
-import { shownStep } from '../lib/shown_step.js';
+import { describeCrossing } from '../queries/run/idle_stretch.js';
+import { latestMoment, momentsAt, momentText } from '../queries/run/moments.js';
+import { shownStep } from '../queries/lesson/shown_step.js';
 
 /** @import { Model, StoryMoment } from '../types.js' */
 /** @typedef {(model: Model) => {text: string, seq: number}|null} StepNarrator Narrates the step at the cursor. */

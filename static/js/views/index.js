@@ -5,27 +5,27 @@
 
 import { hide } from '../lib/dom.js';
 import { createWhenIdle } from '../lib/idle.js';
-import { createPastBanner } from './back_to_now.js';
-import { createDesk } from './desk.js';
-import { createCaption } from './strip/caption.js';
-import { createCountdown } from './strip/countdown.js';
-import { createHeader } from './header.js';
-import { createLegend } from './strip/legend.js';
-import { createLesson } from './lesson.js';
-import { createBugNotice } from './bug_notice.js';
-import { createChangedRulesNotice } from './changed_rules_notice.js';
-import { skipBetweenEvents } from './parts/between_events.js';
-import { createQuorumNotice } from './quorum_notice.js';
-import { createScrub } from './scrub.js';
+import { createPastBanner } from './banners/back_to_now.js';
+import { createDesk } from './desk/desk.js';
+import { createCaption } from './story/caption.js';
+import { createCountdown } from './story/countdown.js';
+import { createHeader } from './header/header.js';
+import { createLegend } from './story/legend.js';
+import { createLesson } from './lesson/lesson.js';
+import { createBugNotice } from './banners/bug_notice.js';
+import { createChangedRulesNotice } from './banners/changed_rules_notice.js';
+import { skipBetweenEvents } from '../queries/run/between_events.js';
+import { createQuorumNotice } from './banners/quorum_notice.js';
+import { createScrub } from './playback/scrub.js';
 import { createStage } from './stage/stage.js';
-import { createState } from './state.js';
-import { createStatus } from './status.js';
-import { createLegendMenu, createStoryPanel } from './strip/story_panel.js';
-import { createSuggestionSlot } from './strip/suggestion_slot.js';
-import { createTabs } from './tabs.js';
-import { createToolbar } from './toolbar.js';
-import { createTransport } from './transport.js';
-import { createViolation } from './violation.js';
+import { createState } from './inspect/state.js';
+import { createStatus } from './banners/status.js';
+import { createLegendMenu, createStoryPanel } from './story/story_panel.js';
+import { createSuggestionSlot } from './story/suggestion_slot.js';
+import { createTabs } from './inspect/tabs.js';
+import { createToolbar } from './tools/toolbar.js';
+import { createTransport } from './playback/transport.js';
+import { createViolation } from './banners/violation.js';
 
 /** @import { Model } from '../types.js' */
 
@@ -66,7 +66,7 @@ const inDrawer = (tab, load) => (root, dispatch) => {
 /** Shows the client history if a lesson step or a challenge asks for it. It is loaded lazily. @type {ViewFactory} */
 function createHistorySlot(root) {
   const view = createWhenIdle(
-    async () => (await import('./client_timeline.js')).createClientTimeline(root),
+    async () => (await import('./lesson/client_timeline.js')).createClientTimeline(root),
     () => true,
   );
   return {
@@ -89,17 +89,17 @@ const lazyView = (isNeeded, load) => (root, dispatch) =>
 
 const createCompletionSlot = lazyView(
   ({ ended }) => ended,
-  async () => (await import('./completion.js')).createCompletion,
+  async () => (await import('./lesson/completion.js')).createCompletion,
 );
 
 const createFaultSlot = lazyView(
   ({ nodes, view }) => nodes.some((id) => view.nodes[id]?.fault),
-  async () => (await import('./fault.js')).createFault,
+  async () => (await import('./banners/fault.js')).createFault,
 );
 
 const createObserverBannerSlot = lazyView(
   ({ observer }) => observer !== null,
-  async () => (await import('./observer.js')).createObserverBanner,
+  async () => (await import('./banners/observer.js')).createObserverBanner,
 );
 
 /** @type {ReadonlyArray<[id: string, create: ViewFactory]>} */
@@ -124,16 +124,16 @@ const VIEWS = Object.freeze([
   ['story', createStoryPanel],
   ['legend-button', createLegendMenu],
   ['story-legend', createLegendMenu],
-  ['inspect-head', inDrawer(null, async () => (await import('./inspect_head.js')).createInspectHead)],
-  ['spacetime', inDrawer('spacetime', async () => (await import('./spacetime.js')).createSpacetime)],
-  ['overview', inDrawer('spacetime', async () => (await import('./overview.js')).createOverview)],
-  ['panel-events', inDrawer(null, async () => (await import('./events.js')).createEvents)],
-  ['panel-why', inDrawer('panel-why', async () => (await import('./why.js')).createWhy)],
-  ['panel-safety', inDrawer('panel-safety', async () => (await import('./safety.js')).createSafety)],
-  ['branches', inDrawer('branches', async () => (await import('./branches.js')).createBranches)],
-  ['panel-compare', inDrawer('panel-compare', async () => (await import('./compare_tab.js')).createCompareTab)],
-  ['panel-logs', inDrawer('panel-logs', async () => (await import('./logs.js')).createLogs)],
-  ['panel-keyvalue', inDrawer('panel-keyvalue', async () => (await import('./key_values.js')).createKeyValue)],
+  ['inspect-head', inDrawer(null, async () => (await import('./inspect/inspect_head.js')).createInspectHead)],
+  ['spacetime', inDrawer('spacetime', async () => (await import('./inspect/timeline/spacetime.js')).createSpacetime)],
+  ['overview', inDrawer('spacetime', async () => (await import('./inspect/timeline/overview.js')).createOverview)],
+  ['panel-events', inDrawer(null, async () => (await import('./inspect/events.js')).createEvents)],
+  ['panel-why', inDrawer('panel-why', async () => (await import('./inspect/why/why.js')).createWhy)],
+  ['panel-safety', inDrawer('panel-safety', async () => (await import('./inspect/safety.js')).createSafety)],
+  ['branches', inDrawer('branches', async () => (await import('./inspect/branches.js')).createBranches)],
+  ['panel-compare', inDrawer('panel-compare', async () => (await import('./inspect/compare_tab.js')).createCompareTab)],
+  ['panel-logs', inDrawer('panel-logs', async () => (await import('./inspect/logs/logs.js')).createLogs)],
+  ['panel-keyvalue', inDrawer('panel-keyvalue', async () => (await import('./inspect/key_values.js')).createKeyValue)],
   ['history', createHistorySlot],
   ['state', createState],
   ['transport', createTransport],

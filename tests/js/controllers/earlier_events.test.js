@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { fetchAndSeek } from '../../../static/js/controllers/earlier_events.js';
-import { fetchOtherRun, isBehind } from '../../../static/js/compare/other_run.js';
+import { fetchOtherRun, isBehind } from '../../../static/js/features/compare/other_run.js';
 import { EMPTY } from '../../../static/js/store/changes.js';
 import { createJournal } from '../../../static/js/store/journal.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';

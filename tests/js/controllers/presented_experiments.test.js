@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { createProjectorPoll } from '../../../static/js/classroom/projector_poll.js';
+import { createProjectorPoll } from '../../../static/js/features/classroom/projector_poll.js';
 import { t } from '../../../static/js/lib/i18n.js';
-import { createLesson } from '../../../static/js/views/lesson.js';
-import { leaderOf } from '../../../static/js/views/parts/roles.js';
+import { createLesson } from '../../../static/js/views/lesson/lesson.js';
+import { leaderOf } from '../../../static/js/queries/cluster/roles.js';
 import { startPages } from '../playback/pages.js';
 import { test } from '../suite.js';
 

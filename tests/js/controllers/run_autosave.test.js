@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { recordSuccessor, successorOf, deleteRun, storeRun, storedRun } from '../../../static/js/net/stored_runs.js';
+import { recordSuccessor, successorOf, deleteRun, storeRun, storedRun } from '../../../static/js/saved/stored_runs.js';
 import { withAncestorsOnly, parseRun, savedRun, hasUserCommands } from '../../../static/js/store/saved_run.js';
 import { createStore } from '../../../static/js/store/store.js';
-import { MAX_SESSION_BYTES, fitToServer } from '../../../static/js/export/packing.js';
+import { MAX_SESSION_BYTES, fitToServer } from '../../../static/js/features/export/packing.js';
 import { openLinkedRun } from '../../../static/js/controllers/linked_run.js';
-import { offerSavedRun } from '../../../static/js/pages/closed_room.js';
+import { offerSavedRun } from '../../../static/js/features/catalog/closed_room.js';
 import { useFakeDom } from '../fake_dom.js';
 import { recorded } from '../recorded.js';
 import { test } from '../suite.js';

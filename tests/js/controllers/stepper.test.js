@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { t } from '../../../static/js/lib/i18n.js';
-import { isRoutine } from '../../../static/js/lib/routine.js';
+import { isRoutine } from '../../../static/js/queries/run/routine.js';
 import { openSandbox } from '../stepping_page.js';
 import { test } from '../suite.js';
 

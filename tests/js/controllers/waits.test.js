@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { createWhyActions } from '../../../static/js/controllers/why_actions.js';
-import { whyTopic } from '../../../static/js/lib/why_topic.js';
+import { whyTopic } from '../../../static/js/queries/run/why_topic.js';
 import { waitsAt } from '../../../static/js/net/offline_link.js';
 import { createUiState } from '../../../static/js/store/model.js';
 import { waitsFor } from '../../../static/js/store/waits.js';

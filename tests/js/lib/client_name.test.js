@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 
 import { setLanguage, t } from '../../../static/js/lib/i18n.js';
-import { createPhrases } from '../../../static/js/ui/phrases.js';
+import { createPhrases } from '../../../static/js/queries/words/phrases.js';
 import { PHRASES, WORDS, useEnglish } from '../english.js';
 import { test } from '../suite.js';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 
-import { matchingTerms } from '../../../static/js/catalog/search.js';
+import { matchingTerms } from '../../../static/js/features/catalog/search.js';
 import { createTermFinder } from '../../../static/js/lib/glossary.js';
 import { test } from '../suite.js';
 

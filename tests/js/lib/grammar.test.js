@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 
 import '../english.js';
-import { messageType } from '../../../static/js/lib/messages.js';
+import { messageType } from '../../../static/js/queries/cluster/messages.js';
 import { inflect, t } from '../../../static/js/lib/i18n.js';
 import { test } from '../suite.js';
 

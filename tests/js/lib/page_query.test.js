@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readPosition } from '../../../static/js/lib/page_query.js';
-import { readEmbedQuery } from '../../../static/js/publish/embed_query.js';
+import { readEmbedQuery } from '../../../static/js/features/publish/embed_query.js';
 import { test } from '../suite.js';
 
 /** Returns the settings that `read` finds in a query, and the names of the values that it ignores. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { writeStored, readStored, readStoredValue, writeStoredValue } from '../../../static/js/lib/storage.js';
-import { readProgress } from '../../../static/js/lib/lesson_progress.js';
+import { readProgress } from '../../../static/js/saved/lesson_progress.js';
 import { test } from '../suite.js';
 
 /** @param {Map<string, string>} held @returns {import('../../../static/js/lib/storage.js').StorageArea} */

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
-import { beforeEach } from 'node:test';
 
-import { test } from '../suite.js';
+import { testWith } from '../suite.js';
 
 /** @type {Map<string, string>} */
 const held = new Map();
@@ -11,12 +10,12 @@ const storage = {
   removeItem: (/** @type {string} */ key) => void held.delete(key),
 };
 Object.assign(globalThis, { sessionStorage: storage, localStorage: storage });
-const { createReloadStorage, historyEntryTime } = await import('../../../static/js/net/reload_memory.js');
-const { rememberTaught } = await import('../../../static/js/lib/taught_rooms.js');
+const { createReloadStorage, historyEntryTime } = await import('../../../static/js/saved/reload_memory.js');
+const { rememberTaught } = await import('../../../static/js/saved/taught_rooms.js');
 
 const position = { room: 'r1', branch: 'main', seq: 9, step: 2, rate: 1, answers: {} };
 
-beforeEach(() => held.clear());
+const test = testWith(() => held.clear());
 
 test('a reload returns to the same room', () => {
   createReloadStorage('lesson:mine').save(position);

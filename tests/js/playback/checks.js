@@ -1,7 +1,7 @@
 // Judges the frames and requests of a sequence.
 
-import { isRoutine } from '../../../static/js/lib/routine.js';
-import { createPhrases } from '../../../static/js/ui/phrases.js';
+import { isRoutine } from '../../../static/js/queries/run/routine.js';
+import { createPhrases } from '../../../static/js/queries/words/phrases.js';
 import { PHRASES, WORDS } from '../english.js';
 import { request } from '../room_page.js';
 import { claimsIn, deadlockKey, falseLabels, falseSentences } from './claims.js';

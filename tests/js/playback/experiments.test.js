@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 
-import { toldMoments } from '../../../static/js/lib/moments.js';
-import '../../../static/js/views/parts/random_faults.js'; // Loaded now, so that the lazy import ends within a frame.
+import { toldMoments } from '../../../static/js/queries/run/moments.js';
+import '../../../static/js/views/tools/random_faults.js'; // Loaded now, so that the lazy import ends within a frame.
 import { test } from '../suite.js';
 import { lastOn, startPages } from './pages.js';
 

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 
-import { findForks } from '../../../static/js/views/parts/story_forks.js';
-import { createStoryList } from '../../../static/js/views/parts/story_list.js';
+import { findForks } from '../../../static/js/views/story/story_forks.js';
+import { createStoryList } from '../../../static/js/views/story/story_list.js';
 import { test } from '../suite.js';
 import { startPages } from './pages.js';
 

@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 
-import { changedSettings } from '../../../static/js/views/parts/changed_settings.js';
-import '../../../static/js/views/parts/random_faults.js'; // Loaded now, so that lazy imports end within a frame.
-import '../../../static/js/views/parts/restore_defaults.js';
-import { createRestoreTiming } from '../../../static/js/views/parts/restore_timing.js';
+import { changedSettings } from '../../../static/js/queries/cluster/changed_settings.js';
+import '../../../static/js/views/tools/random_faults.js'; // Loaded now, so that lazy imports end within a frame.
+import '../../../static/js/commands/restore_defaults.js';
+import { createRestoreTiming } from '../../../static/js/views/banners/restore_timing.js';
 import { test } from '../suite.js';
 import { startPages } from './pages.js';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 
-import { latestMoment, momentText } from '../../../static/js/lib/moments.js';
+import { latestMoment, momentText } from '../../../static/js/queries/run/moments.js';
 import { useHappyDom } from '../happy_dom.js';
 import { test } from '../suite.js';
 import { FRAME, createNetwork } from './network.js';

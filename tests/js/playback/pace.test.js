@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 
-import { describeCrossing } from '../../../static/js/lib/idle_stretch.js';
-import { latestMoment } from '../../../static/js/lib/moments.js';
+import { describeCrossing } from '../../../static/js/queries/run/idle_stretch.js';
+import { latestMoment } from '../../../static/js/queries/run/moments.js';
 import { useHappyDom } from '../happy_dom.js';
 import { test } from '../suite.js';
 import { FRAME, createNetwork } from './network.js';

@@ -6,18 +6,18 @@ import { createPresence } from '../../../static/js/controllers/presence.js';
 import { createSituationFetcher } from '../../../static/js/controllers/situation_fetcher.js';
 import { LESSON_RATE } from '../../../static/js/controllers/speed.js';
 import { wireRoom } from '../../../static/js/controllers/wiring.js';
-import { createDispatch } from '../../../static/js/lib/dispatch.js';
-import { protocolNamed } from '../../../static/js/lib/protocol.js';
+import { createDispatch } from '../../../static/js/controllers/dispatch.js';
+import { protocolNamed } from '../../../static/js/queries/cluster/protocol.js';
 import { createCursors } from '../../../static/js/store/cursors.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { createModel, createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
-import { createPhrases } from '../../../static/js/ui/phrases.js';
+import { createPhrases } from '../../../static/js/queries/words/phrases.js';
 import { createViews } from '../../../static/js/views/index.js';
-import { createLayoutCache } from '../../../static/js/views/stage/layout.js';
-import { createSides, sideLayers } from '../../../static/js/views/stage/sides.js';
-import '../../../static/js/views/why.js'; // Loaded now, so that a page's lazy import ends within a frame.
+import { createLayoutCache } from '../../../static/js/stage/layout.js';
+import { createSides, sideLayers } from '../../../static/js/stage/sides.js';
+import '../../../static/js/views/inspect/why/why.js'; // Loaded now, so that a page's lazy import ends within a frame.
 import { PHRASES } from '../english.js';
 import { createTab } from './tabs.js';
 

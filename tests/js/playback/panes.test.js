@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 
-import { createProjectorControls } from '../../../static/js/classroom/projector_controls.js';
+import { createProjectorControls } from '../../../static/js/features/classroom/projector_controls.js';
 import { createSlideshow } from '../../../static/js/controllers/slideshow.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { listenToKeys } from '../../../static/js/ui/keys.js';

@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 
-import { createChosenValue } from '../../../static/js/lib/chosen_value.js';
-import { entryLabel } from '../../../static/js/lib/format.js';
-import { latestMoment } from '../../../static/js/lib/moments.js';
-import { offersRandomFaults } from '../../../static/js/lib/random_faults.js';
+import { createChosenValue } from '../../../static/js/queries/cluster/chosen_value.js';
+import { entryLabel } from '../../../static/js/queries/words/format.js';
+import { latestMoment } from '../../../static/js/queries/run/moments.js';
+import { offersRandomFaults } from '../../../static/js/queries/screen/random_faults.js';
 import { test } from '../suite.js';
 import { startPages } from './pages.js';
 

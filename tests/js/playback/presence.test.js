@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 
-import '../../../static/js/views/parts/random_faults.js'; // Loaded now, so that the lazy import ends within a frame.
+import '../../../static/js/views/tools/random_faults.js'; // Loaded now, so that the lazy import ends within a frame.
 import { test } from '../suite.js';
 import { startPages } from './pages.js';
 

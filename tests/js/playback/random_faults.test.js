@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 
 import { RequestError } from '../../../static/js/net/protocol.js';
-import { runRandomFaults } from '../../../static/js/views/parts/random_faults.js';
+import { runRandomFaults } from '../../../static/js/views/tools/random_faults.js';
 import { test } from '../suite.js';
 import { startPages } from './pages.js';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 
-import { createRemote } from '../../../static/js/classroom/remote.js';
+import { createRemote } from '../../../static/js/features/classroom/remote.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { useHappyDom } from '../happy_dom.js';
 import { button } from '../room_page.js';

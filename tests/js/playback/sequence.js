@@ -1,8 +1,8 @@
 // Presses a sandbox's buttons in a seeded order while it plays, and records what each page shows in each frame.
 
 import { t } from '../../../static/js/lib/i18n.js';
-import { latestMoment, momentText } from '../../../static/js/lib/moments.js';
-import { parseTopic } from '../../../static/js/lib/why_topic.js';
+import { latestMoment, momentText } from '../../../static/js/queries/run/moments.js';
+import { parseTopic } from '../../../static/js/queries/run/why_topic.js';
 import { useHappyDom } from '../happy_dom.js';
 import { seededRandom } from '../recorded.js';
 import { FRAME, createNetwork } from './network.js';

@@ -2,9 +2,9 @@
 
 import { isDeepStrictEqual } from 'node:util';
 
-import { hasSilentLeader } from '../../../static/js/lib/protocol.js';
-import { advancesTime } from '../../../static/js/lib/steps.js';
-import { isTimerSwitch } from '../../../static/js/lib/timers.js';
+import { hasSilentLeader } from '../../../static/js/queries/cluster/protocol.js';
+import { advancesTime } from '../../../static/js/queries/run/steps.js';
+import { isTimerSwitch } from '../../../static/js/queries/cluster/timers.js';
 import { isGuided } from '../../../static/js/store/lesson_texts.js';
 import { WORDS } from '../english.js';
 import { request } from '../room_page.js';

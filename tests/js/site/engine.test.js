@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { fetchComputed, prefetchEngine } from '../../../static/js/lib/engine.js';
+import { fetchComputed, prefetchEngine } from '../../../static/js/site/engine_access.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { flush } from '../fake_dom.js';
 import { test } from '../suite.js';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { protocolNamed } from '../../../static/js/lib/protocol.js';
+import { protocolNamed } from '../../../static/js/queries/cluster/protocol.js';
 import { createObserverSlot } from '../../../static/js/controllers/observer_slot.js';
 import { createKnowledge, learn, NO_KNOWLEDGE } from '../../../static/js/store/knowledge.js';
 import { knownMatchIndex, createObserverModel } from '../../../static/js/store/observer.js';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createStore } from '../../../static/js/store/store.js';
 import { fetchLessonTranslation, withTranslation } from '../../../static/js/store/lesson_texts.js';
 import { readingTime } from '../../../static/js/store/lesson_player.js';
-import { createPhrases } from '../../../static/js/ui/phrases.js';
+import { createPhrases } from '../../../static/js/queries/words/phrases.js';
 import { PHRASES } from '../english.js';
 import { event, recorded } from '../recorded.js';
 import { test } from '../suite.js';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { markOf } from '../../../static/js/store/marks.js';
-import { supportsAction } from '../../../static/js/lib/protocol.js';
-import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
-import { ALL_JUMP_KINDS, jumpKindsOf, markKindsOf } from '../../../static/js/lib/jump_kinds.js';
+import { supportsAction } from '../../../static/js/queries/cluster/protocol.js';
+import { PROTOCOLS } from '../../../static/js/queries/cluster/protocols.js';
+import { ALL_JUMP_KINDS, jumpKindsOf, markKindsOf } from '../../../static/js/queries/run/jump_kinds.js';
 import { adjacentEvent, nextMark, previousMark, stepAt } from '../../../static/js/store/queries.js';
 import { event, journalOf, recorded } from '../recorded.js';
 import { test } from '../suite.js';

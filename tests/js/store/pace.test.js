@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 
-import { frameAt, frameCount } from '../../../static/js/export/video.js';
-import { idleStretches } from '../../../static/js/lib/idle_stretch.js';
-import { runOf } from '../../../static/js/lib/steps.js';
+import { frameAt, frameCount } from '../../../static/js/features/export/video.js';
+import { idleStretches } from '../../../static/js/queries/run/idle_stretch.js';
+import { runOf } from '../../../static/js/queries/run/steps.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { fastForwardLegs, narratedRate } from '../../../static/js/store/pace.js';
 import { createPlayer } from '../../../static/js/store/player.js';

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { newRound, withTurn } from '../../../static/js/store/prediction_round.js';
-import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
+import { PROTOCOLS } from '../../../static/js/queries/cluster/protocols.js';
 import {
   changesBetween,
   FIELDS,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { COMMAND_GAP, MIN_FLIGHT_TIME } from '../../../static/js/lib/presentation_gaps.js';
+import { COMMAND_GAP, MIN_FLIGHT_TIME } from '../../../static/js/queries/run/presentation_gaps.js';
 import { createJournal } from '../../../static/js/store/journal.js';
 import { flightsAt, LINGER } from '../../../static/js/store/queries.js';
 import { event, journalOf, recorded } from '../recorded.js';

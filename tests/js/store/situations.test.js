@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 
 import { createSituationFetcher } from '../../../static/js/controllers/situation_fetcher.js';
-import { isRoutine } from '../../../static/js/lib/routine.js';
+import { isRoutine } from '../../../static/js/queries/run/routine.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createSituations, situationAt, situationIn } from '../../../static/js/store/situations.js';
 import { createStore } from '../../../static/js/store/store.js';

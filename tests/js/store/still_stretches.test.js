@@ -4,14 +4,14 @@ import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 
 import { LESSON_RATE } from '../../../static/js/controllers/speed.js';
-import { timerFractionLeft } from '../../../static/js/geometry/message_path.js';
-import { protocolNamed } from '../../../static/js/lib/protocol.js';
+import { timerFractionLeft } from '../../../static/js/stage/geometry/message_path.js';
+import { protocolNamed } from '../../../static/js/queries/cluster/protocol.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { flightsAt } from '../../../static/js/store/queries.js';
 import { stillStretches } from '../../../static/js/store/still_stretches.js';
 import { createStore } from '../../../static/js/store/store.js';
-import { hasTimer } from '../../../static/js/views/stage/card/card.js';
+import { hasTimer } from '../../../static/js/stage/card/card.js';
 import { request } from '../room_page.js';
 import { test } from '../suite.js';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { latestMoment, lostMoments, momentsAt } from '../../../static/js/lib/moments.js';
+import { latestMoment, lostMoments, momentsAt } from '../../../static/js/queries/run/moments.js';
 import { createJournal } from '../../../static/js/store/journal.js';
 import { KEYFRAME_INTERVAL } from '../../../static/js/store/keyframes.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 
 import { t } from '../../../static/js/lib/i18n.js';
-import { momentText } from '../../../static/js/lib/moments.js';
+import { momentText } from '../../../static/js/queries/run/moments.js';
 import { createAnnouncer, MAX_LINES, shownSuggestion } from '../../../static/js/ui/announce.js';
-import { dismissItems } from '../../../static/js/views/strip/suggestion_slot.js';
-import { stepText } from '../../../static/js/views/strip/last_step.js';
-import { createPhrases } from '../../../static/js/ui/phrases.js';
-import { createStatus } from '../../../static/js/views/status.js';
+import { dismissItems } from '../../../static/js/views/story/suggestion_slot.js';
+import { stepText } from '../../../static/js/views/story/last_step.js';
+import { createPhrases } from '../../../static/js/queries/words/phrases.js';
+import { createStatus } from '../../../static/js/views/banners/status.js';
 import { PHRASES } from '../english.js';
 import { openRoom, texts } from '../room_page.js';
 import { test } from '../suite.js';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 
-import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
+import { PROTOCOLS } from '../../../static/js/queries/cluster/protocols.js';
 import { areCharacterKeysOn, guardCharacterKeys, setCharacterKeys } from '../../../static/js/ui/character_keys.js';
-import { createHelp } from '../../../static/js/ui/help.js';
+import { createHelp } from '../../../static/js/ui/help/help.js';
 import { useHappyDom } from '../happy_dom.js';
 import { test } from '../suite.js';
 

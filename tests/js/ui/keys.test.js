@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { presentsOnF5 } from '../../../static/js/lib/presenting.js';
+import { presentsOnF5 } from '../../../static/js/queries/screen/presenting.js';
 import { writeStoredValue } from '../../../static/js/lib/storage.js';
-import { rememberPresented, rememberTaught } from '../../../static/js/lib/taught_rooms.js';
+import { rememberPresented, rememberTaught } from '../../../static/js/saved/taught_rooms.js';
 import { emptyClassroom } from '../../../static/js/store/classroom.js';
 import { BINDINGS, actionFor, listenToKeys } from '../../../static/js/ui/keys.js';
 import { test } from '../suite.js';

@@ -1,12 +1,19 @@
 import assert from 'node:assert/strict';
-import { messageDetail, messageLabel } from '../../../static/js/lib/messages.js';
-import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
+import { messageDetail, messageLabel } from '../../../static/js/queries/cluster/messages.js';
+import { PROTOCOLS } from '../../../static/js/queries/cluster/protocols.js';
 import { actionFor, BINDINGS } from '../../../static/js/ui/keys.js';
 import { interpolate } from '../../../static/js/lib/i18n.js';
-import { createPhrases } from '../../../static/js/ui/phrases.js';
-import { createDispatch } from '../../../static/js/lib/dispatch.js';
+import { createPhrases } from '../../../static/js/queries/words/phrases.js';
+import { createDispatch } from '../../../static/js/controllers/dispatch.js';
 import { createFrameLoop } from '../../../static/js/lib/frame_loop.js';
-import { withThousands, milliseconds, nextRate, RATES, snapRate, speedText } from '../../../static/js/lib/format.js';
+import {
+  withThousands,
+  milliseconds,
+  nextRate,
+  RATES,
+  snapRate,
+  speedText,
+} from '../../../static/js/queries/words/format.js';
 import { event, recorded } from '../recorded.js';
 import { PHRASES } from '../english.js';
 import { test } from '../suite.js';

@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 
-import { entryLabel } from '../../../static/js/lib/format.js';
-import { protocolNamed } from '../../../static/js/lib/protocol.js';
-import { entryText } from '../../../static/js/views/notation.js';
-import { describeCell } from '../../../static/js/views/parts/log_cells.js';
-import { commandForms } from '../../../static/js/views/stage/card/log.js';
-import { formsOf } from '../../../static/js/views/stage/envelopes.js';
+import { entryLabel } from '../../../static/js/queries/words/format.js';
+import { protocolNamed } from '../../../static/js/queries/cluster/protocol.js';
+import { entryText } from '../../../static/js/queries/words/notation.js';
+import { describeCell } from '../../../static/js/views/inspect/logs/log_cells.js';
+import { commandForms } from '../../../static/js/stage/card/log.js';
+import { formsOf } from '../../../static/js/stage/messages/envelopes.js';
 import { test } from '../suite.js';
 
 const NO_OP = { index: 1, term: 7, noop: true };

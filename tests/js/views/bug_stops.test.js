@@ -2,17 +2,17 @@
 
 import assert from 'node:assert/strict';
 
-import { bugCaption } from '../../../static/js/bugs/caption.js';
-import { summaryText } from '../../../static/js/compare/two_stages.js';
+import { bugCaption } from '../../../static/js/features/bugs/caption.js';
+import { summaryText } from '../../../static/js/features/compare/two_stages.js';
 import { t } from '../../../static/js/lib/i18n.js';
-import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
+import { PROTOCOLS } from '../../../static/js/queries/cluster/protocols.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { createModel, createUiState } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
-import { createPhrases } from '../../../static/js/ui/phrases.js';
-import { explainViolation } from '../../../static/js/views/stage/card/violation.js';
-import { createLastLine } from '../../../static/js/views/strip/last_line.js';
+import { createPhrases } from '../../../static/js/queries/words/phrases.js';
+import { explainViolation } from '../../../static/js/stage/card/violation.js';
+import { createLastLine } from '../../../static/js/views/story/last_line.js';
 import { PHRASES } from '../english.js';
 import { request } from '../room_page.js';
 import { test } from '../suite.js';

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 
-import { partitionSides } from '../../../static/js/geometry/sides.js';
-import { ARRIVAL_GAP, COMMAND_GAP } from '../../../static/js/lib/presentation_gaps.js';
+import { partitionSides } from '../../../static/js/queries/cluster/sides.js';
+import { ARRIVAL_GAP, COMMAND_GAP } from '../../../static/js/queries/run/presentation_gaps.js';
 import { createJournal } from '../../../static/js/store/journal.js';
 import { nodesAt } from '../../../static/js/store/queries.js';
-import { nodesWithLines } from '../../../static/js/views/parts/reveal_limit.js';
-import { currentConfiguration, membershipOf, voters } from '../../../static/js/views/parts/roles.js';
-import { createLayoutCache, isNodeJoining } from '../../../static/js/views/stage/layout.js';
-import { sideCaptions } from '../../../static/js/views/stage/sides.js';
+import { nodesWithLines } from '../../../static/js/queries/lesson/reveal_limit.js';
+import { currentConfiguration, membershipOf, voters } from '../../../static/js/queries/cluster/roles.js';
+import { createLayoutCache, isNodeJoining } from '../../../static/js/stage/layout.js';
+import { sideCaptions } from '../../../static/js/stage/sides.js';
 import { event } from '../recorded.js';
 import { test } from '../suite.js';
 

@@ -1,18 +1,17 @@
 import assert from 'node:assert/strict';
-import { beforeEach } from 'node:test';
 
-import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
-import { createClientTimeline } from '../../../static/js/views/client_timeline.js';
-import { createEvents } from '../../../static/js/views/events.js';
+import { PROTOCOLS } from '../../../static/js/queries/cluster/protocols.js';
+import { createClientTimeline } from '../../../static/js/views/lesson/client_timeline.js';
+import { createEvents } from '../../../static/js/views/inspect/events.js';
 import { createViews } from '../../../static/js/views/index.js';
-import { waitingSection } from '../../../static/js/views/parts/waiting.js';
+import { waitingSection } from '../../../static/js/views/inspect/why/waiting.js';
 import { findButton, useFakeDom, visible, visibleTexts } from '../fake_dom.js';
 import { event } from '../recorded.js';
-import { test } from '../suite.js';
+import { testWith } from '../suite.js';
 
 let root;
 
-beforeEach(() => {
+const test = testWith(() => {
   useFakeDom();
   root = document.createElement('div');
   document.body = Object.assign(document.createElement('body'), { dataset: {} });

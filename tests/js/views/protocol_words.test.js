@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 
 import { t } from '../../../static/js/lib/i18n.js';
-import { createHelp } from '../../../static/js/ui/help.js';
-import { createEvents } from '../../../static/js/views/events.js';
-import { moreGroups } from '../../../static/js/views/parts/tool_menus.js';
-import { createSafety } from '../../../static/js/views/safety.js';
+import { createHelp } from '../../../static/js/ui/help/help.js';
+import { createEvents } from '../../../static/js/views/inspect/events.js';
+import { moreGroups } from '../../../static/js/views/tools/tool_menus.js';
+import { createSafety } from '../../../static/js/views/inspect/safety.js';
 import { menuFor } from '../../../static/js/views/stage/menu_items.js';
-import { createWhy } from '../../../static/js/views/why.js';
+import { createWhy } from '../../../static/js/views/inspect/why/why.js';
 import { all, openRoom, texts } from '../room_page.js';
 import { test } from '../suite.js';
 

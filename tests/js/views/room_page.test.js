@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 
-import { propertyName } from '../../../static/js/lib/property_names.js';
-import { leaderOf } from '../../../static/js/views/parts/roles.js';
+import { propertyName } from '../../../static/js/queries/cluster/property_names.js';
+import { leaderOf } from '../../../static/js/queries/cluster/roles.js';
 import { all, button, control, fill, nodes, openRoom, texts } from '../room_page.js';
 import { test } from '../suite.js';
 

@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 
-import { supportsCommand } from '../../../static/js/lib/protocol.js';
-import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
-import { COMMAND_FORMS } from '../../../static/js/views/parts/command_fields.js';
-import { createNeededWrite } from '../../../static/js/views/parts/needed_write.js';
-import { moreGroups } from '../../../static/js/views/parts/tool_menus.js';
+import { supportsCommand } from '../../../static/js/queries/cluster/protocol.js';
+import { PROTOCOLS } from '../../../static/js/queries/cluster/protocols.js';
+import { COMMAND_FORMS } from '../../../static/js/commands/command_fields.js';
+import { createNeededWrite } from '../../../static/js/commands/needed_write.js';
+import { moreGroups } from '../../../static/js/views/tools/tool_menus.js';
 import { menuFor, moreItemsFor, quickItemsFor } from '../../../static/js/views/stage/menu_items.js';
 import { all, button, fill, nodes, openRoom, texts } from '../room_page.js';
 import { test } from '../suite.js';

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 
 import { t } from '../../../static/js/lib/i18n.js';
-import { protocolText } from '../../../static/js/lib/protocol.js';
-import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
-import { whyTopic } from '../../../static/js/lib/why_topic.js';
+import { protocolText } from '../../../static/js/queries/cluster/protocol.js';
+import { PROTOCOLS } from '../../../static/js/queries/cluster/protocols.js';
+import { whyTopic } from '../../../static/js/queries/run/why_topic.js';
 import { questionOf } from '../../../static/js/store/question.js';
-import { answerFor, summarizeWait } from '../../../static/js/views/parts/answers.js';
+import { answerFor, summarizeWait } from '../../../static/js/queries/why/answers.js';
 import { menuFor } from '../../../static/js/views/stage/menu_items.js';
-import { createViolation } from '../../../static/js/views/violation.js';
-import { createWhy } from '../../../static/js/views/why.js';
+import { createViolation } from '../../../static/js/views/banners/violation.js';
+import { createWhy } from '../../../static/js/views/inspect/why/why.js';
 import { WORDS } from '../english.js';
 import { all, openRoom, texts } from '../room_page.js';
 import { test } from '../suite.js';

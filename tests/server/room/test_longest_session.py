@@ -30,7 +30,7 @@ def constant(script: str, name: str) -> int:
     return int(found[1])
 
 
-MAX_SESSION_BYTES = constant("export/packing.js", "MAX_SESSION_BYTES")
+MAX_SESSION_BYTES = constant("features/export/packing.js", "MAX_SESSION_BYTES")
 MAX_REQUEST_BYTES = constant("net/protocol.js", "MAX_REQUEST_BYTES")
 
 
@@ -57,7 +57,7 @@ def test_browser_size_limits_are_below_the_server_limits() -> None:
 
 
 def test_browser_and_server_agree_on_the_event_page_size() -> None:
-    assert constant("compare/other_run.js", "EARLIER_EVENTS") == LIMITS.events_per_page
+    assert constant("features/compare/other_run.js", "EARLIER_EVENTS") == LIMITS.events_per_page
 
 
 @pytest.mark.slow

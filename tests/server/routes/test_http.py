@@ -56,7 +56,7 @@ def test_responses_have_security_headers(server: Server) -> None:
 
 
 def test_scripts_and_styles_omit_page_level_headers(server: Server) -> None:
-    for path in ("/static/js/pages/main.js", "/static/css/tokens.css"):
+    for path in ("/static/js/pages/main.js", "/static/css/ui/tokens.css"):
         headers = get(server, path).headers
         assert headers["X-Content-Type-Options"] == "nosniff"
         assert "Content-Security-Policy" not in headers
@@ -194,13 +194,13 @@ def test_static_files_are_cached_and_compressed(server: Server) -> None:
         assert answer.headers.get("Content-Encoding") == coding
         assert answer.content == (STATIC / "js/pages/main.js").read_bytes()
         assert "Accept-Encoding" in answer.headers["Vary"]
-    own = get(server, "/static/css/tokens.css")
+    own = get(server, "/static/css/ui/tokens.css")
     assert own.headers["Cache-Control"] == "public, max-age=60"
-    file = Path(__file__).resolve().parents[3] / "static/css/tokens.css"
+    file = Path(__file__).resolve().parents[3] / "static/css/ui/tokens.css"
     assert own.content == file.read_bytes()
-    again = get(server, "/static/css/tokens.css", **{"If-None-Match": own.headers["ETag"]})
+    again = get(server, "/static/css/ui/tokens.css", **{"If-None-Match": own.headers["ETag"]})
     assert (again.status_code, again.content) == (304, b"")
-    plain = get(server, "/static/css/tokens.css", **{"Accept-Encoding": "identity"})
+    plain = get(server, "/static/css/ui/tokens.css", **{"Accept-Encoding": "identity"})
     assert "Content-Encoding" not in plain.headers
     assert plain.content == own.content
     script = get(server, "/static/js/pages/home.js")

@@ -3,10 +3,10 @@
  * page draws the progress that comes back.
  */
 
-import { hidesCluster } from '../../lib/class_activity.js';
+import { hidesCluster } from '../../queries/screen/class_activity.js';
 import { errorReporter } from '../../lib/error_text.js';
 import { t } from '../../lib/i18n.js';
-import { rememberEnded } from '../../lib/taught_rooms.js';
+import { rememberEnded } from '../../saved/taught_rooms.js';
 import { emptyClassroom } from '../../store/classroom.js';
 import { createFollower } from './follow.js';
 import { createClassNavigation } from './navigation.js';
@@ -17,7 +17,7 @@ import { createViewSharing } from './sharing.js';
 import { createStudent } from './student.js';
 import { createVoteSender } from './votes.js';
 
-/** @import { ClassAction, Handlers } from '../../lib/dispatch.js' */
+/** @import { ClassAction, Handlers } from '../dispatch.js' */
 /** @import { Classroom, ClassState, TeacherPosition } from '../../store/classroom.js' */
 
 /**

@@ -1,6 +1,6 @@
 /** Handles the start of a class's detour, the arrival on it, and the return. */
 
-import { claimDetour, clusterAddress, startDetour } from '../../lib/detour.js';
+import { claimDetour, clusterAddress, startDetour } from '../../queries/screen/detour.js';
 import { errorReporter } from '../../lib/error_text.js';
 import { applyLoss } from '../../lib/page_query.js';
 

@@ -1,8 +1,8 @@
 /** Keeps a teacher's links from leaving the class behind. */
 
-import { isSandboxUrl, startDetour } from '../../lib/detour.js';
+import { isSandboxUrl, startDetour } from '../../queries/screen/detour.js';
 import { language } from '../../lib/i18n.js';
-import { isTeaching, openPage } from '../../lib/teaching.js';
+import { isTeaching, openPage } from '../../queries/screen/teaching.js';
 import { urlOf } from '../../lib/urls.js';
 
 /**

@@ -3,21 +3,21 @@
  * Loaded on first use.
  */
 
-import { createClassBar } from '../../classroom/bar.js';
-import { createChallengeFrame } from '../../classroom/challenge_frame.js';
-import { createChallengePicker } from '../../classroom/challenge_picker.js';
-import { createQuestionForm } from '../../classroom/compose.js';
-import { createEndDialog } from '../../classroom/end_dialog.js';
-import { createLessonPicker } from '../../classroom/lesson_picker.js';
-import { createTeachPanel } from '../../classroom/panel.js';
-import { createProjector } from '../../classroom/projector.js';
-import { createQuestionCard } from '../../classroom/question.js';
-import { createRemote } from '../../classroom/remote.js';
-import { createReport, downloadAnswers } from '../../classroom/report.js';
+import { createClassBar } from '../../features/classroom/bar.js';
+import { createChallengeFrame } from '../../features/classroom/challenge_frame.js';
+import { createChallengePicker } from '../../features/classroom/challenge_picker.js';
+import { createQuestionForm } from '../../features/classroom/compose.js';
+import { createEndDialog } from '../../features/classroom/end_dialog.js';
+import { createLessonPicker } from '../../features/classroom/lesson_picker.js';
+import { createTeachPanel } from '../../features/classroom/panel.js';
+import { createProjector } from '../../features/classroom/projector.js';
+import { createQuestionCard } from '../../features/classroom/question.js';
+import { createRemote } from '../../features/classroom/remote.js';
+import { createReport, downloadAnswers } from '../../features/classroom/report.js';
 import { attr } from '../../lib/dom.js';
-import { classActivity } from '../../lib/class_activity.js';
+import { classActivity } from '../../queries/screen/class_activity.js';
 import { wallNow } from '../../store/clock.js';
-import { richText } from '../../views/parts/rich_text.js';
+import { richText } from '../../ui/rich_text.js';
 import { keepClassOnLinks } from './links.js';
 
 /** @import { Model } from '../../types.js' */

@@ -1,7 +1,7 @@
 /** Decides which question and answers a page shows: the room's in a class, and the page's own when presenting alone. */
 
-import { isWithheld } from '../../lib/choice_verdict.js';
-import { isPresenting } from '../../lib/presenting.js';
+import { isWithheld } from '../../queries/lesson/choice_verdict.js';
+import { isPresenting } from '../../queries/screen/presenting.js';
 
 /** @import { ClassQuestion } from '../../store/classroom.js' */
 

@@ -2,7 +2,7 @@
 
 import { language } from '../../lib/i18n.js';
 import { readStored, tabStorage, writeStored } from '../../lib/storage.js';
-import { rememberPresented, rememberTaught } from '../../lib/taught_rooms.js';
+import { rememberPresented, rememberTaught } from '../../saved/taught_rooms.js';
 import { dateNow } from '../../store/clock.js';
 
 /** Returns whether this tab was presenting a room before a reload. @param {string} room */
@@ -34,7 +34,7 @@ export function createClassRequests(context, press, { onAudienceChanged, bringCl
     showDialog('teach');
   }
 
-  return /** @satisfies {Partial<import('../../lib/dispatch.js').Handlers>} */ ({
+  return /** @satisfies {Partial<import('../dispatch.js').Handlers>} */ ({
     teach: () => (classroom().taught ? showDialog('teach') : void startClass().catch(showError)),
     composeQuestion: () => showDialog('compose'),
     chooseChallenge: () => showDialog('challenge'),

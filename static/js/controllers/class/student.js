@@ -1,11 +1,11 @@
 /** Handles a student's actions: voting, leaving and rejoining the class's position, and copying the room. */
 
-import { isCopyBlocked, stepLimit } from '../../lib/class_activity.js';
+import { isCopyBlocked, stepLimit } from '../../queries/screen/class_activity.js';
 import { t } from '../../lib/i18n.js';
 import { urlOf } from '../../lib/urls.js';
 import { listenToClass } from '../../net/class_listener.js';
 
-/** @import { Handlers } from '../../lib/dispatch.js' */
+/** @import { Handlers } from '../dispatch.js' */
 
 /**
  * Creates the student's handlers, and the checks that keep their page with the class.

@@ -2,7 +2,7 @@
 
 import { attr, hide } from '../../lib/dom.js';
 import { errorReporter } from '../../lib/error_text.js';
-import { setProjectorMode } from '../../lib/projector_mode.js';
+import { setProjectorMode } from '../../ui/projector_mode.js';
 import { loadStylesheet } from '../../lib/stylesheet.js';
 import { classScreen, hasClass } from '../../store/classroom.js';
 

@@ -1,15 +1,15 @@
 /** Draws the votes of an election on the stage while Why? explains it. */
 
-import { routePath, routePoint } from '../../geometry/routes.js';
+import { routePath, routePoint } from '../../stage/geometry/routes.js';
 import { html, svg } from '../../lib/dom.js';
-import { milliseconds } from '../../lib/format.js';
+import { milliseconds } from '../../queries/words/format.js';
 import { t } from '../../lib/i18n.js';
-import { answerFor } from '../parts/answers.js';
-import { sourceEvent } from '../parts/why_question.js';
-import { headPath } from './message_arrows.js';
+import { answerFor } from '../../queries/why/answers.js';
+import { sourceEvent } from '../../queries/why/why_question.js';
+import { headPath } from '../../stage/messages/message_arrows.js';
 
 /** @import { Model, WireEvent } from '../../types.js' */
-/** @import { Layout } from './layout.js' */
+/** @import { Layout } from '../../stage/layout.js' */
 
 /** With more votes than this, the labels would cover each other. */
 const MAX_LABELS = 2;

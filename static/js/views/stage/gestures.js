@@ -3,20 +3,27 @@
  * wall across a node. Each gesture shows a preview, counts as one action, and can be canceled with Escape.
  */
 
-import { crossedLinks, planCut } from '../../geometry/cut_line.js';
-import { DROP, dropTarget, linksBetween, partitionCommand, regroup, sweptNodes } from '../../geometry/node_drop.js';
-import { pairsOf } from '../../geometry/routes.js';
-import { connectedGroups } from '../../geometry/sides.js';
+import { crossedLinks, planCut } from '../../stage/geometry/cut_line.js';
+import {
+  DROP,
+  dropTarget,
+  linksBetween,
+  partitionCommand,
+  regroup,
+  sweptNodes,
+} from '../../stage/geometry/node_drop.js';
+import { pairsOf } from '../../stage/geometry/routes.js';
+import { connectedGroups } from '../../queries/cluster/sides.js';
 import { attr, html, svg, text, toggle } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { createSides, sideLayers } from './sides.js';
+import { createSides, sideLayers } from '../../stage/sides.js';
 
 /** @import { Dispatch, Model } from '../../types.js' */
-/** @import { Point } from '../../geometry/message_path.js' */
-/** @import { Arm } from '../../geometry/wall.js' */
-/** @import { Layout } from './layout.js' */
-/** @import { Partition } from './sides.js' */
-/** @import { Plan } from '../../geometry/cut_line.js' */
+/** @import { Point } from '../../stage/geometry/message_path.js' */
+/** @import { Arm } from '../../stage/geometry/wall.js' */
+/** @import { Layout } from '../../stage/layout.js' */
+/** @import { Partition } from '../../stage/sides.js' */
+/** @import { Plan } from '../../stage/geometry/cut_line.js' */
 /** @typedef {{down: PointerEvent, from: Point, node: string|null, arm: Arm|null, on: boolean, plan: Plan}} Drag */
 
 /** Pointer movement below which a press counts as a click, px. */

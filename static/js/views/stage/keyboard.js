@@ -4,13 +4,13 @@
  * focus only while the run is paused, because they vanish during playback.
  */
 
-import { pairsOf, routePath } from '../../geometry/routes.js';
+import { pairsOf, routePath } from '../../stage/geometry/routes.js';
 import { attr, svg } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { linkState } from './link_state.js';
+import { linkState } from '../../stage/link_state.js';
 
 /** @import { Model, Selection } from '../../types.js' */
-/** @import { Layout } from './layout.js' */
+/** @import { Layout } from '../../stage/layout.js' */
 
 /** Long-press duration, ms, and movement tolerance, px. */
 const LONG_PRESS = Object.freeze({ after: 550, tolerance: 9 });

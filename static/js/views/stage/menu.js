@@ -1,19 +1,19 @@
 /** The popover for the selected stage object. For a node it opens with four actions, and More reveals the rest. */
 
-import { popoverPosition } from '../../geometry/popover_position.js';
+import { popoverPosition } from './popover_position.js';
 import { attr, createButton, firstClickOnly, hide, html, keyed, style, text } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { openDropdown } from '../parts/dropdown.js';
-import { renderForm } from '../parts/forms.js';
-import { closeButton, icon } from '../parts/icons.js';
-import { BAR_FORMS, MENU_FORMS } from '../parts/menu_forms.js';
-import { commandModel, sendCommands } from '../parts/quick_commands.js';
+import { openDropdown } from '../../ui/dropdown.js';
+import { renderForm } from '../../commands/forms.js';
+import { closeButton, icon } from '../../ui/icons.js';
+import { BAR_FORMS, MENU_FORMS } from '../../commands/menu_forms.js';
+import { commandModel, sendCommands } from '../../commands/quick_commands.js';
 import { createMenuCard, omitsFields } from './menu_card.js';
 import { causesSection } from './menu_causes.js';
 import { menuFor, moreItemsFor, quickItemsFor } from './menu_items.js';
 
 /** @import { Dispatch, Model } from '../../types.js' */
-/** @import { Layout } from './layout.js' */
+/** @import { Layout } from '../../stage/layout.js' */
 /** @import { MenuItem } from './menu_items.js' */
 /** @typedef {{x: number, y: number, clear: number}} Anchor `clear` is the distance to keep, px. */
 
@@ -24,7 +24,8 @@ const MARGIN = 8;
  * Returns the box of a node's card as drawn, which is larger than its box in the layout if the card is enlarged.
  * @param {HTMLElement} stage
  * @param {string} id
- * @returns {import('../../geometry/labels.js').Box|null} The final box, even while the card is still moving there.
+ * @returns {import('../../stage/geometry/labels.js').Box|null} The final box, even while the card is still moving
+ *   there.
  */
 function cardBox(stage, id) {
   const group = stage.querySelector(`g.node[data-node="${CSS.escape(id)}"]`);

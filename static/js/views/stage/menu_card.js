@@ -1,17 +1,17 @@
 /** The full card in a node's popover, shown when the node's row has no room for all its fields. */
 
 import { attr, svg, toggle } from '../../lib/dom.js';
-import { roleStyle } from '../../lib/protocol.js';
-import { drawCard } from './card/card.js';
-import { createDial } from './card/dial.js';
-import { paint } from './card/paint.js';
-import { regionsOf } from './card/regions.js';
-import { cardOf, columnsFor, createSceneCache } from './card/scene.js';
+import { roleStyle } from '../../queries/cluster/protocol.js';
+import { drawCard } from '../../stage/card/card.js';
+import { createDial } from '../../stage/card/dial.js';
+import { paint } from '../../stage/card/paint.js';
+import { regionsOf } from '../../stage/card/regions.js';
+import { cardOf, columnsFor, createSceneCache } from '../../stage/card/scene.js';
 
 const regions = regionsOf({ shape: 'full', width: 280, height: 170 });
 
 /**
- * @param {import('./layout.js').Layout['card']} size
+ * @param {import('../../stage/layout.js').Layout['card']} size
  * @returns {boolean} Whether a selected card of this size leaves out fields. In a ring, the stage enlarges it instead.
  */
 export function omitsFields(size) {

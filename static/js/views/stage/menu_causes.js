@@ -1,11 +1,11 @@
 /** The "What led to this" section of the stage menu: the chain of causes behind the selected object's state. */
 
 import { createButton, html } from '../../lib/dom.js';
-import { whyTopic } from '../../lib/why_topic.js';
+import { whyTopic } from '../../queries/run/why_topic.js';
 import { t } from '../../lib/i18n.js';
-import { causesOf } from '../parts/causes.js';
-import { withRuleUses } from '../parts/rule_causes.js';
-import { sourceCitations } from '../parts/comparison_table.js';
+import { causesOf } from '../../queries/run/causes.js';
+import { withRuleUses } from '../../queries/why/rule_causes.js';
+import { sourceCitations } from '../inspect/why/comparison_table.js';
 
 /** @import { Model } from '../../types.js' */
 

@@ -1,21 +1,21 @@
 /** Builds the stage menu's content: a description of the selected object and its available actions. */
 
-import { clockRate, value as printed } from '../../lib/format.js';
-import { lastIndex } from '../../lib/log.js';
-import { messageContents, messageType } from '../../lib/messages.js';
-import { faultLabel } from '../../lib/program.js';
-import { hasLog, isLeading, supportsCommand, termText } from '../../lib/protocol.js';
-import { topicOfSelection } from '../../lib/why_topic.js';
+import { clockRate, value as printed } from '../../queries/words/format.js';
+import { lastIndex } from '../../queries/cluster/log.js';
+import { messageContents, messageType } from '../../queries/cluster/messages.js';
+import { faultLabel } from '../../queries/cluster/program.js';
+import { hasLog, isLeading, supportsCommand, termText } from '../../queries/cluster/protocol.js';
+import { topicOfSelection } from '../../queries/run/why_topic.js';
 import { t } from '../../lib/i18n.js';
-import { diskState, diskText } from '../parts/disk.js';
-import { canInjectBugs } from '../parts/quick_commands.js';
-import { standingLabels } from '../parts/roles.js';
-import { describeOverrides, offeredOptions, timeoutText } from '../parts/options.js';
-import { lastMessageText } from './clients.js';
-import { clientMenuItems, linkMenuItems, messageMenuItems } from './link_menu_items.js';
-import { linkState } from './link_state.js';
-import { showsTerm } from './node_description.js';
-import { challengeNodeItems, nodeMenuItems, quickNodeItems } from './node_menu_items.js';
+import { diskState, diskText } from '../../queries/cluster/disk.js';
+import { canInjectBugs } from '../../commands/quick_commands.js';
+import { standingLabels } from '../../queries/cluster/roles.js';
+import { describeOverrides, offeredOptions, timeoutText } from '../../queries/cluster/options.js';
+import { lastMessageText } from '../../stage/clients.js';
+import { clientMenuItems, linkMenuItems, messageMenuItems } from '../../commands/link_menu_items.js';
+import { linkState } from '../../stage/link_state.js';
+import { showsTerm } from '../../stage/node_description.js';
+import { challengeNodeItems, nodeMenuItems, quickNodeItems } from '../../commands/node_menu_items.js';
 
 /** @import { Model, Selection } from '../../types.js' */
 

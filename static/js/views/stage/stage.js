@@ -1,22 +1,22 @@
 /** The interactive stage. It turns clicks into selections and commands, and redraws when its size changes. */
 
-import { centerOf } from '../../geometry/labels.js';
-import { routePoint } from '../../geometry/routes.js';
+import { centerOf } from '../../stage/geometry/labels.js';
+import { routePoint } from '../../stage/geometry/routes.js';
 import { attr, hide, html, style } from '../../lib/dom.js';
 import { createWhenIdle } from '../../lib/idle.js';
 import { t } from '../../lib/i18n.js';
-import { hasOnlyTimePassed } from '../parts/between_events.js';
-import { stageSize } from '../parts/when_visible.js';
-import { composeStage } from './composition.js';
+import { hasOnlyTimePassed } from '../../queries/run/between_events.js';
+import { stageSize } from '../../ui/when_visible.js';
+import { composeStage } from '../../stage/composition.js';
 import { createGestures } from './gestures.js';
 import { createStageKeyboard } from './keyboard.js';
-import { createMessageCanvas } from './message_canvas.js';
-import { createMessages } from './messages.js';
-import { accessibleName } from './node_description.js';
-import { createSummary } from './summary.js';
+import { createMessageCanvas } from '../../stage/messages/message_canvas.js';
+import { createMessages } from '../../stage/messages/messages.js';
+import { accessibleName } from '../../stage/node_description.js';
+import { createSummary } from '../../stage/summary.js';
 
 /** @import { Dispatch, Model, Selection } from '../../types.js' */
-/** @import { Layout } from './layout.js' */
+/** @import { Layout } from '../../stage/layout.js' */
 /** @import { Anchor } from './menu.js' */
 
 /**
@@ -81,7 +81,7 @@ export function createStage(root, dispatch) {
     async () => (await import('./answer_arrows.js')).createAnswerArrows(root),
     (/** @type {Model} */ model, /** @type {Layout} */ _layout) => model.question !== null,
   );
-  /** @type {import('./sides.js').Partition} */
+  /** @type {import('../../stage/sides.js').Partition} */
   let partition = { wall: null, button: null, boxes: [], wallAreas: [] };
   createGestures(svgRoot, layers.links, root, dispatch, () => latest && layout && { model: latest, layout, partition });
   layers.walls.addEventListener('click', () => healButton.focus());
@@ -116,7 +116,7 @@ export function createStage(root, dispatch) {
     return boxes[a] && boxes[b] ? { ...routePoint(layout.link(a, b), 0.5), clear: 22 } : null;
   }
 
-  /** @param {import('../../geometry/labels.js').Box|null} box */
+  /** @param {import('../../stage/geometry/labels.js').Box|null} box */
   function placeHealButton(box) {
     hide(healButton, !box);
     if (!box) return;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { withClassActions } from '../../../../static/js/controllers/class/actions.js';
-import { createDispatch } from '../../../../static/js/lib/dispatch.js';
-import { hasPresented } from '../../../../static/js/lib/taught_rooms.js';
+import { createDispatch } from '../../../../static/js/controllers/dispatch.js';
+import { hasPresented } from '../../../../static/js/saved/taught_rooms.js';
 import { createLessonPlayer } from '../../../../static/js/store/lesson_player.js';
 import { createUiState } from '../../../../static/js/store/model.js';
 import { createPlayer } from '../../../../static/js/store/player.js';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { choicesFor } from '../../../../static/js/challenge/buttons.js';
+import { choicesFor } from '../../../../static/js/features/challenge/buttons.js';
 import { keepClassOnLinks } from '../../../../static/js/controllers/class/links.js';
 import { useHappyDom } from '../../happy_dom.js';
 import { test } from '../../suite.js';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { remoteMode, waitingText } from '../../../../static/js/classroom/remote_controls.js';
-import { isUnderWay } from '../../../../static/js/lib/class_activity.js';
-import { PROGRESS_KEY, createProgress } from '../../../../static/js/lib/lesson_progress.js';
-import { lessonMenu } from '../../../../static/js/views/parts/header_menus.js';
-import { revealLimit } from '../../../../static/js/views/parts/reveal_limit.js';
+import { remoteMode, waitingText } from '../../../../static/js/features/classroom/remote_controls.js';
+import { isUnderWay } from '../../../../static/js/queries/screen/class_activity.js';
+import { PROGRESS_KEY, createProgress } from '../../../../static/js/saved/lesson_progress.js';
+import { lessonMenu } from '../../../../static/js/views/header/header_menus.js';
+import { revealLimit } from '../../../../static/js/queries/lesson/reveal_limit.js';
 import { openClassRoom } from '../../class_pages.js';
 import { test } from '../../suite.js';
 

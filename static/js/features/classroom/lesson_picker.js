@@ -1,0 +1,138 @@
+/** The dialog in which the teacher moves the class to another lesson, or takes it on a detour. */
+
+import { returnLabel, startDetour } from '../../queries/screen/detour.js';
+import { createButton, firstClickOnly, html, text } from '../../lib/dom.js';
+import { draftId, draftTitle, readDraft, readDraftLessons } from '../../saved/draft.js';
+import { messageOf } from '../../lib/error_text.js';
+import { fetchOrExplain } from '../../lib/fetch_or_explain.js';
+import { language, t } from '../../lib/i18n.js';
+import { DEFAULT_NODE_COUNT, NODE_COUNTS } from '../../queries/cluster/node_counts.js';
+import { ruleSandboxUrl } from '../../queries/screen/rule_editing.js';
+import { urlOf } from '../../lib/urls.js';
+
+/** @typedef {{id: string, title: string, courseNumber: number|null, minutes: number|null}} LessonCard */
+
+/**
+ * Creates the dialog, which lists the detours, the editor's lessons, the class's own and then the whole course.
+ * @param {Pick<import('../../controllers/class/parts.js').ClassSource, 'model'|'ask'|'dispatch'>} source
+ * @returns {{root: HTMLElement, show: () => void}}
+ */
+export function createLessonPicker({ model, ask, dispatch }) {
+  const title = html('h2', { id: 'lesson-picker-title', text: t('class.goto') });
+  const detours = html('section', { class: 'stack' });
+  const nodes = html(
+    'select',
+    {},
+    NODE_COUNTS.map((count) => html('option', { value: count, text: count })),
+  );
+  nodes.value = String(DEFAULT_NODE_COUNT);
+  const hint = html('p', { class: 'hint' });
+  const list = html('div', { class: 'class-picks stack' });
+  const problem = html('p', { class: 'complaint', role: 'alert' });
+  /** @type {HTMLDialogElement} */
+  const root = html('dialog', { class: 'compose class-picker overlay', 'aria-labelledby': title.id }, [
+    title,
+    detours,
+    hint,
+    list,
+    problem,
+    html('div', { class: 'teach-ends row' }, [createButton(t('compose.cancel'), () => root.close())]),
+  ]);
+
+  /** @param {unknown} error */
+  const showProblem = (error) => text(problem, messageOf(error));
+
+  /** Returns the draft that the class is in, if this browser keeps it. */
+  function currentDraft() {
+    const { lesson, draft } = model().session;
+    return draft && lesson ? readDraftLessons().find((each) => draftId(each) === lesson.id) : undefined;
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} detail
+   * @param {{lesson: string}|{draft: string}} target
+   * @param {boolean} isCurrent
+   */
+  function item(name, detail, target, isCurrent) {
+    const move = () =>
+      ask('goto', { ...target, language: language(), keep: true }).then(
+        () => root.close(),
+        (error) => showProblem(t('class.goto.failed', { title: name, problem: messageOf(error) })),
+      );
+    return createButton([html('strong', { text: name }), html('span', { text: detail })], firstClickOnly(move), {
+      class: isCurrent ? 'multiline primary' : 'multiline',
+      'aria-current': isCurrent && 'true',
+    });
+  }
+
+  /** @param {LessonCard} card */
+  function lessonItem({ id, title: name, courseNumber: number, minutes }) {
+    const facts = [
+      number ? t('header.number', { number }) : t('course.deeper'),
+      ...(minutes ? [t('catalogue.minutes', { count: minutes })] : []),
+    ];
+    const { lesson, draft } = model().session;
+    return item(name, facts.join(' · '), { lesson: id }, !draft && id === lesson?.id);
+  }
+
+  /** @param {string} draft */
+  function draftItem(draft) {
+    const detail = t(draft === readDraft() ? 'class.goto.draft.open' : 'class.goto.draft.earlier');
+    return item(draftTitle(draft) ?? t('draft.title'), detail, { draft }, draft === currentDraft());
+  }
+
+  /** @param {string} heading @param {HTMLElement[]} items */
+  const group = (heading, items) =>
+    items.length > 0 ? [html('section', { class: 'stack' }, [html('h3', { text: heading }), ...items])] : [];
+
+  /** Returns the warning that this dialog cannot bring the class back to where it is, if that is so. */
+  function returnWarning() {
+    const { session, classroom } = model();
+    if (!session.lesson) return classroom.detour?.lesson ? '' : t('class.goto.own');
+    return session.draft && !currentDraft() ? t('class.goto.elsewhere') : '';
+  }
+
+  function drawDetours() {
+    const { classroom, session, protocol } = model();
+    /** @param {import('../../lib/i18n.js').TranslationKey} label @param {string} url */
+    const offer = (label, url) =>
+      createButton(t(label), () => startDetour(ask, classroom, `${url}&nodes=${nodes.value}`).catch(showProblem));
+    const resume = createButton(t(returnLabel(classroom)), () => dispatch({ type: 'endDetour' }), { class: 'primary' });
+    detours.replaceChildren(
+      html('p', { class: 'hint', text: t('class.detour.hint') }),
+      html('div', { class: 'wrap-row' }, [
+        ...(classroom.detour ? [resume] : []),
+        offer('class.detour.sandbox', urlOf(`/sandbox?protocol=${session.program ? 'raft' : protocol.name}`)),
+        offer('rulebook.open', ruleSandboxUrl(session.lesson?.id)),
+        html('label', { class: 'row' }, [t('header.new.nodes'), nodes]),
+      ]),
+    );
+  }
+
+  async function load() {
+    const response = await fetchOrExplain(urlOf(`/api/lessons.json?lang=${language()}`));
+    if (!response.ok) throw new Error(t('error.unreached'));
+    /** @type {{lessons: LessonCard[]}} */
+    const { lessons } = await response.json();
+    const planned = (model().classroom.plan ?? []).flatMap((id) => lessons.filter((each) => each.id === id));
+    list.replaceChildren(
+      ...group(t('class.goto.drafts'), readDraftLessons().map(draftItem)),
+      ...group(t('class.goto.plan'), planned.map(lessonItem)),
+      ...group(t('header.home'), lessons.map(lessonItem)),
+    );
+    list.querySelector('.primary')?.scrollIntoView({ block: 'nearest' });
+  }
+
+  return {
+    root,
+    show() {
+      drawDetours();
+      text(hint, `${t('class.goto.hint')} ${returnWarning()}`.trim());
+      text(problem, '');
+      list.replaceChildren();
+      if (!root.open) root.showModal();
+      load().catch(showProblem);
+    },
+  };
+}

@@ -1,0 +1,119 @@
+/** The class report, which can be printed or downloaded as CSV during the class and after it has ended. */
+
+import { download } from '../export/session_file.js';
+import { attr, createButton, firstClickOnly, hide, html, text, toggle } from '../../lib/dom.js';
+import { messageOf } from '../../lib/error_text.js';
+import { t } from '../../lib/i18n.js';
+import { closeButton } from '../../ui/icons.js';
+import { reportSections, reportSubtitle } from './report_sections.js';
+
+/** @import { ClassSource } from '../../controllers/class/parts.js' */
+
+const CSV_COLUMNS = /** @type {const} */ ([
+  'number',
+  'question',
+  'choice',
+  'answers',
+  'right',
+  'round',
+  'moves',
+  'lesson',
+]);
+
+/** Downloads the class's results as a CSV file. @param {ClassSource['ask']} ask */
+export async function downloadAnswers(ask) {
+  const { table } = await ask('results', { heads: CSV_COLUMNS.map((each) => t(`class.table.${each}`)) });
+  download(new Blob([table], { type: 'text/csv;charset=utf-8' }), `${t('class.table.file')}.csv`);
+}
+
+/**
+ * Creates the dialog with the report and the button that ends the class or, after that, deletes the report.
+ * @param {Pick<ClassSource, 'model'|'dispatch'|'ask'|'changed'>} source
+ * @returns {{show: () => void, update: (model: import('../../types.js').Model) => void}}
+ */
+export function createReport({ model, dispatch, ask, changed }) {
+  const subtitle = html('p', { class: 'hint' });
+  const body = html('div', { class: 'report-body', tabindex: 0 });
+  const status = html('p', { role: 'status' });
+  const save = createButton(t('class.table'), firstClickOnly(saveAnswers), { class: 'primary' });
+  const printButton = createButton(t('report.print'), () => window.print());
+  const end = createButton('', () => dispatch({ type: 'endClass' }), { class: 'danger' });
+  const close = closeButton(() => root.close());
+  const root = html('dialog', { class: 'report overlay', 'aria-labelledby': 'report-title' }, [
+    html('header', { class: 'row' }, [
+      html('div', { class: 'header-space' }, [html('h2', { id: 'report-title', text: t('report.title') }), subtitle]),
+      close,
+    ]),
+    body,
+    html('footer', { class: 'stack' }, [
+      status,
+      html('div', { class: 'teach-ends wrap-row' }, [save, printButton, end]),
+    ]),
+  ]);
+  document.body.append(root);
+
+  let isSaving = false;
+  let isLoading = false;
+  /** The class state for which the report was last requested. */
+  let requested = '';
+
+  /** @param {string} message @param {boolean} [isError] */
+  function showStatus(message, isError = false) {
+    text(status, message);
+    toggle(status, 'complaint', isError);
+  }
+
+  /** @param {boolean} saving */
+  function setSaving(saving) {
+    isSaving = saving;
+    attr(save, 'aria-disabled', saving ? 'true' : null); // A disabled button would lose focus.
+    end.disabled = saving; // Deleting the room now would lose the download.
+  }
+
+  function saveAnswers() {
+    if (isSaving) return;
+    setSaving(true);
+    showStatus(t('teach.end.saving'));
+    downloadAnswers(ask)
+      .then(() => showStatus(t('teach.end.saved')))
+      .catch((error) => showStatus(messageOf(error), true))
+      .finally(() => setSaving(false));
+  }
+
+  async function load() {
+    isLoading = true;
+    try {
+      const report = await ask('report');
+      text(subtitle, reportSubtitle(model(), report));
+      body.replaceChildren(...reportSections(model(), report));
+    } catch (error) {
+      // An outdated report is more useful than an error. It reloads once the page reconnects.
+      if (!body.hasChildNodes()) body.append(html('p', { class: 'complaint', text: messageOf(error) }));
+    }
+    isLoading = false;
+    changed();
+  }
+
+  /** @param {import('../../types.js').Model} now */
+  function update({ classroom: { answered, question, challenge, helper, remote, ended }, connection }) {
+    if (!root.open) return;
+    for (const button of [save, printButton]) hide(button, !answered);
+    text(end, t(ended ? 'report.delete' : 'report.end'));
+    hide(end, helper && !remote && !ended);
+    const state = connection === 'open' ? JSON.stringify([question, challenge]) : '';
+    if (state === requested || isLoading) return;
+    requested = state;
+    if (state) void load();
+  }
+
+  return {
+    update,
+    show() {
+      requested = '';
+      if (!isSaving) showStatus('');
+      if (!root.open) root.showModal();
+      update(model());
+      (save.hidden ? close : save).focus();
+    },
+  };
+}

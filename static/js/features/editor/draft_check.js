@@ -1,0 +1,121 @@
+/**
+ * Sends the draft lesson to the server for validation shortly after the last edit. Only one request runs at a time, and
+ * a request for outdated text is aborted, which stops it on the server.
+ */
+
+import { MAX_DRAFT_BYTES } from '../../saved/draft.js';
+import { fetchComputed } from '../../site/engine_access.js';
+import { failureText } from '../../queries/words/failure_text.js';
+import { describeError } from '../../lib/error_text.js';
+import { t } from '../../lib/i18n.js';
+
+/** The debounce delay before validation, ms. */
+const DEBOUNCE_DELAY = 450;
+
+/** The retry delay if the server is busy or unreachable, ms. */
+const RETRY_DELAY = 3000;
+
+/** The error kinds for per-client and global rate limits, which say nothing about the draft. */
+const RATE_LIMIT_KINDS = ['drafts.fast', 'drafts.busy', 'jobs.browser', 'jobs.address', 'jobs.server'];
+
+/** @import { Problem } from './code_editor.js' */
+
+/**
+ * @typedef {object} Outcome
+ * @property {'empty'|'good'|'failing'|'wrong'|'away'|'crowded'|'unchecked'} state `failing` means that the lesson runs
+ *   but one of its expectations fails, and `unchecked` that a static site's engine did not answer.
+ * @property {Problem[]} problems
+ * @property {any} run The lesson's run; null if there is none.
+ */
+
+/**
+ * @param {import('../../types.js').ErrorInfo & {line?: number|null}} error
+ * @param {Problem['severity']} severity
+ * @returns {Problem}
+ */
+function problemOf({ line = null, ...error }, severity) {
+  return { line, message: describeError({ ...error, where: null }), severity };
+}
+
+/**
+ * Converts the server's validation response for a draft lesson into the editor's status, problem list and preview run.
+ * @param {any} response The server's response.
+ * @returns {Outcome}
+ */
+export function outcomeOf(response) {
+  if (!response.ok && RATE_LIMIT_KINDS.includes(response.error.kind))
+    return { state: 'crowded', problems: [], run: null };
+  if (!response.ok) {
+    const errors = (response.errors ?? [response.error]).map((/** @type {any} */ each) => problemOf(each, 'error'));
+    if (response.more) errors.push({ line: null, message: t('edit.more'), severity: 'warning' });
+    return { state: 'wrong', problems: errors, run: null };
+  }
+  /** @type {Problem[]} */
+  const problems = response.failures.map((/** @type {import('../../types.js').Failure} */ failure) => ({
+    line: failure.line,
+    message: failureText(failure),
+    severity: 'warning',
+  }));
+  const state = problems.length > 0 || response.challenge?.ok === false ? 'failing' : 'good';
+  for (const warning of response.warnings) problems.push(problemOf(warning, 'warning'));
+  return { state, problems, run: response };
+}
+
+/**
+ * Creates a debounced validator that sends a draft lesson to the server and reports the result to `onOutcome`.
+ * @param {{onOutcome: (outcome: Outcome) => void}} listener
+ * @returns {{take: (text: string) => void}}
+ */
+export function createDraftCheck({ onOutcome }) {
+  let timer = 0;
+  let latestText = '';
+  let busy = false;
+  let running = new AbortController();
+
+  /** @param {string} text @returns {Promise<Outcome>} */
+  async function attempt(text) {
+    if (text.trim() === '') return { state: 'empty', problems: [], run: null };
+    const size = new TextEncoder().encode(text).length;
+    if (size > MAX_DRAFT_BYTES) {
+      const message = t('edit.large', { size: Math.ceil(size / 1000), most: MAX_DRAFT_BYTES / 1000 });
+      return { state: 'wrong', problems: [{ line: null, message, severity: 'error' }], run: null };
+    }
+    try {
+      const response = await fetchComputed('/api/draft', {
+        method: 'POST',
+        headers: { 'Content-Type': 'application/yaml' },
+        body: text,
+        signal: running.signal,
+      });
+      const result = await response.json();
+      if (response.status !== 503 || result.error.kind) return outcomeOf(result);
+      return { state: 'unchecked', problems: [problemOf(result.error, 'warning')], run: null };
+    } catch {
+      return { state: 'away', problems: [], run: null };
+    }
+  }
+
+  async function next() {
+    if (busy) return;
+    busy = true;
+    running = new AbortController();
+    const text = latestText;
+    const outcome = await attempt(text);
+    busy = false;
+    if (text !== latestText || running.signal.aborted) {
+      void next();
+      return;
+    }
+    onOutcome(outcome);
+    if (outcome.state === 'away' || outcome.state === 'crowded')
+      timer = window.setTimeout(() => void next(), RETRY_DELAY);
+  }
+
+  return {
+    take(text) {
+      latestText = text;
+      clearTimeout(timer);
+      timer = window.setTimeout(() => (busy ? running.abort() : void next()), DEBOUNCE_DELAY);
+    },
+  };
+}

@@ -1,0 +1,136 @@
+/** Builds the parts that a handout's notes and slides share. */
+
+import { protocolName } from '../compare/texts.js';
+import { createFigureRenderer, headline, toElement } from '../export/figure.js';
+import { wholeSpan } from '../export/model_at.js';
+import { printedQuestion } from '../export/printed_question.js';
+import { choiceOrder } from '../../queries/lesson/choice_order.js';
+import { html } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { richText } from '../../ui/rich_text.js';
+
+/** @import { Model } from '../../types.js' */
+
+/**
+ * The least height of a ring, px before scaling. In a lower one, the arrows between two stacked cards bend toward a
+ * third, and their labels seem to be about it.
+ */
+export const MIN_RING_HEIGHT = 376;
+
+/**
+ * Returns the paragraphs and lists of a lesson's text. A paragraph that is only a link means nothing on paper.
+ * @param {string} markup
+ * @returns {Element[]}
+ */
+export function blocksOf(markup) {
+  const root = html('div');
+  richText(root, markup);
+  return [...root.children].filter((block) => block.querySelector('a')?.textContent !== block.textContent?.trim());
+}
+
+/**
+ * Returns a section's question as a block of text; none if it has no question.
+ * @param {import('./sections.js').Section} section
+ * @param {boolean} showsAnswer
+ * @returns {Element[]}
+ */
+export function questionOf({ step, pictures }, showsAnswer) {
+  const question = step?.ask ?? step?.predict;
+  if (!step || !question) return [];
+  // Unlike a room's order, this one is the same for the students' copy and the teacher's.
+  const order = choiceOrder(question, pictures[0].model.lesson?.id ?? '', step.index);
+  return [printedQuestion(question, order, showsAnswer)];
+}
+
+/**
+ * Returns a section's misconception and its correction as one block, so that the false claim never stands alone.
+ * @param {import('./sections.js').Section} section
+ * @returns {Element[]} None if it has no misconception.
+ */
+export function misconceptionOf({ step }) {
+  if (!step?.differs) return [];
+  /** @param {string} label @param {string} markup */
+  function labeled(label, markup) {
+    const body = html('div');
+    richText(body, markup);
+    return [html('strong', { text: label }), body];
+  }
+  const claim = labeled(t('lesson.document'), step.differs.document);
+  const correction = labeled(t('lesson.paper'), step.differs.paper);
+  return [html('div', {}, [...claim, ...correction])];
+}
+
+/** Returns a lesson's takeaways. A run has no blocks. @param {Model} model */
+export const recapOf = ({ lesson }) => ({ title: t('lesson.recap'), blocks: blocksOf(lesson?.recap ?? '') });
+
+/** @param {string[]} lines */
+export const stateLines = (lines) => lines.map((line) => html('p', { class: 'print-line', text: line }));
+
+/**
+ * @param {string} title
+ * @param {{text?: Element[], figures?: Element[], lines?: string[], endsPage?: boolean}} content
+ * @returns {HTMLElement} A slide, or a section of the notes.
+ */
+export function page(title, { text = [], figures = [], lines = [], endsPage = false }) {
+  return html('section', { class: 'handout-page', 'data-ends-page': endsPage }, [
+    html('h2', { text: title }),
+    html('div', { class: 'handout-text print-story' }, text),
+    html('div', { class: 'handout-figures' }, figures),
+    html('div', { class: 'print-state' }, stateLines(lines)),
+    html('footer'),
+  ]);
+}
+
+/** @param {Model} model @returns {HTMLElement} The handout's title, with an empty heading for the editable part. */
+export function titlePage(model) {
+  const subtitle = model.lesson ? model.lesson.goal || model.lesson.summary : headline(model).where;
+  return html('header', { class: 'handout-page handout-title' }, [html('h1'), html('p', { text: subtitle })]);
+}
+
+/**
+ * Returns a page for each row of the diagram of the whole run.
+ * @param {import('../export/whole_run.js').FrozenRun} run
+ * @param {number} width px.
+ * @param {boolean} legend Whether each row has one.
+ * @returns {{pages: HTMLElement[], symbols: Set<string>}}
+ */
+export function diagramPages({ model, journal }, width, legend) {
+  const renderer = createFigureRenderer(journal, {
+    what: 'diagram',
+    theme: 'light',
+    legend,
+    isStory: true,
+    inset: { width, stageHeight: 0 },
+    span: wholeSpan(model),
+    seen: model.last,
+  });
+  const rows = renderer.drawRows(model);
+  renderer.close();
+  const isCompared = model.lesson?.steps.some(({ beside }) => beside);
+  const caption = () => (isCompared ? [html('figcaption', { text: protocolName(model) })] : []);
+  const pages = rows.map((row, i) =>
+    page(rows.length > 1 ? t('handout.diagram.part', { number: i + 1, of: rows.length }) : t('handout.diagram'), {
+      figures: [html('figure', {}, [...caption(), toElement(row)])],
+    }),
+  );
+  return { pages, symbols: renderer.symbolsOf(model) };
+}
+
+/**
+ * Numbers the figures, and the pages if each section is one. A figure keeps its number when a section repeats it. It is
+ * called a diagram, because lessons cite the figures of papers.
+ * @param {HTMLElement} pages
+ * @param {boolean} arePages
+ */
+export function addNumbers(pages, arePages) {
+  let figure = 0;
+  [...pages.children].forEach((each, i) => {
+    const hasFigure = each.querySelector('figure') !== null;
+    if (hasFigure && !each.hasAttribute('data-continues')) figure += 1;
+    const numbers = [
+      hasFigure && t('handout.figure', { number: figure }),
+      arePages && `${i + 1} / ${pages.children.length}`,
+    ];
+    each.querySelector('footer')?.append(...numbers.flatMap((text) => (text ? html('span', { text }) : [])));
+  });
+}

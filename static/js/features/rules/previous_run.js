@@ -1,0 +1,12 @@
+/** The button that returns to the run that this one replaced. */
+
+import { createButton, firstClickOnly } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { icon } from '../../ui/icons.js';
+
+export const createPreviousRunButton = () =>
+  createButton(
+    [icon('undo'), t('rulebook.back')],
+    firstClickOnly(() => history.back()),
+    { class: 'quiet rules-back', title: t('rulebook.back.hint') },
+  );

@@ -1,0 +1,44 @@
+/** Chooses the label of a lesson's Next button. */
+
+import { isWithheld } from './choice_verdict.js';
+import { t } from '../../lib/i18n.js';
+import { stepMove } from './step_move.js';
+
+/** @import { Model } from '../../types.js' */
+
+/**
+ * Returns the translation key for the label of a lesson's Next button. The button finishes a step that is paused
+ * partway, and also the last step while it plays. After the last step, it opens the summary.
+ * @param {Pick<Model, 'lesson'|'step'|'seq'|'aside'> & {partway?: boolean}} model
+ * @returns {'lesson.next'|'lesson.complete'|'lesson.finish'}
+ */
+export function nextButton({ lesson, step, seq, aside, partway }) {
+  if (partway) return 'lesson.complete';
+  const last = lesson?.steps.at(-1);
+  if (!last || step < last.index) return 'lesson.next';
+  return seq >= last.end || aside ? 'lesson.finish' : 'lesson.complete';
+}
+
+/**
+ * Returns the move that the Next button names; null if there is none, or if it could answer a question.
+ * @param {Pick<Model, 'lesson'|'step'|'partway'|'answers'|'classroom'>} model
+ * @param {Model['event']} eventAt Reads the lesson's own run, even while a prediction's outcome is shown.
+ * @returns {Model['move']}
+ */
+export function upcomingMove({ lesson, step, partway, answers, classroom }, eventAt) {
+  const at = Math.max(0, step);
+  const [current, next] = [lesson?.steps[at], lesson?.steps[at + 1]];
+  if (!current || !next || partway || classroom.question?.open) return null;
+  if ((current.ask ?? current.predict) && (isWithheld(current) || (answers[at] ?? -1) < 0)) return null;
+  // A question may ask what its step did. A prediction cannot, because it is about later commands.
+  return next.ask ? null : stepMove(next, eventAt);
+}
+
+/**
+ * Translates the label of a button that goes forward. "Next step" is followed by the move, if there is one.
+ * @param {import('../../lib/i18n.js').TranslationKey} key
+ * @param {Model['move']} move
+ * @returns {string}
+ */
+export const forwardLabel = (key, move) =>
+  key === 'lesson.next' && move ? t('lesson.next.move', { move: t(move.key, move.params) }) : t(key);

@@ -1,0 +1,41 @@
+/** Finds and names the rules that a run changes, and the events in which they decided something. */
+
+import { t } from '../../lib/i18n.js';
+
+/** @import { Model, WireEvent } from '../../types.js' */
+/** @typedef {Record<string, any>|undefined} Options */
+
+/** The kinds of event that give a node an input. A node uses rules only after one. */
+export const INPUTS = new Set(['message_delivered', 'client_request', 'timer_fired', 'command']);
+
+/**
+ * @param {Options} options
+ * @param {...string} names
+ * @returns {boolean} Whether the run changes any of the named rules.
+ */
+export const changesRule = (options, ...names) => names.some((name) => options?.rules?.[name] !== undefined);
+
+/** @param {Options} options @returns {string} A label that names the changed rules; empty if there are none. */
+export function changedRulesLabel(options) {
+  const names = Object.keys(options?.rules ?? {});
+  return names.length > 0 ? t('changed.label', { count: names.length, names: names.join(t('comma.list')) }) : '';
+}
+
+/** @param {WireEvent} event @returns {boolean} Whether a changed rule decided otherwise than Raft's would have. */
+export const differsFromRaft = ({ kind, data }) => kind === 'rule_used' && data.value !== data.raft;
+
+/**
+ * Lists the uses of changed rules between an event and its cause, as `raftviz.explain.narrate.why` does.
+ * @param {Pick<Model, 'event'>} model
+ * @param {WireEvent} event
+ * @returns {WireEvent[]} The most recent first.
+ */
+export function ruleUsesBefore(model, { kind, seq, node, cause }) {
+  const uses = [];
+  for (let at = seq - 1; !INPUTS.has(kind) && at > (cause ?? seq); at -= 1) {
+    const each = model.event(at);
+    if (!each || each.node !== node || INPUTS.has(each.kind)) break;
+    if (each.kind === 'rule_used' && (each.data.rule !== 'vote_resets_timer' || kind === 'timer_set')) uses.push(each);
+  }
+  return uses;
+}

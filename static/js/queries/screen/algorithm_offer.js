@@ -1,0 +1,13 @@
+/** Decides where *Algorithm*, which shows the lines of pseudocode that just ran, is offered. */
+
+/** @import { Model } from '../../types.js' */
+
+/** Returns whether *Algorithm* may open. On a projector, it would cover an open question. @param {Model} model */
+export const offersAlgorithm = ({ protocol, session, isQuestionOpen, classroom }) =>
+  Boolean(protocol.hasPseudocode) &&
+  !(session.challenge || session.program) &&
+  !(classroom.projecting && (classroom.challenge || isQuestionOpen));
+
+/** Returns whether a lesson has yet to introduce Inspect, as in css/views/desk/unexplained.css. @param {Model} model */
+export const hidesInspect = ({ screen, inspect }) =>
+  !inspect && ['time', 'why', 'events'].every((feature) => screen.hidden.includes(feature));

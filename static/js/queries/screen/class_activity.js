@@ -1,0 +1,63 @@
+/** Decides what a class's screen is showing. */
+
+/** @import { ClassScreen, Classroom } from '../../store/classroom.js' */
+
+/**
+ * Returns what the class is doing, as far as a screen shows it.
+ * @param {Classroom} classroom
+ * @param {ClassScreen|null} screen
+ * @returns {'join'|'vote'|'results'|'challenge'|'act'|'watch'}
+ */
+export function classActivity({ joining, question, dismissed, challenge, acts }, screen) {
+  if (joining && screen === 'projector') return 'join';
+  if (question && question.id > dismissed) return question.open ? 'vote' : 'results';
+  if (challenge && screen !== null) return 'challenge';
+  return acts.length > 0 ? 'act' : 'watch';
+}
+
+/**
+ * Returns whether the join screen would interrupt the class. Starting at a step, even one with a poll, is one change.
+ * @param {Classroom} classroom
+ */
+export function isUnderWay({ answered, detour, challenge, poll, people = 0, progress }) {
+  const hasOwnPoll = poll !== null && poll.step === undefined;
+  return Boolean(answered || detour || challenge || hasOwnPoll || (people > 0 && (progress?.version ?? 0) > 1));
+}
+
+/**
+ * Returns whether this page is a projector on which a challenge or a practice question has replaced the cluster.
+ * @param {Classroom} classroom
+ */
+export const hidesCluster = ({ projecting, challenge, question }) =>
+  projecting && Boolean(challenge || question?.practice);
+
+/**
+ * Returns the teacher's current step if its answer is shown to the class, or else null.
+ * @param {Classroom} classroom
+ */
+export const revealedStep = ({ taught, progress }) =>
+  taught && progress?.questions[progress.step ?? -1]?.state === 'revealed' ? progress.step : null;
+
+/**
+ * Returns the last step that a student may view while a poll is open or waits for the class; null if there is no limit.
+ * @param {{classroom?: Classroom, role: string}} model
+ */
+export function stepLimit({ classroom, role }) {
+  const { step = null, questions = {} } = classroom?.progress ?? {};
+  if (role !== 'viewer' || step === null || classroom?.over) return null;
+  if (classroom?.poll?.open) return step;
+  const waiting = Object.keys(questions)
+    .map(Number)
+    .find((each) => each >= step && questions[each].state !== 'revealed');
+  return waiting ?? null;
+}
+
+/**
+ * Returns whether a poll keeps a student from making a private copy, in which they could try out the answer.
+ * @param {{classroom?: Classroom, role: string}} model
+ */
+export const isCopyBlocked = (model) =>
+  model.role === 'viewer' && (Boolean(model.classroom?.poll?.open) || stepLimit(model) !== null);
+
+/** The number that stands for the author's solution to the class's challenge. */
+export const AUTHORS_SOLUTION = 0;

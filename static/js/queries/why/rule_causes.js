@@ -1,0 +1,43 @@
+/** Finds the decisions of changed rules that led to an event. */
+
+import { INPUTS, differsFromRaft, ruleUsesBefore } from '../run/changed_rules.js';
+import { causesOf } from '../run/causes.js';
+
+/** @import { Model, WireEvent } from '../../types.js' */
+
+/** How many events are searched for the decisions behind a violation. */
+const MAX_LOOKBACK = 3000;
+
+/**
+ * @param {Pick<Model, 'event'>} model
+ * @param {WireEvent[]} chain The most recent event first.
+ * @returns {WireEvent[]} The chain, with each event followed by the uses of changed rules that led to it.
+ */
+export const withRuleUses = (model, chain) => chain.flatMap((each) => [each, ...ruleUsesBefore(model, each)]);
+
+/**
+ * Lists the decisions that differ from Raft's and lead to a violation or a stop, as `raftviz.explain.narrate.why` does.
+ * @param {Pick<Model, 'event'>} model
+ * @param {WireEvent} event
+ * @returns {WireEvent[]} For each node and rule, the last one before the earliest fact, and one in the event's own step.
+ */
+export function decisionsBehind(model, event) {
+  const { kind, seq, data } = event;
+  if (kind !== 'invariant_violated' && kind !== 'program_failed') return [];
+  const found = new Map();
+  const step = causesOf(model, event).find((each) => INPUTS.has(each.kind))?.seq ?? seq;
+  for (const fact of [...(data.facts ?? []), seq].sort((a, b) => a - b)) {
+    const nodes = new Set();
+    const causes = new Set([fact]);
+    for (let at = fact; at >= fact - MAX_LOOKBACK; at -= 1) {
+      const each = model.event(at);
+      if (!each) break;
+      if (each.kind === 'message_dropped' || !(nodes.has(each.node) || causes.has(at))) continue;
+      nodes.add(each.node);
+      causes.add(each.cause);
+      const key = `${each.node} ${each.data.rule} ${at > step}`;
+      if (differsFromRaft(each) && !found.has(key)) found.set(key, each);
+    }
+  }
+  return [...found.values()];
+}

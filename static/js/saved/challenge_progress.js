@@ -1,0 +1,50 @@
+/**
+ * Tracks which challenges the user has solved. Browser storage holds a `Result` per challenge id under
+ * `raftviz:challenges`. A published challenge is stored under its link, because its id need not be unique.
+ */
+
+import { browserStorage, readStoredValue, writeStoredValue } from '../lib/storage.js';
+
+/** @typedef {{moves: number, solution: object, link: string}} Solved A solution, as a file's content and as a link. */
+
+/**
+ * @typedef {object} Result
+ * @property {number} moves The length of the user's shortest solution.
+ * @property {Solved} [best] The shortest solution to hand in. Releases up to 0.5 stored only `moves`.
+ */
+
+export const CHALLENGES_KEY = 'raftviz:challenges';
+
+/**
+ * Reads the saved results by challenge id, skipping invalid records.
+ * @param {import('../lib/storage.js').StorageArea} [storage]
+ * @returns {Map<string, Result>}
+ */
+export function readResults(storage = browserStorage) {
+  const records = Object.entries(readStoredValue(CHALLENGES_KEY, storage) ?? {});
+  return new Map(records.filter(([, result]) => Number.isInteger(result?.moves) && result.moves >= 0));
+}
+
+/**
+ * Reads the solution to hand in for a challenge, unless it is missing or damaged.
+ * @param {string} id
+ * @param {import('../lib/storage.js').StorageArea} [storage]
+ */
+export function readBest(id, storage = browserStorage) {
+  const best = readResults(storage).get(id)?.best;
+  return best?.solution && best.link ? best : null;
+}
+
+/**
+ * Records a solution, unless a shorter one is already saved.
+ * @param {string} id
+ * @param {Solved} solved
+ * @param {import('../lib/storage.js').StorageArea} [storage]
+ */
+export function storeResult(id, solved, storage = browserStorage) {
+  const all = readResults(storage);
+  const earlier = readBest(id, storage);
+  const best = earlier && earlier.moves < solved.moves ? earlier : solved;
+  all.set(id, { moves: Math.min(best.moves, all.get(id)?.moves ?? best.moves), best });
+  writeStoredValue(CHALLENGES_KEY, Object.fromEntries(all), storage);
+}

@@ -1,0 +1,221 @@
+/**
+ * Defines the user's progress and score in a lesson. A lesson is done at its completion screen, and the score counts
+ * the correct first answers out of the questions answered. The others are counted separately, because they may have been
+ * added since the visit.
+ *
+ * Browser storage holds a `Progress` record per lesson id under `raftviz:progress`.
+ */
+
+import { isWithheld } from '../queries/lesson/choice_verdict.js';
+import { t } from '../lib/i18n.js';
+import { browserStorage, readStoredValue, writeStoredValue } from '../lib/storage.js';
+
+/** @import { LessonInfo, Model } from '../types.js' */
+/** @import { StorageArea } from '../lib/storage.js' */
+
+/**
+ * @typedef {object} Progress
+ * @property {number} step The furthest step viewed, 1-based.
+ * @property {number} of The number of steps in the lesson.
+ * @property {number} right The number of correct first answers.
+ * @property {number} asked The number of questions answered.
+ * @property {boolean} done Whether the completion screen was reached.
+ * @property {number[]} [seen] The viewed steps, 0-based and sorted. If absent, all steps up to the furthest count as
+ *   viewed.
+ * @property {Record<string, number>} [answers] The index of the first answer, by step index.
+ * @property {number} at The time of the last visit, ms since the epoch.
+ */
+
+/**
+ * @typedef {object} ProgressSummary
+ * @property {'new'|'begun'|'done'} state
+ * @property {number} step The 1-based step at which to resume.
+ * @property {number} seen The number of steps viewed.
+ * @property {number} share The completed fraction of the lesson, from 0 to 1.
+ * @property {number} right The number of correct first answers.
+ * @property {number} asked The number of questions answered.
+ * @property {number} questions The number of questions in the lesson.
+ */
+
+/** @typedef {Pick<ProgressSummary, 'right'|'asked'|'questions'>} Score */
+
+/** @typedef {'right'|'wrong'|'skipped'|'withheld'} Verdict */
+
+export const PROGRESS_KEY = 'raftviz:progress';
+
+/**
+ * @param {any} value
+ * @returns {boolean} Whether the value is a valid `Progress` record.
+ */
+function isValidProgress(value) {
+  const counts = [value?.step, value?.of, value?.right, value?.asked, value?.at];
+  const { seen = [], answers = {}, done } = value ?? {};
+  const more = [...(Array.isArray(seen) ? seen : [NaN]), ...Object.values(answers ?? { none: NaN })];
+  return [...counts, ...more].every((each) => Number.isFinite(each) && each >= 0) && typeof done === 'boolean';
+}
+
+/**
+ * Lists the 0-based steps that have been viewed. Earlier releases could also store the last step without showing it.
+ * @param {Pick<Progress, 'seen'|'step'>} progress
+ */
+const seenSteps = ({ seen, step }) =>
+  seen?.filter((index) => index < step) ?? Array.from({ length: step }, (_, index) => index);
+
+/**
+ * @param {StorageArea} [storage]
+ * @returns {Record<string, Progress>} The saved progress by lesson id, without invalid records.
+ */
+export function readProgress(storage = browserStorage) {
+  return Object.fromEntries(
+    Object.entries(readStoredValue(PROGRESS_KEY, storage) ?? {}).filter(([, value]) => isValidProgress(value)),
+  );
+}
+
+/**
+ * Limits a stored score to the lesson's current number of questions.
+ * @param {Pick<Progress, 'right'|'asked'>} progress
+ * @param {number} questions
+ * @returns {Score}
+ */
+export const scoreOf = ({ right, asked }, questions) => ({
+  right: Math.min(right, questions),
+  asked: Math.min(asked, questions),
+  questions,
+});
+
+/**
+ * Summarizes a record. A lesson counts as new if only its first step was viewed.
+ * @param {Progress|undefined} progress
+ * @param {number} steps The lesson's current number of steps, which may have changed since the last visit.
+ * @param {number} [questions] The lesson's current number of questions.
+ * @returns {ProgressSummary}
+ */
+export function summarizeProgress(progress, steps, questions = 0) {
+  if (!progress) return { state: 'new', step: 1, seen: 0, share: 0, right: 0, asked: 0, questions };
+  const score = scoreOf(progress, questions);
+  const step = Math.min(Math.max(1, Math.round(progress.step)), steps);
+  const seen = new Set(seenSteps(progress).filter((each) => each < steps)).size;
+  if (progress.done) return { state: 'done', step, seen, share: 1, ...score };
+  if (step <= 1 && progress.asked === 0) return { state: 'new', step, seen, share: 0, ...score };
+  return { state: 'begun', step, seen, share: seen / steps, ...score };
+}
+
+/** Formats the number of unanswered questions; empty if there are none. @param {Score} score */
+export const unansweredText = ({ asked, questions }) =>
+  asked < questions ? t('lesson.score.unanswered', { count: questions - asked }) : '';
+
+/** Formats a score; empty if there are no questions. @param {Score} score */
+export const scoreText = (score) =>
+  [score.asked > 0 && t('lesson.score.right', { right: score.right, of: score.asked }), unansweredText(score)]
+    .filter(Boolean)
+    .join(' · ');
+
+/**
+ * Grades each of a lesson's questions.
+ * @param {LessonInfo} lesson
+ * @param {Record<string, number>} answers The index of the chosen answer, by step index.
+ * @returns {Array<{index: number, question: string, verdict: Verdict}>} An answer is `withheld` until the server has
+ *   sent the correct one.
+ */
+export function gradeAnswers(lesson, answers) {
+  return lesson.steps.flatMap((step, index) => {
+    const asked = step.ask ?? step.predict;
+    if (!asked) return [];
+    const choice = asked.choices[answers[index]];
+    const graded = isWithheld(step) ? 'withheld' : choice === asked.answer ? 'right' : 'wrong';
+    return [{ index, question: asked.question, verdict: choice === undefined ? 'skipped' : graded }];
+  });
+}
+
+/**
+ * @param {LessonInfo} lesson
+ * @param {Record<string, number>} answers
+ * @param {Verdict[]} verdicts
+ * @returns {Record<string, number>} The answers with one of these verdicts.
+ */
+const answersWith = (lesson, answers, verdicts) =>
+  Object.fromEntries(
+    gradeAnswers(lesson, answers)
+      .filter(({ verdict }) => verdicts.includes(verdict))
+      .map(({ index }) => [index, answers[index]]),
+  );
+
+/**
+ * Returns the stored answers that still belong to the lesson's questions.
+ * @param {Progress|undefined} progress
+ * @param {LessonInfo} lesson
+ */
+const storedAnswers = (progress, lesson) =>
+  progress?.of === lesson.steps.length
+    ? answersWith(lesson, progress.answers ?? {}, ['right', 'wrong', 'withheld'])
+    : {};
+
+/**
+ * Returns the answers to show when a lesson is reopened.
+ * @param {LessonInfo} lesson
+ * @param {boolean} urlHasStep Whether the URL specifies a step. If not, a completed lesson asks its questions again.
+ * @param {StorageArea} [storage]
+ */
+export function answersToRestore(lesson, urlHasStep, storage = browserStorage) {
+  const saved = readProgress(storage)[lesson.id];
+  return saved?.done && !urlHasStep ? {} : storedAnswers(saved, lesson);
+}
+
+/**
+ * Adds what is on screen to a lesson's stored record. A question keeps its first answer.
+ * @param {Pick<Model, 'step'|'ended'|'answers'|'session'>} model
+ * @param {LessonInfo} lesson
+ * @param {StorageArea} [storage]
+ * @returns {Required<Progress>} The record, whose time is that of the previous visit.
+ */
+export function currentProgress({ step, ended, answers: given, session }, lesson, storage = browserStorage) {
+  const before = session.draft ? undefined : readProgress(storage)[lesson.id]; // A draft may reuse a lesson's id.
+  const of = lesson.steps.length;
+  const earlier = storedAnswers(before, lesson);
+  const answers = { ...answersWith(lesson, given, ['right', 'wrong']), ...earlier };
+  /** @param {Record<string, number>} some @param {Verdict} verdict */
+  const count = (some, verdict) => Object.keys(answersWith(lesson, some, [verdict])).length;
+  // Only the stored score tells how many of the answers that cannot be graded now were correct.
+  const withheld = count(earlier, 'withheld');
+  const withheldRight = Math.max(0, Math.min(withheld, (before?.right ?? 0) - count(earlier, 'right')));
+  const score = { right: count(answers, 'right') + withheldRight, asked: Object.keys(answers).length };
+  // If the lesson was edited, its old answers are lost. Their score stands until as many questions are answered again.
+  const { right, asked } = before && before.asked > score.asked ? before : score;
+  const seen = [...new Set([...(before ? seenSteps(before) : []), step])].filter((index) => index < of);
+  return {
+    step: Math.max(...seen) + 1,
+    of,
+    right,
+    asked,
+    done: ended || Boolean(before?.done),
+    seen: seen.sort((one, other) => one - other),
+    answers,
+    at: before?.at ?? 0,
+  };
+}
+
+/**
+ * Creates a view that saves the user's lesson progress whenever it changes.
+ * @param {() => number} now Returns the current time, ms since the epoch.
+ * @param {StorageArea} [storage]
+ * @returns {import('../types.js').ViewPart}
+ */
+export function createProgress(now, storage = browserStorage) {
+  /** @type {unknown[]} */
+  let saved = [];
+  let wasPresenting = false;
+  return {
+    update(model) {
+      const { lesson, step, ended, answers, session } = model;
+      const inputs = [lesson, step, ended, answers];
+      const isPresenting = Boolean(model.classroom?.answers);
+      // Presenting is not studying, and neither is the step at which it ends.
+      if (isPresenting || wasPresenting) saved = inputs;
+      wasPresenting = isPresenting;
+      if (!lesson || step < 0 || session.draft || inputs.every((each, index) => each === saved[index])) return;
+      saved = inputs;
+      const progress = { ...currentProgress(model, lesson, storage), at: now() };
+      writeStoredValue(PROGRESS_KEY, { ...readProgress(storage), [lesson.id]: progress }, storage);
+    },
+  };
+}

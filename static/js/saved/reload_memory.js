@@ -1,0 +1,119 @@
+/**
+ * Persists the state that a page needs after a reload. The room and position are stored per tab, and room tokens per
+ * browser.
+ */
+
+import { browserStorage, readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js';
+import { taughtRooms } from './taught_rooms.js';
+
+/** The maximum number of stored tokens, not counting those of classes, which the teacher needs for the report. */
+const MAX_TOKENS = 50;
+
+const TOKENS_KEY = 'raftviz:tokens';
+
+/**
+ * @typedef {{
+ *   room: string,
+ *   branch: string,
+ *   seq: number,
+ *   atPresent?: boolean,
+ *   step: number,
+ *   rate: number,
+ *   narrated?: boolean,
+ *   answers: Record<string, number>,
+ *   compare?: string|null,
+ * }} SavedPosition A saved position. `compare` is the comparison target, in URL form. `atPresent` means that the
+ *   cursor was at the end of the run, which may have grown since.
+ */
+
+/** The id of the lesson's own branch. */
+const LESSON_BRANCH = 'main';
+
+/**
+ * Returns a timestamp that identifies the current history entry, to distinguish sandboxes with the same URL. A reload,
+ * the back button or a language change returns to the same sandbox; a link or form opens a new one.
+ * @param {Pick<History, 'state'|'replaceState'>} history
+ * @param {number} now The current time, ms since the epoch.
+ * @returns {number} The time at which the history entry was first opened.
+ */
+export function historyEntryTime(history, now) {
+  const known = history.state?.opened;
+  if (known) return known;
+  history.replaceState({ ...history.state, opened: now }, '');
+  return now;
+}
+
+/**
+ * Returns the key under which a page's position is stored.
+ * @param {DOMStringMap} page The URL parameters, as the server rendered them into the page.
+ * @param {Array<string|number|null>} [more] Anything else that distinguishes the page.
+ */
+export function pageKey({ kind, lesson, step, room, config, branch, event }, more = []) {
+  return [kind, lesson, step, room, config, branch, event, ...more, location.hash.slice(-24)].join(':');
+}
+
+/**
+ * Returns the key of the room page that is open.
+ * @param {DOMStringMap} page
+ * @param {number} now The current time, ms since the epoch.
+ */
+export function roomPageKey(page, now) {
+  // The server did not render an entry that the page added itself, so its settings differ after a reload.
+  if (history.state?.isPushed) return `pushed:${history.state.opened}`;
+  const query = new URLSearchParams(location.search);
+  const compare = query.get('compare');
+  return pageKey(page, [
+    ...(compare ? [compare] : []),
+    // A lesson's handout must not rejoin this tab's class, which may have moved to another lesson.
+    ...(page.kind === 'lesson' && query.get('screen') === 'handout' ? ['handout'] : []),
+    ...(page.revision ? [page.revision] : []),
+    ...(page.detour ? [page.detour] : []),
+    ...(page.challenge ? [page.challenge, query.get('framed'), query.get('projector')] : []),
+    ...(page.kind === 'sandbox' ? [historyEntryTime(history, now)] : []),
+  ]);
+}
+
+/**
+ * Creates the storage that preserves a page's room and position across reloads.
+ * @param {string} page A key for the displayed page. Each key has its own room.
+ * @param {string} [edition] The lesson's edition on the server; empty for the first.
+ */
+export function createReloadStorage(page, edition = '') {
+  const key = `raftviz:place:${page}`;
+  return {
+    /**
+     * @returns {SavedPosition|null} The saved position. Its room is cleared if it was saved for another edition of the
+     *   lesson.
+     */
+    load() {
+      const position = readStoredValue(key, tabStorage);
+      return position?.branch === LESSON_BRANCH && (position.edition ?? '') !== edition
+        ? { ...position, room: '' }
+        : position;
+    },
+    /** @param {SavedPosition} position */
+    save: (position) => writeStoredValue(key, { ...position, ...(edition && { edition }) }, tabStorage),
+    forget: () => writeStoredValue(key, null, tabStorage),
+    /**
+     * @param {string} room
+     * @returns {string|null}
+     */
+    token(room) {
+      /** @type {Array<[string, string]>} */
+      const tokens = readStoredValue(TOKENS_KEY, browserStorage) ?? [];
+      return tokens.find(([each]) => each === room)?.[1] ?? null;
+    },
+    /**
+     * @param {string} room
+     * @param {string} token
+     */
+    saveToken(room, token) {
+      /** @type {Array<[string, string]>} */
+      const tokens = readStoredValue(TOKENS_KEY, browserStorage) ?? [];
+      const others = tokens.filter(([each]) => each !== room);
+      const classes = taughtRooms().map((each) => each.room);
+      const kept = [[room, token], ...others].filter(([each], index) => index < MAX_TOKENS || classes.includes(each));
+      writeStoredValue(TOKENS_KEY, kept, browserStorage);
+    },
+  };
+}

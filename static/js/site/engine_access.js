@@ -1,0 +1,97 @@
+/** A page's access to the Python engine of a static site. Pages from a server never load the engine's client. */
+
+import { createEnginePanel } from './engine_panel.js';
+import { whenIdle } from '../lib/idle.js';
+import { t } from '../lib/i18n.js';
+import { isSite, urlOf } from '../lib/urls.js';
+
+/** @import { Engine } from './engine.js' */
+
+/** @type {Promise<Engine>|null} */
+let client = null;
+let attempts = 0;
+/** @type {Promise<void>|null} */
+let retry = null;
+
+/** Returns the URLs of the engine's client, if the site has an engine. */
+const engineFiles = () => /** @type {HTMLElement|null} */ (document.querySelector('meta[name="engine"]'))?.dataset;
+
+/**
+ * Imports the engine's client. It is a bundle of its own, so that it adds no chunk to the server's pages.
+ * @param {DOMStringMap} files
+ * @returns {Promise<Engine>}
+ */
+function importClient(files) {
+  // A retry uses a new URL, because some browsers cache a failed module fetch.
+  client ??= import(`${files.client}${attempts ? `?try=${attempts}` : ''}`).then(
+    ({ createEngine }) => createEngine({ worker: files.worker, sheet: files.sheet, folder: urlOf('/engine/') }, t),
+    (error) => {
+      client = null;
+      attempts += 1;
+      window.dispatchEvent(new window.Event('assetfailed'));
+      throw error;
+    },
+  );
+  return client;
+}
+
+/**
+ * Reports that the client could not be downloaded.
+ * @param {string} sheet The URL of the panel's style sheet.
+ * @returns {Promise<void>} Resolves when the user retries, and rejects when the user dismisses the message.
+ */
+function offerRetry(sheet) {
+  retry ??= new Promise((resolve, reject) => {
+    const close = (/** @type {() => void} */ settle) => () => {
+      panel.hide();
+      retry = null;
+      settle();
+    };
+    const cancel = () => reject(Object.assign(new Error(t('engine.canceled')), { code: 'canceled' }));
+    const panel = createEnginePanel(sheet, t, { retry: close(resolve), cancel: close(cancel) });
+    panel.showFailure('download');
+  });
+  return retry;
+}
+
+/**
+ * Loads the engine's client, which does not start Python yet. If the download fails, the user can retry it.
+ * @returns {Promise<Engine>} Rejects with an Error that has a `code` and a user-facing message.
+ */
+export async function loadEngine() {
+  const files = engineFiles();
+  if (!files) throw Object.assign(new Error(t('engine.unavailable')), { code: 'unavailable' });
+  return importClient(files).catch(() => offerRetry(files.sheet ?? '').then(loadEngine));
+}
+
+/**
+ * Requests a route that needs Python: from the server, or on a static site from the engine. An engine that cannot
+ * answer gives status 503, with an error in the server's format.
+ * @param {string} path A server-relative path with its query, such as "/api/draft".
+ * @param {RequestInit & {body?: string}} [init]
+ * @returns {Promise<Response>}
+ */
+export async function fetchComputed(path, init) {
+  if (!isSite()) return fetch(urlOf(path), init);
+  try {
+    return await (await loadEngine()).fetch(path, init);
+  } catch (/** @type {any} */ error) {
+    init?.signal?.throwIfAborted();
+    const body = JSON.stringify({ ok: false, error: { code: error.code, message: error.message } });
+    return new Response(body, { status: 503, headers: { 'Content-Type': 'application/json' } });
+  }
+}
+
+/** Downloads the engine's files once the page is idle, unless the page is embedded or the user saves data. */
+export function prefetchEngine() {
+  const savesData = /** @type {{connection?: {saveData?: boolean}}} */ (window.navigator).connection?.saveData;
+  if (!isSite() || savesData || window.self !== window.top) return;
+  // A failure is reported when the engine is needed.
+  whenIdle(() => {
+    const files = engineFiles();
+    if (!files) return;
+    importClient(files)
+      .then((engine) => engine.prefetch())
+      .catch(() => {});
+  });
+}

@@ -1,0 +1,79 @@
+/** Draws a safety violation on a card: the entry at stake as a red block, and a note where it was overwritten. */
+
+import { entryLabel } from '../../queries/words/format.js';
+import { t } from '../../lib/i18n.js';
+import { entryAt } from '../../queries/cluster/log.js';
+import { whyTopic } from '../../queries/run/why_topic.js';
+import { fitCommand, spanOver, termLabels } from './log.js';
+import { MIN_FONT_SIZE, centered, firstFit, group, measure, rect } from './marks.js';
+import { isSameEntry } from './violation.js';
+
+/** @import { Card } from './card.js' */
+/** @import { Box } from '../geometry/labels.js' */
+
+/**
+ * Draws a note under the entry at stake if the node has overwritten it.
+ * @param {Card} card
+ * @param {Box} cell
+ * @returns {(import('./marks.js').Mark & {box: Box})|null}
+ */
+export function drawOverwrite({ id, node, regions, scene: { violation, protocol } }, cell) {
+  const entry = violation?.entry;
+  if (!entry || id === violation.holder || !violation.holders.includes(id)) return null;
+  const current = entryAt(node, entry.index);
+  // A single-decree card has no commitIndex line, but a tall row has room under the accepted value.
+  const under = { x: cell.x, y: cell.y + cell.height + 15, width: cell.width };
+  const line = protocol.oneDecision
+    ? regions.shape === 'row' && under.y + 6 <= regions.height && under
+    : regions.commit;
+  const text = t('card.overwrote', { entry: entryLabel(entry) });
+  const width = measure(text, MIN_FONT_SIZE) + 12;
+  if (!line || width > line.width || !current || isSameEntry(current, entry, protocol)) return null;
+  const x = Math.max(line.x, Math.min(line.x + line.width - width, cell.x + (cell.width - width) / 2));
+  const box = { x, y: line.y - 11.5, width, height: 15 };
+  return { ...group('note', {}, [rect('alarm-note', box, 5), centered('alarm-verdict', text, box)]), box };
+}
+
+/**
+ * @param {Card} card
+ * @param {Box} cell The box of the entry at stake.
+ * @returns {import('./marks.js').Mark|null}
+ */
+export function drawAlarm({ id, regions, columns, headroom, scene: { violation, protocol } }, cell) {
+  const entry = violation?.entry;
+  if (!violation || !entry || id !== violation.holder) return null;
+  const top = regions.shape === 'row' ? -Math.max(4, Math.min(44, headroom - 2)) : regions.band.height + 4;
+  const bottom = cell.y + cell.height + 3;
+  const { x, width } = spanOver(cell, regions.log, protocol.oneDecision ? [] : columns);
+  const height = bottom - top;
+  const tag = { x: x + 4, y: top + 4, width: width - 8, height: height >= 84 ? 22 : 16 };
+  const kind = protocol.owned && violation.verdict === 'lost' ? 'chosen' : violation.verdict;
+  const verdicts = [
+    t(`card.alarm.${kind}`, { node: String(violation.nodes.at(-1)) }),
+    t(`card.alarm.${violation.verdict}.short`),
+  ];
+  const size = measure(verdicts[0], 13) <= tag.width - 6 && height >= 84 ? 13 : MIN_FONT_SIZE;
+  const verdict = height >= 38 ? firstFit(verdicts, tag.width - 2, size) : '';
+  const index = t(protocol.owned ? 'card.slot' : 'card.index', { index: entry.index });
+  const places = [
+    ...termLabels(entry, protocol)
+      .slice(0, 2)
+      .map((term) => `${index} · ${term}`),
+    index,
+  ];
+  const place = height >= 68 ? firstFit(places, width - 6, MIN_FONT_SIZE) : '';
+  const from = verdict ? tag.y + tag.height : top;
+  const middle = { x, y: from, width, height: bottom - from - (place ? 17 : 0) };
+  const command = fitCommand(
+    entry,
+    width - 10,
+    Math.max(MIN_FONT_SIZE, Math.min(42, Math.floor(middle.height * 0.82))),
+  );
+  return group('alarm', { class: 'card-alarm', 'data-ask': whyTopic('entry', id, entry.index) }, [
+    rect('alarm-box', { x, y: top, width, height }, 6),
+    verdict !== '' && rect('alarm-tag', tag, 4),
+    centered('alarm-verdict', verdict, tag, { size }),
+    centered('alarm-command', command.lines[0], middle, { size: command.size, mono: true }),
+    centered('alarm-place', place, { x, y: bottom - 20, width, height: 16 }),
+  ]);
+}

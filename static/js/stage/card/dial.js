@@ -1,0 +1,56 @@
+/**
+ * Draws the parts of a card that change with time: the timer bar and the time left. They are on a layer of their own,
+ * so a running timer does not repaint the cards.
+ */
+
+import { timerFractionLeft } from '../geometry/message_path.js';
+import { attr, svg, text, toggle } from '../../lib/dom.js';
+import { milliseconds } from '../../queries/words/format.js';
+import { t } from '../../lib/i18n.js';
+import { isLeading } from '../../queries/cluster/protocol.js';
+import { ageText } from '../../queries/words/heard_text.js';
+import { hasTimer, timeLine } from './card.js';
+import { MIN_FONT_SIZE, firstFit, round } from './marks.js';
+
+/** Creates the timer bar and time label of one card. */
+export function createDial() {
+  const bar = svg('rect', { class: 'timer-bar', rx: 1.5 });
+  const label = svg('text', { class: 'card-label', 'text-anchor': 'end', 'font-size': MIN_FONT_SIZE });
+  const body = svg('g', {}, [bar, label]);
+  const group = svg('g', { class: 'dial' }, [body]);
+  let barWidth = 0;
+  let labelWidth = 0;
+  let inLesson = false;
+  return {
+    group,
+    body,
+    /** Positions the bar and the label on a card. @param {import('./card.js').Card} card */
+    place(card) {
+      const { x, y, width, height } = card.regions.timer;
+      const line = timeLine(card);
+      barWidth = hasTimer(card) ? width : 0;
+      labelWidth = line?.width ?? 0;
+      inLesson = card.scene.inLesson;
+      for (const [name, value] of Object.entries({ x, y, height })) attr(bar, name, round(value));
+      attr(label, 'x', line && round(line.x + line.width));
+      attr(label, 'y', line && round(line.y));
+      toggle(group, 'inverted', card.regions.shape === 'row' && Boolean(card.regions.facts) && isLeading(card.status));
+    },
+    /** @param {import('../../types.js').NodeView} node @param {number} now µs. */
+    update(node, now, withLabel = true) {
+      const timer = node.timers?.election;
+      attr(bar, 'width', timer ? Math.round(barWidth * timerFractionLeft(timer, now) * 2) / 2 : 0);
+      toggle(group, 'held', timer?.due === null || node.paused);
+      if (!withLabel) return;
+      // A lesson's script fires its manual timers, which means nothing to the reader.
+      if (labelWidth === 0 || (inLesson && timer?.due === null)) return text(label, '');
+      const ms = milliseconds(Math.max(0, (timer?.due ?? 0) - now));
+      const texts = !timer
+        ? [ageText(node, now)]
+        : timer.due === null
+          ? [timer.own ? t('card.own_timer') : t('card.manual')]
+          : [t('card.timeout', { ms }), ms];
+      text(label, firstFit(texts, labelWidth, MIN_FONT_SIZE));
+    },
+  };
+}

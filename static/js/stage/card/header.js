@@ -1,0 +1,169 @@
+/** Draws a card's outline and header: the name, the role and the term chip. */
+
+import { hasTranslation, t } from '../../lib/i18n.js';
+import { faultLabel } from '../../queries/cluster/program.js';
+import { isAsking, roleStyle, termColor, termText } from '../../queries/cluster/protocol.js';
+import { hasRole, paxosRolesOf } from '../../queries/cluster/quorums.js';
+import { whyTopic } from '../../queries/run/why_topic.js';
+import { heardTerm } from '../../queries/words/heard_text.js';
+import { roleLabels } from '../node_description.js';
+import { placeBadges } from './node_icons.js';
+import { MIN_FONT_SIZE, centered, firstFit, group, grow, label, measure } from './marks.js';
+import { path, rect, round, title, truncate } from './marks.js';
+
+/** @import { Card } from './card.js' */
+/** @import { Box } from '../geometry/labels.js' */
+/** @import { Marks } from './marks.js' */
+
+/** The corner radius of a card, px. */
+const RADIUS = 10;
+
+/** The width of a hatch stripe and of the space after it, px. */
+const STRIPE = 6;
+
+/** The least height of a strip of stripes, px. */
+const MIN_STRIP = 8;
+
+/** @param {Box} band @returns {string} Path data for diagonal stripes. Exports cannot use a pattern or a clip path. */
+function hatch(band) {
+  const { x, y, width, height } = grow(band, -1.5);
+  const upper = (/** @type {number} */ at) => `${x + Math.min(at, width)} ${y + Math.max(0, at - width)}`;
+  const lower = (/** @type {number} */ at) => `${x + Math.max(0, at - height)} ${y + Math.min(at, height)}`;
+  let d = '';
+  for (let at = STRIPE; at + STRIPE < width + height; at += 2 * STRIPE) {
+    d += `M${upper(at)}L${upper(at + STRIPE)}L${lower(at + STRIPE)}L${lower(at)}Z`;
+  }
+  return d;
+}
+
+/** @param {Card} card @returns {string} Path data for the header, with the card's corners on its outer side. */
+function bandPath({ regions: { band, shape } }) {
+  const [width, height] = [round(band.width), round(band.height)];
+  const corner = `A${RADIUS} ${RADIUS} 0 0 1`;
+  const start = `M0 ${RADIUS}${corner} ${RADIUS} 0`;
+  return shape === 'row'
+    ? `${start}H${width}V${height}H${RADIUS}${corner} 0 ${height - RADIUS}Z`
+    : `${start}H${width - RADIUS}${corner} ${width} ${RADIUS}V${height}H0Z`;
+}
+
+/**
+ * @param {string} id
+ * @param {number} max The available width, px.
+ * @param {number} size The font size, px.
+ * @returns {string} The name, shortened if it is too wide. A trailing number is kept, because it identifies the node.
+ */
+export function fitName(id, max, size) {
+  if (measure(id, size) <= max) return id;
+  const [, stem, number] = /^(.*?)(\d{0,3})$/s.exec(id) ?? ['', id, ''];
+  return truncate(stem, max - measure(number, size), size) + number;
+}
+
+/**
+ * @param {Card['scene']} scene
+ * @returns {boolean} Whether each row names its own fields, because not all rows are acceptors with the same ones.
+ */
+export const hasCaptions = ({ protocol, hasNonVoters }) => Boolean(protocol.oneDecision) && hasNonVoters;
+
+/**
+ * @param {Card} card
+ * @param {boolean} hasTally Whether a tally follows. A proposer has one per phase, so its label names the phase.
+ * @returns {string[]} Labels for the role, longest first.
+ */
+function roleTexts({ id, node, status, replaced, member, scene: { protocol, options } }, hasTally) {
+  const paxosRoles = paxosRolesOf(protocol, options, id);
+  // The phase and the pause have their own marks.
+  const labels = node.fault
+    ? [faultLabel(node.fault), t('lab.fault.short')]
+    : roleLabels(replaced ? 'replaced' : status, member, { ...node, phase: undefined, paused: false }, paxosRoles);
+  const own = `card.${protocol.family}.${status}`;
+  if (!replaced && hasTranslation(own)) labels.unshift(t(own));
+  if (protocol.oneDecision && isAsking(status)) {
+    const phase = { number: status === 'preparing' ? 1 : 2 };
+    if (hasTally) labels.unshift(t('card.proposer.phase', phase), t('card.ballot_phase', phase));
+    else labels.unshift(t('card.proposer'));
+  }
+  return labels.map((each) => each.charAt(0).toUpperCase() + each.slice(1));
+}
+
+/**
+ * Draws the node's term, ballot or epoch as a colored chip.
+ * @param {Card} card
+ * @param {Box} space
+ * @param {'start'|'end'} align
+ * @param {number} [size] The font size, px.
+ * @returns {import('./marks.js').Mark & {width: number}}
+ */
+export function termChip({ id, node, scene, regions }, space, align, size = space.height < 20 ? 11 : 12) {
+  const { protocol } = scene;
+  const term = heardTerm(node);
+  const padding = space.height < 20 ? 10 : 16;
+  const short = termText(protocol, term, true);
+  // These rows have no column headings to tell a promise from a proposer's own ballot.
+  const isPromise =
+    regions.shape === 'row' && !regions.foot && hasCaptions(scene) && hasRole(scene.options, 'acceptor', id);
+  const promise = isPromise ? [`${t('card.promised')} ${term}`] : [];
+  const text = firstFit([...promise, termText(protocol, term)], space.width - padding, size, true) || short;
+  const width = measure(text, size, true) + padding;
+  const box = { ...space, x: align === 'end' ? space.x + space.width - width : space.x, width };
+  const attributes = {
+    class: 'card-chip ask',
+    'data-field': 'term',
+    'data-term': termColor(Number(term) || 0, protocol),
+    'data-ask': whyTopic('field', id, 'term'),
+  };
+  const children = [rect('chip-box', box, box.height / 2), centered('chip-text', text, box, { size, mono: true })];
+  return { ...group('term', attributes, children), width };
+}
+
+/**
+ * Draws the card's background, header and outline.
+ * @param {Card} card
+ * @param {boolean} withChip
+ * @param {number} reserved Width at the end of the role's line that other marks use, px.
+ * @returns {{marks: Marks, chipWidth: number}}
+ */
+export function drawHeader(card, withChip, reserved) {
+  const { id, regions, status } = card;
+  const { band, name, shape, width, height } = regions;
+  const outline = { x: 0, y: 0, width, height };
+  const roles = roleTexts(card, reserved > 0);
+  const roleSize = Math.max(MIN_FONT_SIZE, name.size - 2);
+  const ownLine = shape === 'row' && regions.facts;
+  const needed = measure(id, name.size) + (regions.role ? 4 : measure(roles.at(-2) ?? '', roleSize) + 14);
+  const space = ownLine
+    ? { ...regions.chip, width: hasCaptions(card.scene) ? ownLine.width : regions.chip.width }
+    : { ...regions.chip, x: regions.chip.x + needed, width: regions.chip.width - needed };
+  const chip = withChip && termChip(card, space, ownLine ? 'start' : 'end');
+  const badges = placeBadges(card);
+  const free = name.width - (chip && !ownLine ? chip.width + 3 : 0) - badges.end;
+  const shown = fitName(id, regions.role ? free : Math.max(free * 0.6, Math.min(free, 44)), name.size);
+  const indent = measure(shown, name.size) + (shape === 'mini' ? 4 : 7);
+  const line = regions.role ?? { x: name.x + indent, y: name.y, width: free - indent };
+  const rest = { ...line, x: line.x + badges.start, width: line.width - badges.start };
+  const role = firstFit(roles, rest.width - reserved, roleSize);
+  const hatched = roleStyle(status).endsWith('candidate');
+  // In a low header, stripes above and below the text would run into its letters.
+  const beside = { x: 7, y: 0, width: band.width - 11, height: band.height };
+  const end = line.x + measure(role, roleSize);
+  const plate =
+    shape !== 'row' ? { ...band, x: name.x - 4, width: end - name.x + 9 } : name.y < 18 ? beside : grow(band, -6);
+  // A tall row has room for the stripes under its text and its timer.
+  const below = regions.timer.y + regions.timer.height + 1;
+  const strip = { x: 2, y: below, width: band.width - 2, height: band.height - below };
+  const hasStrip = strip.height >= MIN_STRIP;
+  const marks = [
+    rect('card-halo', grow(outline, 4), RADIUS + 4),
+    rect('card-ground', outline, RADIUS),
+    path('card-band', bandPath(card)),
+    hatched && path('card-hatch', hatch(hasStrip ? strip : band)),
+    hatched && !hasStrip && rect('card-plate', plate, plate.y > 0 ? 6 : 0),
+    rect('card-frame', outline, RADIUS),
+    group('name', {}, [shown !== id && title(id), label('card-name', shown, name.x, name.y, { size: name.size })]),
+
+    group('state', { 'data-field': 'state', 'data-ask': whyTopic('node', id) }, [
+      label('card-role', role, rest.x, rest.y, { size: roleSize }),
+    ]),
+    chip,
+  ];
+  return { marks, chipWidth: chip ? chip.width : 0 };
+}

@@ -1,0 +1,241 @@
+/**
+ * Error and connection status: a banner for errors and notices, a banner for a lost connection, a bar for a lasting
+ * warning, and an overlay that covers the page when the room is unavailable.
+ */
+
+import { attr, createButton, hide, html, text } from '../../lib/dom.js';
+import { hasEngine, isSite, urlOf } from '../../lib/urls.js';
+import { t } from '../../lib/i18n.js';
+import { fitIntoHeader } from './header_gap.js';
+import { closeButton } from '../../ui/icons.js';
+import { createNeededWrite } from '../../commands/needed_write.js';
+import { createRestoreTiming } from './restore_timing.js';
+
+/** @import { Model } from '../../types.js' */
+
+/** How long an error or notice stays visible, ms. One that offers an action stays until the user acts. */
+const BANNER_DURATION = 8000;
+
+/** Connection states in which no more updates will come from the server. */
+const TERMINAL_STATES = /** @type {const} */ (['gone', 'error', 'busy', 'stopped']);
+
+/**
+ * @param {Model} model
+ * @returns {typeof TERMINAL_STATES[number]|null}
+ */
+const terminalState = ({ connection }) => TERMINAL_STATES.find((each) => each === connection) ?? null;
+
+/**
+ * @param {Model['connection']|null|undefined} connection
+ * @returns {boolean} Whether the page can try to open the same room again.
+ */
+const canRetry = (connection) => connection === 'busy' || connection === 'stopped';
+
+/**
+ * @param {Model} model
+ * @returns {string} The label of the button that continues the run in a new room. A viewer gets a copy.
+ */
+const continueLabel = ({ savedRunKind }) => t(savedRunKind === 'copy' ? 'veil.copy' : 'veil.carry');
+
+/**
+ * Creates the banners and overlay that report errors, notices and connection problems.
+ * @param {HTMLElement} root
+ * @param {import('../../types.js').Dispatch} dispatch
+ * @returns {import('../../types.js').ViewPart}
+ */
+export function createStatus(root, dispatch) {
+  const title = html('h2', { id: 'veil-title' });
+  const bodyText = html('p', { id: 'veil-words' });
+  const reasonText = html('p', { class: 'hint' });
+  const continueButton = createButton('', () => dispatch({ type: 'resumeRun' }), { class: 'primary' });
+  const save = createButton(t('veil.save'), () => dispatch({ type: 'saveRun' }));
+  const startAgainButton = createButton('', () => startAgain());
+  const inspectButton = createButton(t('veil.look'), () => dismissOverlay());
+  const overlay = html(
+    'div',
+    {
+      class: 'veil',
+      hidden: true,
+      role: 'alertdialog',
+      'aria-modal': 'false',
+      'aria-labelledby': 'veil-title',
+      'aria-describedby': 'veil-words',
+    },
+    [
+      title,
+      bodyText,
+      reasonText,
+      html('div', { class: 'veil-actions wrap-row' }, [
+        continueButton,
+        save,
+        startAgainButton,
+        html('a', { class: 'button', href: urlOf('/'), text: t('header.home') }),
+        inspectButton,
+      ]),
+    ],
+  );
+  const connectionText = html('p');
+  const restart = createButton('', () => (lastModel?.savedRunKind ? dispatch({ type: 'resumeRun' }) : startAgain()), {
+    hidden: true,
+  });
+  const dismissButton = closeButton(() => hide(connectionBanner, true), t('banner.dismiss'));
+  const connectionBanner = html(
+    'div',
+    { class: 'banner overlay row', 'data-tone': 'warn', hidden: true, role: 'status' },
+    [connectionText, restart, dismissButton],
+  );
+  const message = html('p');
+  const neededWrite = createNeededWrite((commands) => dispatch({ type: 'gesture', commands }));
+  const restoreTiming = createRestoreTiming(dispatch);
+  const banner = html('div', { class: 'banner overlay row', hidden: true, role: 'alert' }, [
+    message,
+    neededWrite.root,
+    closeButton(() => dispatch({ type: 'dismissError' }), t('banner.dismiss')),
+  ]);
+  const warningText = html('p');
+  const warningBar = html('div', { class: 'warning-bar row', hidden: true, role: 'alert' }, [
+    warningText,
+    closeButton(() => dispatch({ type: 'dismissWarning' }), t('banner.dismiss')),
+  ]);
+  root.append(connectionBanner, banner, overlay);
+  document.querySelector('.desk')?.before(warningBar, restoreTiming.root);
+  overlay.addEventListener('keydown', (event) => {
+    if (event.key !== 'Escape' || inspectButton.hidden) return;
+    event.stopPropagation();
+    dismissOverlay();
+  });
+
+  function startAgain() {
+    if (canRetry(lastModel?.connection)) {
+      dispatch({ type: 'retry' });
+      return;
+    }
+    dispatch({ type: 'discardRun' });
+    const { kind, lesson } = document.body.dataset;
+    if (kind === 'published') {
+      location.reload(); // Assigning a URL with the same fragment would do nothing.
+      return;
+    }
+    // Only on a static site does a sandbox with an invalid query get this far.
+    const ownUrl = isSite() && lastModel?.connection === 'error' ? location.pathname : location.href;
+    const fallbackUrl = kind === 'draft' ? urlOf('/edit') : kind === 'room' || kind === 'run' ? urlOf('/') : ownUrl;
+    const step = lastModel && lastModel.step > 0 ? `?step=${lastModel.step + 1}` : '';
+    location.assign(kind === 'lesson' && lesson ? urlOf(`/lesson/${encodeURIComponent(lesson)}${step}`) : fallbackUrl);
+  }
+
+  /** Hides the overlay so that the user can inspect the page. A banner remains. */
+  function dismissOverlay() {
+    hide(overlay, true);
+    if (lastModel) drawConnectionBanner(lastModel);
+  }
+
+  /** Returns whether the command form is open, in which case it displays errors itself. */
+  const isFormOpen = () => document.querySelector('.acts:not([hidden])') !== null;
+
+  /** @param {Model} model */
+  function drawOverlay(model) {
+    const terminal = terminalState(model);
+    const savedRunKind = terminal === 'gone' ? model.savedRunKind : null;
+    const { kind } = document.body.dataset;
+    const run = terminal === 'error' && (kind === 'run' || kind === 'draft' || kind === 'published');
+    const isUnavailable = terminal === 'error' && isSite() && !(run && hasEngine());
+    const appears = Boolean(terminal) && overlay.hidden;
+    overlay.hidden = !terminal;
+    overlay.toggleAttribute('data-beside', Boolean(savedRunKind) && model.last > 0);
+    const ended = terminal === 'gone' && model.classroom.over;
+    text(
+      title,
+      isUnavailable
+        ? t('error.title')
+        : run
+          ? t(kind === 'run' ? 'veil.run' : kind === 'draft' ? 'draft.title' : 'embed.error.title')
+          : terminal
+            ? t(`veil.${ended ? 'ended' : terminal}`)
+            : '',
+    );
+    text(
+      bodyText,
+      run || isUnavailable
+        ? (model.error ?? '')
+        : ended
+          ? t(model.last > 0 ? 'veil.ended.words' : 'veil.ended.empty')
+          : savedRunKind
+            ? t(`kept.${model.last > 0 ? savedRunKind : 'stored'}`)
+            : terminal
+              ? t(`veil.${terminal}.words`)
+              : '',
+    );
+    text(reasonText, canRetry(terminal) || (terminal === 'gone' && !ended) ? (model.reason ?? '') : '');
+    reasonText.hidden = !reasonText.textContent;
+    text(startAgainButton, t(canRetry(terminal) ? 'veil.retry' : 'veil.again'));
+    // The same link would fail again.
+    startAgainButton.hidden = (run && kind === 'published') || (isUnavailable && !hasEngine());
+    startAgainButton.classList.toggle('primary', !savedRunKind);
+    continueButton.hidden = save.hidden = !savedRunKind;
+    text(continueButton, continueLabel(model));
+    inspectButton.hidden = model.last === 0;
+    if (appears) (savedRunKind ? continueButton : startAgainButton).focus();
+  }
+
+  /** @param {Model} model */
+  function drawConnectionBanner(model) {
+    const terminal = terminalState(model);
+    const isDismissed = terminal !== null && overlay.hidden;
+    // A preview is usable before its room opens, so only a connection that fails is worth a banner.
+    const isUsable = model.last > 0 && !model.room && !model.reason;
+    const isConnecting =
+      (model.connection === 'reconnecting' && !model.notice) || (model.connection === 'connecting' && !isUsable);
+    const waiting = isConnecting && !isSite(); // A static site's engine shows its own progress.
+    connectionBanner.hidden = !waiting && !isDismissed && !model.awaitsInput;
+    restart.hidden = !isDismissed;
+    dismissButton.hidden = isDismissed;
+    if (isDismissed) {
+      text(connectionText, t(terminal === 'error' && isSite() ? 'error.title' : `banner.${terminal}`));
+      text(restart, model.savedRunKind ? continueLabel(model) : t(canRetry(terminal) ? 'veil.retry' : 'veil.again'));
+    } else if (model.awaitsInput) {
+      text(connectionText, t('banner.inactive'));
+    } else if (waiting) {
+      text(
+        connectionText,
+        model.connection === 'reconnecting' ? t('banner.reconnecting') : (model.reason ?? t('banner.connecting')),
+      );
+    }
+  }
+
+  function placeBanners() {
+    if (!banner.hidden || !connectionBanner.hidden) fitIntoHeader(root);
+  }
+  window.addEventListener('resize', placeBanners);
+
+  let timer = 0;
+  /** @type {Model|null} */
+  let lastModel = null;
+  return {
+    update(model) {
+      const previous = lastModel;
+      lastModel = model;
+      if (previous?.connection !== model.connection || previous.reason !== model.reason) {
+        drawOverlay(model);
+        drawConnectionBanner(model);
+      } else if (model.connection === 'reconnecting' && previous.notice !== model.notice) {
+        drawConnectionBanner(model);
+      }
+      if (previous?.awaitsInput !== model.awaitsInput) drawConnectionBanner(model);
+      hide(warningBar, !model.warning);
+      text(warningText, model.warning ?? '');
+      neededWrite.update(model);
+      restoreTiming.update(model);
+      if (previous?.error !== model.error || previous.notice !== model.notice) {
+        clearTimeout(timer);
+        if ((model.error || model.notice) && neededWrite.root.hidden && restoreTiming.root.hidden)
+          timer = window.setTimeout(() => dispatch({ type: 'dismissError' }), BANNER_DURATION);
+        const isShownElsewhere = model.error && (isFormOpen() || !restoreTiming.root.hidden);
+        const bodyText = isShownElsewhere ? null : (model.error ?? model.notice);
+        banner.hidden = !bodyText;
+        attr(banner, 'data-tone', model.error ? 'bad' : 'info');
+        text(message, bodyText ?? '');
+      }
+      placeBanners();
+    },
+  };
+}

@@ -1,0 +1,77 @@
+/** Sets the attributes that select the page's layout in css/views/desk/grid.css. */
+
+import { attr, hide } from '../../lib/dom.js';
+import { showsRules } from '../../queries/screen/rule_editing.js';
+import { createBottomSheet } from './bottom_sheet.js';
+import { markWatched } from '../../queries/lesson/reveal_limit.js';
+import { createStoryPlacer } from './story_place.js';
+
+/** The largest cluster that leaves more than half of a phone's height to the text. */
+const MAX_SMALL_CLUSTER = 3;
+
+/** The largest cluster that fits under a lesson's text on a 4:3 projector. */
+const MAX_NODES_UNDER_TEXT = 5;
+
+/**
+ * Returns what the lesson pane holds, if a projector can show that without a column.
+ * @param {import('../../types.js').Model} model
+ */
+function bannerOf({ session, lesson, inspect, compare, screen }) {
+  if (!session.lesson || inspect || compare || screen.beside) return null;
+  if (!lesson) return 'experiment';
+  return session.nodes.length <= MAX_NODES_UNDER_TEXT && !screen.history ? 'step' : null;
+}
+
+/**
+ * Returns whether the run has a story, and nothing else needs its column.
+ * @param {import('../../types.js').Model} model
+ */
+function allowsStoryPanel({ session, lesson, inspect, compare, classroom }) {
+  const hasPoll = (classroom.question?.id ?? 0) > classroom.dismissed;
+  // An experiment's story is in the lesson pane, so it cannot share a column with Inspect.
+  const isDisplaced = compare || hasPoll || (inspect && session.lesson);
+  return session.nodes.length > 0 && !(lesson || session.challenge || session.program || isDisplaced);
+}
+
+/**
+ * Creates the view that keeps the layout in sync with the model.
+ * @param {HTMLElement} root
+ * @returns {import('../../types.js').ViewPart}
+ */
+export function createDesk(root) {
+  const sheet = createBottomSheet(root);
+  root.append(sheet.handle);
+  const storyPanel = /** @type {HTMLElement} */ (root.querySelector('#story'));
+  const placeStory = createStoryPlacer(root);
+  // Reserve the pane's place, so that the stage is first drawn at its final size.
+  const opensRules = root.dataset.mode === 'sandbox' && new URLSearchParams(location.search).has('edit');
+  for (const name of ['data-rules', 'data-pane']) attr(root, name, opensRules);
+  return {
+    update(model, previous) {
+      // Until the session arrives, the layout stays as the server rendered it.
+      const { nodes, lesson, challenge } = model.session;
+      if (nodes.length > 0) {
+        attr(root, 'data-mode', lesson || challenge ? 'lesson' : 'sandbox');
+        attr(root, 'data-challenge', challenge?.kind);
+        attr(root, 'data-small', nodes.length <= MAX_SMALL_CLUSTER);
+      }
+      attr(root, 'data-empty', nodes.length === 0 ? '' : null);
+      attr(root, 'data-inspect', model.inspect);
+      attr(root, 'data-covered', model.inspect && model.tab !== 'story');
+      const showsAnswer = model.tab === 'panel-why' && model.question?.kind === 'event';
+      attr(root, 'data-sentences', model.inspect && (model.tab === 'story' || showsAnswer));
+      attr(root, 'data-algorithm', model.showsAlgorithm && model.classroom.projecting);
+      sheet.setRaised(model.showsAlgorithm && !model.classroom.projecting);
+      attr(root, 'data-guided', model.screen.guided);
+      if (nodes.length > 0) attr(root, 'data-rules', showsRules(model));
+      attr(root, 'data-pane', model.guess !== null || root.hasAttribute('data-rules'));
+      attr(root, 'data-banner', root.hasAttribute('data-pane') ? null : bannerOf(model));
+      attr(root, 'data-beside', model.screen.beside !== null);
+      attr(root, 'data-tools', lesson ? model.trying : Boolean(challenge) || root.dataset.mode === 'sandbox');
+      if (previous?.screen !== model.screen) attr(root, 'data-hidden', model.screen.hidden.join(' '));
+      hide(storyPanel, !allowsStoryPanel(model) || root.hasAttribute('data-pane'));
+      placeStory();
+      markWatched(model);
+    },
+  };
+}

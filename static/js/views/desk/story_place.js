@@ -1,0 +1,32 @@
+/** Chooses between the story panel and the strip. A prerendered page does so before its first paint. */
+
+import { attr } from '../../lib/dom.js';
+import { isProjectorMode } from '../../ui/projector_mode.js';
+
+/**
+ * Creates the function that shows the story panel, unless it is `hidden` or the window has no room for it. The panel
+ * takes over the strip's caption and suggestion, which leaves only the legend under the stage.
+ * @param {HTMLElement} desk
+ * @returns {() => void}
+ */
+export function createStoryPlacer(desk) {
+  const wide = matchMedia('(width > 1180px) and (height > 500px)');
+  const find = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (desk.querySelector(selector));
+  const panel = find('#story');
+
+  function place() {
+    const fits = wide.matches && !panel.hidden && !isProjectorMode();
+    const mode = fits ? desk.dataset.mode : undefined;
+    if (mode === desk.dataset.story) return;
+    attr(desk, 'data-story', mode);
+    if (mode === 'lesson') find('#lesson').append(panel);
+    else if (panel.parentElement !== desk) find('#cluster').after(panel);
+    const shared = [find('#caption'), find('#suggestion')];
+    if (fits) panel.append(...shared);
+    else find('.stage-foot').prepend(...shared);
+  }
+
+  wide.onchange = place;
+  new window.MutationObserver(place).observe(document.documentElement, { attributeFilter: ['data-projector'] });
+  return place;
+}

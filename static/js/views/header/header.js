@@ -1,0 +1,224 @@
+/** The page header: the site's navigation, the lesson menu, Settings, connection problems, and the page's buttons. */
+
+import { isCopyBlocked } from '../../queries/screen/class_activity.js';
+import { attr, createButton, hide, html, text, toggle } from '../../lib/dom.js';
+import { sandboxTitle } from '../../queries/cluster/protocol.js';
+import { isProjectorMode, restoreProjectorMode, toggleProjector } from '../../ui/projector_mode.js';
+import { isSite, urlOf } from '../../lib/urls.js';
+import { t } from '../../lib/i18n.js';
+import { changedLabels, hasSameSettings } from '../../queries/cluster/changed_settings.js';
+import { attachDropdown, dropdownGroup, dropdownItem } from '../../ui/dropdown.js';
+import { SECTIONS, canTeach, isRecorded, lessonMenu, overflowMenu, runFacts } from './header_menus.js';
+import { icon } from '../../ui/icons.js';
+
+/** @import { Model } from '../../types.js' */
+
+/** Returns whether a student is following a class. The header then offers no way out of it. @param {Model} model */
+const isInClass = ({ role, classroom }) => role === 'viewer' && classroom.taught && classroom.following;
+
+/**
+ * Returns the section to mark in the site's navigation; null if the header has no navigation, as during a lesson.
+ * @param {Model} model
+ */
+function sectionOf(model) {
+  const { lesson, challenge, program } = model.session;
+  if (isRecorded() || isInClass(model) || challenge || program) return null;
+  return lesson ? (model.ended ? 'course' : null) : 'sandbox';
+}
+
+/**
+ * Creates the page header.
+ * @param {HTMLElement} root
+ * @param {import('../../types.js').Dispatch} dispatch
+ * @returns {import('../../types.js').ViewPart}
+ */
+export function createHeader(root, dispatch) {
+  const recorded = isRecorded();
+  const phone = matchMedia('(width <= 760px), (height <= 500px)');
+
+  /**
+   * @param {string} id
+   * @param {string} label
+   * @param {string} title
+   * @param {import('../../types.js').Action} action
+   */
+  const dialogButton = (id, label, title, action) =>
+    createButton(label, () => dispatch(action), {
+      id,
+      class: 'plain wide-only',
+      hidden: true,
+      'aria-haspopup': 'dialog',
+      title,
+    });
+  const teach = dialogButton('teach-button', t('teach.button'), t('teach.button.hint'), { type: 'teach' });
+  const share = dialogButton('share-button', t('header.share'), t('header.share.hint'), { type: 'share' });
+  const present = createButton(t('talk.present'), () => dispatch({ type: 'slides' }), {
+    id: 'present-button',
+    class: 'plain wide-only',
+    hidden: true,
+  });
+  const inspect = createButton(t('inspect.title'), () => dispatch({ type: 'inspect' }), {
+    class: 'plain phone-only inspect-button',
+    'aria-controls': 'tabs',
+  });
+  const more = html(
+    'button',
+    { id: 'more-button', type: 'button', class: 'plain icon', 'aria-label': t('header.more'), title: t('header.more') },
+    [icon('more')],
+  );
+  const lessonTitle = html('span');
+  const lessonButton = html('button', { id: 'lesson-button', type: 'button', class: 'plain', hidden: true }, [
+    lessonTitle,
+    icon('down'),
+  ]);
+  const plainTitle = html('span', {
+    text: document.body.dataset.kind === 'sandbox' ? t('home.sandbox') : root.dataset.title,
+  });
+  const title = html('h1', { class: 'header-title' }, [plainTitle, lessonButton]);
+  const cluster = html('span');
+  const changes = html('span', { class: 'header-changes', hidden: true });
+  const clusterButton = html(
+    'button',
+    { id: 'cluster-button', type: 'button', class: 'plain header-cluster', hidden: true },
+    [cluster, changes, icon('down')],
+  );
+  const number = html('p', { class: 'header-number wide-only hint' });
+  const connection = html('span', { class: 'connection visually-hidden', text: t('connection.connecting') });
+  const name = html('span', { text: 'raftviz' });
+  const plainBrand = html('span', { class: 'brand wide-only', text: 'raftviz', hidden: !recorded });
+  const brand = html('a', { class: 'brand', href: urlOf('/') }, [icon('left'), name]);
+  const links = SECTIONS.map(([section, path]) => html('a', { href: urlOf(path), text: t(`site.${section}`) }));
+  const teachLink = html('a', { href: urlOf('/teach'), text: t('site.teach') });
+  const nav = html('nav', { class: 'site-nav wide-only', 'aria-label': t('site.nav'), hidden: true }, [
+    ...links,
+    teachLink,
+    html('a', { href: urlOf('/docs/'), text: t('site.manual') }),
+  ]);
+  root.append(
+    ...(recorded ? [plainBrand] : [brand, plainBrand]),
+    nav,
+    title,
+    clusterButton,
+    number,
+    html('div', { class: 'header-actions row' }, [isSite() ? null : connection, present, teach, share, inspect, more]),
+  );
+
+  restoreProjectorMode();
+
+  /** @type {Model|null} */
+  let latest = null;
+  attachDropdown(lessonButton, t('header.menu.lesson'), () =>
+    latest?.session.lesson ? lessonMenu(latest, latest.session.lesson, dispatch) : [],
+  );
+  /** @type {import('./settings/settings_panel.js').SettingsPart|null} */
+  let panel = null;
+  const settings = attachDropdown(clusterButton, t('settings.title'), (_, closed) => buildSettings(closed), {
+    isDocked: !recorded,
+  });
+
+  /** Builds Settings, and has the page make room for it. @param {AbortSignal} closed @returns {Promise<Array<Element|null>>} */
+  async function buildSettings(closed) {
+    if (!latest) return [];
+    if (recorded) return [runFacts(latest)];
+    const page = document.documentElement;
+    attr(page, 'data-settings', latest.session.lesson || latest.session.challenge ? 'lesson' : 'sandbox');
+    closed.addEventListener('abort', () => attr(page, 'data-settings', null));
+    const { closeOnClicker, createSettingsPanel } = await import('./settings/settings_panel.js');
+    const close = () => settings.hidePopover();
+    closeOnClicker(close, closed);
+    panel = createSettingsPanel(latest, dispatch, close);
+    return [panel.root, latest.session.challenge ? runFacts(latest) : null];
+  }
+
+  attachDropdown(more, t('header.more'), () => {
+    if (!latest) return [];
+    const page = { isPhone: phone.matches, isProjecting: isProjectorMode(), hasNav: !nav.hidden, toggleProjector };
+    const isStudent = latest.role === 'viewer' && latest.classroom.taught;
+    return [isStudent ? studentMenu(latest) : null, ...overflowMenu(latest, dispatch, page)];
+  });
+
+  /** Builds the menu items with which a student leaves the teacher's view. @param {Model} model */
+  const studentMenu = (model) =>
+    dropdownGroup([
+      isInClass(model) && dropdownItem(t('class.look'), () => dispatch({ type: 'lookAround' })),
+      !isCopyBlocked(model) && dropdownItem(t('class.try'), () => dispatch({ type: 'tryHere' })),
+    ]);
+
+  /** Shows the site's navigation. Its Teach starts a class for what is on screen. @param {Model} model */
+  function drawNav(model) {
+    const section = sectionOf(model);
+    attr(root, 'data-section', section);
+    hide(nav, section === null);
+    SECTIONS.forEach(([each], i) => attr(links[i], 'aria-current', each === section && 'page'));
+    hide(teachLink, canTeach(model));
+    if (section && teach.parentElement !== nav) teachLink.after(teach);
+    else if (!section && teach.parentElement === nav) share.before(teach);
+  }
+
+  /** Marks the changed settings on their button, which a lesson shows only then. @param {Model} model */
+  function drawChanges(model) {
+    const labels = changedLabels(model);
+    const isChanged = labels.length > 0;
+    hide(clusterButton, isInClass(model) || (Boolean(model.session.lesson) && !isChanged));
+    attr(clusterButton, 'title', isChanged && t('settings.changed.list', { names: labels.join(t('comma.list')) }));
+    hide(changes, !isChanged);
+    attr(changes, 'data-count', labels.length);
+    text(changes, isChanged ? t('settings.changed', { number: labels.length }) : '');
+  }
+
+  let opensSetup = location.hash === '#setup';
+
+  /** @param {Model} model */
+  function drawTitle(model) {
+    const { session, nodes, protocol } = model;
+    const inClass = isInClass(model);
+    const { lesson, program } = session;
+    attr(root, 'data-program', program?.source ?? null);
+    hide(plainTitle, Boolean(lesson) && !inClass);
+    hide(lessonButton, !lesson || inClass);
+    text(plainTitle, program?.name || (lesson || program ? session.title : t('home.sandbox')));
+    text(lessonTitle, session.title);
+    // The server renders a draft's page without its lesson, and a sandbox's without its program.
+    if (session.draft || program) document.title = `${program?.name || session.title} · raftviz`;
+    attr(title, 'aria-label', lesson || program ? null : sandboxTitle(session.nodes.length, protocol));
+    const source = program ? t(`lab.source.${program.source}`) : t(`protocol.${protocol.name}`);
+    text(cluster, lesson ? t('settings.title') : t('header.cluster', { protocol: source, count: nodes.length }));
+    const place = lesson?.courseNumber ? t('header.number', { number: lesson.courseNumber }) : t('course.deeper');
+    text(number, lesson && !recorded && !session.draft ? place : '');
+  }
+
+  return {
+    update(model) {
+      const previous = latest;
+      latest = model;
+      if (previous?.connection !== model.connection || previous.role !== model.role) {
+        const state = recorded ? 'recorded' : model.connection;
+        const watching = state === 'open' && model.role === 'viewer';
+        attr(connection, 'data-state', state);
+        toggle(connection, 'visually-hidden', state === 'open' || state === 'connecting');
+        text(connection, t(`connection.${watching ? 'watching' : state}`));
+      }
+      const inClass = isInClass(model);
+      const hasNoHome = inClass || model.session.program?.source === 'live';
+      hide(brand, hasNoHome);
+      hide(plainBrand, !recorded && !hasNoHome);
+      hide(inspect, inClass);
+      // A site's room opens late, and the button would then shift the header.
+      hide(share, !(model.room || (isSite() && model.last > 0)) || recorded || inClass);
+      hide(present, Boolean(share.hidden) || model.role === 'viewer' || sectionOf(model) !== 'sandbox');
+      hide(teach, !canTeach(model));
+      attr(inspect, 'aria-expanded', String(model.inspect));
+      const changed =
+        previous?.session !== model.session || previous.nodes !== model.nodes || isInClass(previous) !== inClass;
+      const isLoaded = model.session.nodes.length > 0;
+      if (isLoaded && changed) drawTitle(model);
+      if (isLoaded && (changed || !hasSameSettings(model, previous))) drawChanges(model);
+      if (isLoaded || document.body.dataset.kind === 'sandbox') drawNav(model);
+      if (settings.hasAttribute('data-open')) panel?.update(model);
+      if (opensSetup && !clusterButton.hidden) {
+        opensSetup = false;
+        settings.showPopover();
+      }
+    },
+  };
+}

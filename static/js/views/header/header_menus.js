@@ -1,0 +1,162 @@
+/** The contents of the header's menus: the lesson menu, a run's facts and the overflow menu. */
+
+import { hidesInspect, offersAlgorithm } from '../../queries/screen/algorithm_offer.js';
+import { stepLimit } from '../../queries/screen/class_activity.js';
+import { html } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { languageLinks } from '../../ui/languages.js';
+import { changeRuleAction } from '../../queries/screen/rule_editing.js';
+import { isTeaching } from '../../queries/screen/teaching.js';
+import { isSite, urlOf } from '../../lib/urls.js';
+import { dropdownGroup, dropdownItem } from '../../ui/dropdown.js';
+import { activeOptions, describeNodeOverrides, describeOptions } from '../../queries/cluster/options.js';
+
+/** @import { Dispatch, Model } from '../../types.js' */
+
+/** The site's sections before Teach, which can also be a button. */
+export const SECTIONS = /** @type {const} */ ([
+  ['course', '/'],
+  ['practice', '/practice'],
+  ['sandbox', '/sandbox'],
+  ['lab', '/docs/lab'],
+]);
+
+/** Returns whether this is an exported page, which has no server and no links to other pages. */
+export const isRecorded = () => 'recorded' in document.body.dataset;
+
+/** Returns whether the page can start a class. @param {Model} model */
+export const canTeach = ({ room, role, classroom, session }) =>
+  Boolean(room) &&
+  !isRecorded() &&
+  !isSite() &&
+  session.program?.source !== 'live' &&
+  role !== 'viewer' &&
+  !classroom.taught;
+
+/** Creates a line with the protocol options in effect; null if there is nothing to report. @param {Model} model */
+function optionsLine({ protocol, view }) {
+  if (protocol.program) return null;
+  const overrides = describeNodeOverrides(view);
+  const summary = describeOptions(protocol, view.options, overrides);
+  const title = [t('transport.options'), ...activeOptions(view.options), ...overrides].join('\n');
+  return summary ? html('p', { class: 'dropdown-text rules hint', title, text: summary }) : null;
+}
+
+/** Creates the links to the catalog and the glossary. */
+const siteLinks = () =>
+  dropdownGroup([
+    dropdownItem(t('header.home'), urlOf('/#lessons')),
+    dropdownItem(t('glossary.title'), urlOf('/glossary')),
+  ]);
+
+/**
+ * Builds the lesson menu: the steps, the neighboring lessons, and links to the rest of the site.
+ * @param {Model} model
+ * @param {import('../../types.js').LessonInfo} lesson
+ * @param {Dispatch} dispatch
+ */
+export function lessonMenu(model, lesson, dispatch) {
+  const steps = dropdownGroup(
+    lesson.steps.slice(0, (stepLimit(model) ?? Infinity) + 1).map(({ title, index }) =>
+      dropdownItem(title, () => dispatch({ type: 'lessonStep', index }), String(index + 1), {
+        'aria-current': index === model.step && 'step',
+      }),
+    ),
+    t('header.steps'),
+  );
+  steps?.classList.add('dropdown-steps');
+  if (isRecorded()) return [steps, dropdownGroup([optionsLine(model)])];
+  /** @param {string} label @param {string} id @param {number|null} [number] */
+  const link = (label, id, number) =>
+    dropdownItem(label, urlOf(`/lesson/${encodeURIComponent(id)}`), number ? t('header.number', { number }) : '');
+  const { deeper = [], chapter } = lesson.course ?? {};
+  // In a class, these links move everyone; see controllers/class/links.js.
+  const { taught, upcoming } = model.classroom;
+  const next = upcoming ? { ...upcoming, number: null } : lesson.course?.next;
+  const movesClass = taught && model.role === 'presenter';
+  return [
+    dropdownGroup([movesClass && dropdownItem(t('class.goto'), () => dispatch({ type: 'chooseLesson' }))]),
+    steps,
+    dropdownGroup(
+      [
+        ...(lesson.builds ?? []).map(({ id, title }) => link(t('header.builds', { lesson: title }), id)),
+        ...deeper.map(({ id, title }) => link(t('lesson.heading', { heading: t('course.deeper') }) + title, id)),
+        next && link(t('lesson.onward', { lesson: next.title }), next.id, next.number),
+      ],
+      chapter?.title,
+    ),
+    siteLinks(),
+    dropdownGroup([optionsLine(model)]),
+  ];
+}
+
+/** Lists the seed and options of a run whose settings cannot change. @param {Model} model */
+export function runFacts(model) {
+  const { seed } = model.session;
+  return dropdownGroup([
+    seed === undefined ? null : html('p', { class: 'dropdown-text hint', text: t('header.seed', { seed }) }),
+    optionsLine(model),
+  ]);
+}
+
+/**
+ * Builds the overflow menu. On a phone it also holds the buttons that do not fit in the header or the bottom bar.
+ * @param {Model} model
+ * @param {Dispatch} dispatch
+ * @param {{isPhone: boolean, isProjecting: boolean, hasNav: boolean, toggleProjector: () => void}} page
+ */
+export function overflowMenu(model, dispatch, { isPhone, isProjecting, hasNav, toggleProjector }) {
+  /**
+   * @param {import('../../lib/i18n.js').TranslationKey} label
+   * @param {import('../../types.js').Action} action
+   * @param {string} [key]
+   * @param {boolean} [on] The state of an item that toggles.
+   */
+  const item = (label, action, key = '', on = undefined) =>
+    dropdownItem(t(label), () => dispatch(action), isPhone ? '' : key, { 'aria-pressed': on?.toString() });
+  const inLesson = Boolean(model.session.lesson);
+  const isOpen = Boolean(model.room);
+  const isLive = isOpen && !isRecorded();
+  const presents = model.role === 'presenter';
+  const hasTools = Boolean(model.lesson) && (presents || !model.classroom.taught); // A student gets a copy instead.
+  const changeRule = changeRuleAction(model);
+  const { gradual, hidden } = model.screen;
+  return [
+    dropdownGroup([
+      isPhone && isLive && hasTools && item('transport.try', { type: 'tryIt' }, '', model.trying),
+      isPhone && isLive && item('header.share', { type: 'share' }),
+      isOpen && item('header.takeaway', { type: 'openExport' }, 'S'),
+      isPhone && canTeach(model) && item('teach.button', { type: 'teach' }),
+    ]),
+    dropdownGroup([
+      presents && !model.session.challenge && item('talk.present', { type: 'slides' }, 'F'),
+      presents && inLesson && item('talk.notes', { type: 'notes' }, 'V'),
+    ]),
+    dropdownGroup([
+      isTeaching(model) && item('class.goto', { type: 'chooseLesson' }),
+      offersAlgorithm(model) &&
+        !hidesInspect(model) &&
+        item('algorithm.show', { type: 'algorithm' }, 'Y', model.showsAlgorithm),
+      changeRule && item('rulebook.open', changeRule),
+      !model.session.challenge &&
+        !model.session.program &&
+        item('guess.toggle', { type: 'predict' }, 'P', model.guess !== null),
+      (gradual || hidden.length > model.protocol.lacks.length || (inLesson && model.everything)) &&
+        item(model.everything ? 'screen.less' : 'screen.everything', { type: 'everything' }),
+    ]),
+    dropdownGroup([
+      ...(hasNav && isPhone ? SECTIONS.map(([name, path]) => dropdownItem(t(`site.${name}`), urlOf(path))) : []),
+      hasNav && dropdownItem(t('glossary.title'), urlOf('/glossary')),
+    ]),
+    dropdownGroup([
+      item('header.theme', { type: 'theme' }, 'T'),
+      !isPhone && dropdownItem(t('header.large'), toggleProjector, '', { 'aria-pressed': String(isProjecting) }),
+      !isRecorded() && languageLinks(),
+    ]),
+    dropdownGroup([
+      item('header.keyboard', { type: 'help' }, '?'),
+      !model.session.challenge && item('keys.tour', { type: 'tour' }),
+      !isRecorded() && (isPhone || !hasNav) && dropdownItem(t('site.manual'), urlOf('/docs/')),
+    ]),
+  ];
+}

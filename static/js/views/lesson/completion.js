@@ -1,0 +1,220 @@
+/** The completion screen, which covers the desk after a lesson's last step: takeaways, the score, and what is next. */
+
+import { classActivity } from '../../queries/screen/class_activity.js';
+import { attr, createButton, firstClickOnly, hide, html, text } from '../../lib/dom.js';
+import { keepTextFitted } from '../../ui/fit_text.js';
+import { t } from '../../lib/i18n.js';
+import { nextLessonTitle } from './next_lesson_title.js';
+import { currentProgress, gradeAnswers, scoreOf, unansweredText } from '../../saved/lesson_progress.js';
+import { LESSON_RULES } from '../../queries/lesson/lesson_rules.js';
+import { ruleSandboxUrl } from '../../queries/screen/rule_editing.js';
+import { hasEngine, isSite, urlOf } from '../../lib/urls.js';
+import { icon } from '../../ui/icons.js';
+import { createExperiments } from './lesson_ends.js';
+import { createChapterStrip, createOffers } from './onward_cards.js';
+import { createTakeaways } from './takeaways.js';
+
+/** @import { ClassScreen, Dispatch, LessonInfo, Model } from '../../types.js' */
+
+const MAX_TAKEAWAYS = 4;
+const MAX_QUESTIONS = 3;
+
+/** The order in which questions are picked for the list, and the class of each one's mark. */
+const MARKS = Object.freeze({
+  wrong: 'mark-wrong',
+  skipped: 'mark-open',
+  withheld: 'mark-open',
+  right: 'mark-correct',
+});
+
+/**
+ * Creates a card whose heading has a button for the parts that do not fit.
+ * @param {string} name
+ * @param {string} title
+ * @param {Array<Element|null>} children
+ * @param {{label: string, parts: HTMLElement[]}} more The button's label, and the descendants that it reveals.
+ */
+function expandableCard(name, title, children, { label, parts }) {
+  const toggle = createButton('', () => expand(parts[0].hidden === true), { class: 'quiet completion-more' });
+  /** @param {boolean} isOpen */
+  function expand(isOpen) {
+    for (const part of parts) hide(part, !isOpen);
+    text(toggle, isOpen ? t('completion.less') : label);
+    attr(toggle, 'aria-expanded', String(isOpen));
+  }
+  expand(false);
+  return html('section', { class: `completion-card ${name}`, 'aria-label': title }, [
+    html('div', { class: 'completion-card-head row' }, [html('h3', { text: title }), parts.length > 0 ? toggle : null]),
+    ...children,
+  ]);
+}
+
+/** @param {LessonInfo} lesson @returns {HTMLElement|null} The takeaways, followed by the experiments to try. */
+function createRecap(lesson) {
+  const takeaways = createTakeaways(lesson.recap ?? '');
+  const experiments = createExperiments(lesson);
+  const links =
+    lesson.course &&
+    html('p', { class: 'wrap-row' }, [
+      html('a', { href: urlOf(`/lesson/${encodeURIComponent(lesson.id)}/sheet`), text: t('sheet.title') }),
+      html('a', { href: urlOf('/glossary'), text: t('glossary.title') }),
+    ]);
+  const extras = [experiments, links].flatMap((each) => each ?? []);
+  if (takeaways.length === 0) {
+    return extras.length > 0 ? html('div', { class: 'completion-card completion-recap' }, extras) : null;
+  }
+  const list = html('ul', { class: 'completion-takeaways' }, takeaways);
+  return expandableCard('completion-recap', t('completion.recap'), [list, ...extras], {
+    label: t(experiments ? 'completion.more.tries' : 'completion.more'),
+    parts: [...takeaways.slice(MAX_TAKEAWAYS), ...extras],
+  });
+}
+
+/** @param {import('../../saved/lesson_progress.js').Score} score */
+function createScore(score) {
+  const unanswered = unansweredText(score);
+  if (score.asked === 0) return html('p', { class: 'lesson-score', text: unanswered });
+  return html('p', { class: 'lesson-score' }, [
+    html('b', { text: t('completion.score', { right: score.right, of: score.asked }) }),
+    ' ',
+    // The usual caption leaves no room for the count on the same line.
+    unanswered ? t('completion.score.partial', { unanswered }) : t('completion.score.about'),
+  ]);
+}
+
+/**
+ * @param {Model} model
+ * @param {LessonInfo} lesson
+ * @param {Dispatch} dispatch
+ * @returns {HTMLElement|null} The score and the questions, missed ones first; null if the lesson has no questions.
+ */
+function createAnswers(model, lesson, dispatch) {
+  const progress = currentProgress(model, lesson);
+  const questions = gradeAnswers(lesson, progress.answers);
+  if (questions.length === 0) return null;
+  const picked = Object.keys(MARKS)
+    .flatMap((verdict) => questions.filter((each) => each.verdict === verdict))
+    .slice(0, MAX_QUESTIONS);
+  const rows = questions.map(({ index, question, verdict }) =>
+    html('li', { class: 'row', 'data-verdict': verdict }, [
+      html('span', { class: MARKS[verdict], role: 'img', 'aria-label': t(`completion.verdict.${verdict}`) }),
+      html('p', { id: `completion-question-${index}`, title: question, text: question }),
+      verdict === 'right'
+        ? null
+        : createButton(t('completion.review'), () => dispatch({ type: 'lessonStep', index }), {
+            class: 'quiet',
+            'aria-describedby': `completion-question-${index}`,
+          }),
+    ]),
+  );
+  const score = createScore(scoreOf(progress, questions.length));
+  const list = html('ul', { class: 'completion-questions' }, rows);
+  return expandableCard('completion-answers', t('lesson.score'), [score, list], {
+    label: t('completion.more'),
+    parts: rows.filter((_, at) => !picked.includes(questions[at])),
+  });
+}
+
+/** @param {string} id @returns {HTMLElement|null} A link to change the rule that a course lesson teaches, if any. */
+function createRuleLink(id) {
+  if (!Object.hasOwn(LESSON_RULES, id) || (isSite() && !hasEngine())) return null;
+  return html('a', { class: 'button completion-rule', href: ruleSandboxUrl(id), text: t('rulebook.title') });
+}
+
+/**
+ * @param {LessonInfo} lesson
+ * @param {Dispatch} dispatch
+ * @param {{hasSandbox: boolean, inClass: boolean}} page A class follows its own plan, so the course's count is left out.
+ */
+function createHead({ id, title, courseNumber: number, courseLength: of, course }, dispatch, { hasSandbox, inClass }) {
+  const done = course && number && !inClass ? t('completion.number', { number, of }) : t('completion.unnumbered');
+  return html('div', { class: 'completion-head' }, [
+    html('span', { class: 'mark-correct' }),
+    html('h2', { tabindex: -1 }, [html('small', { text: done }), ' ', title]),
+    html('div', { class: 'completion-actions wrap-row' }, [
+      createButton([icon('left'), t('completion.back')], () => dispatch({ type: 'back' }), { class: 'plain' }),
+      hasSandbox ? createButton(t('lesson.tryout'), () => dispatch({ type: 'tryOut' })) : null,
+      hasSandbox && course && !inClass ? createRuleLink(id) : null,
+    ]),
+  ]);
+}
+
+/**
+ * Offers a lecture's next lesson in place of the course's links, which would leave the class behind.
+ * @param {{title: string}} upcoming
+ * @param {Dispatch} dispatch
+ */
+const createLectureOffer = ({ title }, dispatch) =>
+  html('div', { class: 'completion-offers' }, [
+    createButton(
+      t('lesson.onward', { lesson: title }),
+      firstClickOnly(() => dispatch({ type: 'forward' })),
+      { class: 'primary multiline' },
+    ),
+  ]);
+
+/** Creates the line that tells an audience without a class which lesson follows. @param {LessonInfo} lesson */
+function createUpcomingLine(lesson) {
+  const line = html('p', { class: 'completion-upcoming' });
+  void nextLessonTitle(lesson).then((title) => text(line, title ? t('lesson.onward', { lesson: title }) : ''));
+  return line;
+}
+
+/**
+ * Creates the completion screen.
+ * @param {HTMLElement} desk
+ * @param {Dispatch} dispatch
+ * @returns {import('../../types.js').ViewPart}
+ */
+export function createCompletion(desk, dispatch) {
+  const root = html('section', { class: 'completion', 'aria-label': t('lesson.end'), hidden: true });
+  desk.append(root);
+  keepTextFitted(root);
+  /** An exported page has no server to run a sandbox. */
+  const hasSandbox = !('recorded' in document.body.dataset);
+  /** @type {Model|null} */
+  let drawn = null;
+  // The link to the next lesson appears where the Next button was, so a double-click must not follow it.
+  root.addEventListener('click', (event) => event.detail === 2 && event.preventDefault());
+
+  /** @param {Model} model @param {LessonInfo} lesson */
+  function draw(model, lesson) {
+    const { course } = lesson;
+    const { upcoming, taught, projecting } = model.classroom;
+    const review = [createRecap(lesson), model.classroom.answers ? null : createAnswers(model, lesson, dispatch)];
+    const parts = [
+      createHead(lesson, dispatch, { hasSandbox, inClass: taught }),
+      course && createChapterStrip(lesson, course),
+      review.some(Boolean) ? html('div', { class: 'completion-review' }, review) : null,
+      upcoming ? createLectureOffer(upcoming, dispatch) : course && createOffers(lesson, course),
+      projecting && !taught ? createUpcomingLine(lesson) : null,
+    ];
+    root.replaceChildren(...parts.flatMap((part) => part ?? []));
+  }
+
+  return {
+    update(model) {
+      const { lesson, ended, answers } = model;
+      const hadFocus = root.contains(document.activeElement);
+      const takesFocus = hadFocus || (!drawn && !document.activeElement?.closest('dialog, [popover]'));
+      const screen = /** @type {ClassScreen|undefined} */ (document.documentElement.dataset.screen);
+      const activity = classActivity(model.classroom, screen ?? null);
+      if (!lesson || !ended || (activity !== 'watch' && activity !== 'act')) {
+        hide(root, true);
+        if (hadFocus) /** @type {HTMLElement|null} */ (document.querySelector('.lesson-next'))?.focus();
+        drawn = null;
+      } else if (
+        lesson !== drawn?.lesson ||
+        answers !== drawn.answers ||
+        model.classroom.taught !== drawn.classroom.taught ||
+        model.classroom.projecting !== drawn.classroom.projecting ||
+        model.classroom.upcoming?.id !== drawn.classroom.upcoming?.id
+      ) {
+        draw(model, lesson);
+        hide(root, false);
+        if (takesFocus) root.querySelector('h2')?.focus();
+        drawn = model;
+      }
+    },
+  };
+}

@@ -1,0 +1,239 @@
+/**
+ * The words in the strip below the stage. "Last" is the latest moment or step, and "Now" the situation at the cursor.
+ * The caption also marks joint consensus.
+ */
+
+import { attr, hide, html, text } from '../../lib/dom.js';
+import { isRefused } from '../../queries/cluster/protocol.js';
+import { t } from '../../lib/i18n.js';
+import { whyTopic } from '../../queries/run/why_topic.js';
+import { playStartsTimers, timersRun } from '../../queries/cluster/timers.js';
+import { withBoldNames } from '../../ui/bold_names.js';
+import { attachDropdown, dropdownItem } from '../../ui/dropdown.js';
+import { icon } from '../../ui/icons.js';
+import { showsPast } from '../../queries/run/past.js';
+import { currentConfiguration } from '../../queries/cluster/roles.js';
+import { createLastLine, describeLosses } from './last_line.js';
+import { widthOf } from './last_step.js';
+import { createLegend } from './legend.js';
+import { dismissItems } from './suggestion_slot.js';
+
+/** @import { Model, WireEvent } from '../../types.js' */
+
+/** The width, in Latin letters, beyond which a phone needs smaller text. One step can tell several things. */
+const MAX_NORMAL_WIDTH = 140;
+
+/** The same for the projector, and for a phone's smallest text. */
+const MAX_PROJECTED_WIDTH = 220;
+
+/** How far tall glyphs may reach beyond a line that is not cut off, px. */
+const OVERHANG = 4;
+
+/** The fields of a model on which the words depend. */
+const INPUTS = /** @type {const} */ ([
+  'seq',
+  'branch',
+  'lesson',
+  'role',
+  'session',
+  'explain',
+  'playing',
+  'live',
+  'steppedFrom',
+  'situation',
+  'screen',
+  'classroom',
+  'rewound',
+]);
+
+/**
+ * @param {Model} model
+ * @returns {import('../../lib/i18n.js').TranslationKey} The hint to show until there is an event to narrate.
+ */
+export function openingHint(model) {
+  const { role, session, protocol, screen } = model;
+  if ('recorded' in document.body.dataset || (session.program && session.program.source !== 'live'))
+    return 'caption.recorded';
+  if (role === 'viewer') return 'caption.watch';
+  if (protocol.oneDecision) return 'caption.propose';
+  if (screen.responds && playStartsTimers(model)) return 'caption.free';
+  return timersRun(model) || isRefused(protocol, 'timeout') ? 'caption.free' : 'caption.manual';
+}
+
+/**
+ * Returns the phrase for "Now". The projector has no suggestion to point out an old leader, so it names one itself.
+ * @param {Model} model
+ * @param {import('../../types.js').Situation} situation
+ * @returns {import('../../types.js').Say}
+ */
+function nowPhrase({ classroom }, { say, headline, outlook, stale }) {
+  if (outlook !== 'commits' || stale.length !== 1 || !classroom.projecting) return say;
+  return ['help.sentences', { a: { say: headline }, b: { say: ['waits.cluster.stale', { node: stale[0] }] } }];
+}
+
+/**
+ * Creates one of the caption's two lines, which may be cut off, and its menu item, which has the whole text.
+ * @param {'now'|'last'} name
+ * @param {(topic: string) => void} ask
+ */
+function createLine(name, ask) {
+  const [label, loss, words] = [html('span', { class: 'caption-label' }), html('strong'), html('span')];
+  const clamped = html('span', {}, [label, loss, words]);
+  const root = html('span', { class: `caption-${name}`, hidden: true }, [
+    html('button', { type: 'button' }, [clamped]),
+  ]);
+  const itemLabel = html('b');
+  const item = dropdownItem('', () => ask(root.dataset.ask ?? whyTopic('all')), t('tab.why'), { 'data-line': name });
+  return {
+    root,
+    item,
+    /**
+     * @param {string} sentence
+     * @param {string[]} nodes
+     * @param {string} heading
+     * @param {import('./last_line.js').Last|null} [lost] It comes first, so that a long sentence cannot displace it.
+     * @returns {boolean} Whether the words have changed.
+     */
+    draw(sentence, nodes, heading, lost = null) {
+      text(label, sentence && heading ? `${heading} ` : '');
+      text(itemLabel, heading || t(`caption.${name}`));
+      hide(item, !sentence);
+      text(loss, lost ? `${lost.text} ` : '');
+      attr(loss, 'data-ask', lost && whyTopic('event', lost.seq));
+      const whole = loss.textContent + sentence;
+      if (whole === root.title) return false;
+      hide(root, !sentence);
+      attr(root, 'title', whole);
+      attr(root, 'data-long', widthOf(whole) > MAX_PROJECTED_WIDTH ? 'more' : widthOf(whole) > MAX_NORMAL_WIDTH);
+      words.replaceChildren(...withBoldNames(sentence, nodes));
+      item.children[0].replaceChildren(itemLabel, ' ', whole);
+      return true;
+    },
+    isCut: () => clamped.scrollHeight > Math.min(clamped.clientHeight, root.offsetHeight) + OVERHANG,
+  };
+}
+
+/**
+ * Creates the arrow beside "Last". In a phone's sandbox it opens the story, and elsewhere a menu with the full text.
+ * @param {import('../../types.js').Dispatch} dispatch
+ * @param {() => Element[]} buildMenu
+ */
+function createArrow(dispatch, buildMenu) {
+  const phone = matchMedia('(width <= 760px) and (height > 500px)');
+  const root = html('button', { id: 'caption-more', class: 'plain', type: 'button' }, [icon('expand')]);
+  const menu = attachDropdown(root, t('caption.more'), buildMenu);
+  let opensStory = false;
+
+  function draw() {
+    opensStory = phone.matches && root.matches('.desk[data-mode="sandbox"] [data-now] > *');
+    for (const name of ['aria-label', 'title']) attr(root, name, t(opensStory ? 'story.open' : 'caption.more'));
+    attr(root, 'popovertarget', opensStory ? null : menu.id);
+    attr(root, 'aria-haspopup', opensStory ? null : 'dialog');
+  }
+
+  root.addEventListener('click', () => opensStory && dispatch({ type: 'tab', id: 'story' }));
+  phone.onchange = draw;
+  draw();
+  return { root, draw };
+}
+
+/**
+ * Creates the caption below the stage.
+ * @param {HTMLElement} root
+ * @param {import('../../types.js').Dispatch} dispatch
+ * @returns {import('../../types.js').ViewPart}
+ */
+export function createCaption(root, dispatch) {
+  const ask = (/** @type {string} */ about) => dispatch({ type: 'ask', about });
+  const lastWords = createLastLine();
+  const joint = html('span', { class: 'stage-joint', hidden: true }, [
+    html('span', { text: t('stage.joint') }),
+    'C',
+    html('sub', { text: 'old,new' }),
+  ]);
+  const hint = html('p', { class: 'caption-hint', hidden: true });
+  const [nowLine, lastLine] = [createLine('now', ask), createLine('last', ask)];
+  const output = html('samp', { class: 'caption-output', hidden: true });
+  const lastWhy = html('span', { class: 'caption-why', text: t('tab.why') });
+  const sentences = html('div', { class: 'caption-event', hidden: true, onclick: askAboutTarget }, [
+    html('span', { class: 'caption-lines' }, [
+      html('span', { class: 'caption-text' }, [lastLine.root, ' ', nowLine.root]),
+      output,
+    ]),
+    lastWhy,
+  ]);
+  // A narrow strip has no room for the legend.
+  const legendRoot = html('div', { class: 'legend' });
+  const legend = createLegend(legendRoot);
+  const more = createArrow(dispatch, () => [lastLine.item, nowLine.item, ...dismissItems(), legendRoot]);
+  root.append(joint, hint, sentences, more.root);
+  new ResizeObserver(markCut).observe(root);
+
+  /** Offers the arrow if either line is cut off. "Now" gets what "Last" leaves. */
+  function markCut() {
+    attr(root, 'data-cut', false); // The arrow may take some of the width.
+    attr(root, 'data-cut', lastLine.isCut() || nowLine.isCut());
+  }
+
+  /** Asks about the line that was clicked, or else about the caption's own topic. @param {Event} event */
+  function askAboutTarget({ target }) {
+    const topic = /** @type {Element} */ (target).closest('[data-ask]')?.getAttribute('data-ask');
+    if (topic) ask(topic);
+  }
+
+  /** @param {Model} model */
+  function drawJoint(model) {
+    const { old = [], members = [] } = currentConfiguration(model) ?? {};
+    const comma = t('comma.list');
+    hide(joint, old.length === 0);
+    if (old.length === 0) return;
+    attr(joint, 'title', t('stage.joint.hint', { old: old.join(comma), members: members.join(comma) }));
+  }
+
+  /** @param {Model} model */
+  function drawWords(model) {
+    const { nodes, session } = model;
+    const isFree = model.lesson === null && nodes.length > 0;
+    // The strip keeps its layout while the room has yet to describe the situation.
+    const hasNow = isFree && !session.challenge && !session.program;
+    const situation = model.screen.hidden.includes('verdicts') ? null : model.situation;
+    const hasSituation = situation !== null;
+    const last = isFree ? lastWords(model) : null;
+    const hintText = t(openingHint(model));
+    attr(root, 'data-now', hasNow);
+    const now = situation && model.explain(/** @type {WireEvent} */ ({ say: nowPhrase(model, situation), kind: '' }));
+    const lost = last && describeLosses(model, last);
+    const changes = [
+      nowLine.draw(now?.text ?? '', nodes, t(showsPast(model) ? 'caption.then' : 'caption.now')),
+      lastLine.draw(
+        last?.text || (hasSituation ? hintText : ''),
+        nodes,
+        hasNow && last?.text ? t('caption.last') : '',
+        lost,
+      ),
+    ];
+    const lastTopic = last && whyTopic('event', last.seq);
+    attr(sentences, 'data-ask', hasSituation || !lastTopic ? whyTopic('all') : lastTopic);
+    attr(lastLine.root, 'data-ask', lastTopic);
+    attr(lastWhy, 'data-ask', lastTopic);
+    hide(lastWhy, !last?.text);
+    hide(output, !last?.output);
+    text(output, last?.output?.replaceAll('\n', ' ⏎ ') ?? '');
+    hide(sentences, !hasSituation && !last?.text);
+    hide(more.root, Boolean(sentences.hidden));
+    more.draw();
+    hide(hint, !isFree || !sentences.hidden);
+    text(hint, hint.hidden ? '' : hintText);
+    if (changes.includes(true)) markCut();
+  }
+
+  return {
+    update(model, previous) {
+      if (previous?.view.nodes !== model.view.nodes) drawJoint(model);
+      if (INPUTS.some((name) => previous?.[name] !== model[name])) {
+        drawWords(model);
+        legend.update(model, previous);
+      }
+    },
+  };
+}

@@ -1,0 +1,91 @@
+/** Chooses the words of "Last": the latest moment of the story, or the step that the user has just taken. */
+
+import { t } from '../../lib/i18n.js';
+import { describeCrossing } from '../../queries/run/idle_stretch.js';
+import { lostMoments, momentText, toldMoments } from '../../queries/run/moments.js';
+import { withOutput } from '../../queries/cluster/program.js';
+import { findStep } from '../../queries/run/steps.js';
+import { stepText, withDecisions } from './last_step.js';
+
+/** @import { Model, StoryMoment } from '../../types.js' */
+
+/**
+ * @typedef {object} Last
+ * @property {string} text
+ * @property {number} seq The event to ask Why? about.
+ * @property {string} [output] What a lab program printed.
+ * @property {StoryMoment} [moment]
+ */
+
+/** Adds what a lab program printed, which is quoted beside its input. @param {Model} model @param {Last} last */
+function addOutput(model, last) {
+  const about = model.event(last.seq);
+  if (!about) return last;
+  const { event, output } = withOutput(model, about);
+  return event === about
+    ? { ...last, output }
+    : { text: model.explain(event)?.text ?? '', seq: event.seq, output, moment: last.moment };
+}
+
+/** @param {Model} model @param {StoryMoment} moment @returns {Last} */
+function describeMoment(model, moment) {
+  return addOutput(model, { text: momentText(model, moment.say), seq: moment.about, moment });
+}
+
+/**
+ * Describes the step at the cursor, with its moment if it has one.
+ * @param {Model} model
+ * @param {StoryMoment|undefined} moment The latest one.
+ * @returns {Last|null}
+ */
+function describeStep(model, moment) {
+  const step = findStep(model, model.seq, -1);
+  if (moment && moment.seq >= (step?.start ?? 0)) {
+    const last = describeMoment(model, moment);
+    if (!step) return last;
+    return { ...last, seq: model.stopEvent || last.seq, text: withDecisions(model, step, moment, last.text) };
+  }
+  const words = stepText(model);
+  return words && addOutput(model, words);
+}
+
+/** Begins the words with the idle stretch that a press crossed. @param {Model} model @param {Last|null} last */
+function addCrossing(model, last) {
+  const crossing = describeCrossing(model);
+  if (!crossing) return last;
+  if (!last || crossing.endsInside) return { text: crossing.text, seq: last?.seq ?? model.seq };
+  return { ...last, text: t('step.two', { first: crossing.text, second: last.text }) };
+}
+
+/**
+ * Creates the function that returns the words of "Last". A step stays while the cursor moves on to the next one, unless
+ * a moment follows.
+ * @returns {(model: Model) => Last|null}
+ */
+export function createLastLine() {
+  /** Where the latest step came to rest. @type {{branch: string, seq: number, words: Last|null}|null} */
+  let stop = null;
+  return (model) => {
+    const { playing, branch, seq, origin, session, steppedFrom } = model;
+    const moment = toldMoments(model).at(-1);
+    // A challenge has no steps: it shows the outcome of each move.
+    const isStepping = steppedFrom !== null && !model.live && !session.challenge;
+    if (!isStepping || stop?.branch !== branch || stop.seq > seq) stop = null;
+    const hasArrived = !playing && seq !== steppedFrom && seq > origin.seq;
+    if (isStepping && hasArrived) stop = { branch, seq, words: addCrossing(model, describeStep(model, moment)) };
+    if (stop?.words && stop.seq >= (moment?.seq ?? 0)) return stop.words;
+    return moment ? describeMoment(model, moment) : null;
+  };
+}
+
+/**
+ * Describes the entries lost since the user's last action in short sentences, unless "Last" itself tells of them.
+ * @param {Model} model
+ * @param {Last} last
+ * @returns {Last|null}
+ */
+export function describeLosses(model, last) {
+  const others = lostMoments(model).filter(({ seq }) => seq > model.origin.seq && seq !== last.moment?.seq);
+  const sentences = new Set(others.map(({ loss }) => loss && momentText(model, loss)));
+  return others.length > 0 ? { text: [...sentences].join(' '), seq: others[0].about } : null;
+}

@@ -1,0 +1,65 @@
+/** The one-line legend under the stage, which explains the cells of a log, a lesson's blue outlines and its trail. */
+
+import { hide, html } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { sampleCells } from '../../ui/sample_cells.js';
+
+/** @import { Protocol } from '../../queries/cluster/protocol.js' */
+
+/**
+ * @param {Protocol} protocol
+ * @returns {{solid: string, dashed: string, color: string}} The legend's entries in the protocol's terminology.
+ */
+export function legendTexts({ owned, term }) {
+  const decided = owned ? 'chosen' : 'committed';
+  return {
+    solid: t(`legend.solid.${decided}`),
+    dashed: t(`legend.dashed.${decided}`),
+    color: t(`legend.color.${term}`),
+  };
+}
+
+/** @param {Element|null} sample @param {string} long @param {string} short The text for a narrow stage. */
+const item = (sample, long, short) =>
+  html('span', {}, [
+    sample,
+    html('span', { class: 'legend-long', text: long }),
+    html('span', { class: 'legend-short', text: short }),
+  ]);
+
+/**
+ * Creates the legend.
+ * @param {HTMLElement} root
+ * @returns {import('../../types.js').ViewPart}
+ */
+export function createLegend(root) {
+  let shown = '';
+  return {
+    update({ protocol, screen, lesson, step, trail, violation }) {
+      const hasLogs = !screen.hidden.includes('logs');
+      const hasTerms = !screen.hidden.includes('term');
+      const hasBlue = screen.marked.length > 0 || Boolean(lesson?.steps[step]?.html.includes('data-link'));
+      hide(root, screen.hidden.includes('signs'));
+      // Outside a lesson, the trail comes and goes too often for the line under the stage.
+      const hasPast = Boolean(lesson && trail?.exchanges.length);
+      const hasDeleted = Boolean(lesson && trail?.deleted.length && !violation); // A violation has its own note.
+      const key = [protocol.name, hasLogs, hasTerms, hasBlue, hasPast, hasDeleted].join();
+      if (key === shown) return;
+      shown = key;
+      const { solid, dashed, color } = legendTexts(protocol);
+      const cells = [
+        item(sampleCells('solid'), solid, t(protocol.owned ? 'legend.short.chosen' : 'legend.short.committed')),
+        item(sampleCells('dashed'), dashed, t('legend.short.dashed')),
+        ...(hasTerms ? [html('span', { class: 'legend-color', text: color })] : []),
+      ];
+      const blue = item(html('i', { class: 'legend-marked' }), t('legend.marked'), t('legend.short.marked'));
+      const more = [t('legend.timer'), t('legend.dot'), t('legend.trail')].map((text) =>
+        html('span', { class: 'legend-more', text }),
+      );
+      const past = item(html('i', { class: 'legend-past', text: '→' }), t('legend.past'), t('legend.short.past'));
+      const deleted = html('s', { text: t('legend.deleted') });
+      const all = [hasLogs && cells, hasBlue && blue, hasPast && past, hasDeleted && deleted, more];
+      root.replaceChildren(...all.flatMap((each) => each || []));
+    },
+  };
+}
