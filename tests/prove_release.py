@@ -39,29 +39,12 @@ from tests.server.process import DEADLINE, Client, Server
 SHORT_CASE = "test_term_before_a_log_is_read_as_before[HEAD]"
 """A shallow clone has no earlier commit."""
 
-PREVIOUS_RELEASE = "abf9287f"
+PREVIOUS_RELEASE = "273aed32"
 
 RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "0.7.0": "25d3bfde"}
 """The commits of the releases that some checks need, whatever the baseline is."""
 
-_PAXOS_RUNS = "one-value|promises|highest-ballot|duelling-proposers|flp|textbook-paxos|in paxos"
-_RETOLD_RUNS = "partial-connectivity|changing-members|stale-reads|two-phase-commit|in 2pc"
-
-INTENDED: dict[str, str] = {
-    r"^\[/api/search/en\.json\].*\[body\] was ": "The first Paxos lesson is reworded.",
-    r"^\[/api/lessons\.json\].*\[34\]\[builds\] had 1 ": "It also needs no Raft lesson.",
-    r"\[(skip-prev-log-check|wait-for-lost-probe)\]\[(stops|cause)\]": (
-        "Show me stops at the omission that does the harm."
-    ),
-    r"^\[/api/bugs/raft\.json\]\[1\]\[forget-vote\]": "The bug has a clearer run.",
-    r"\[events\]\[\d+\](\[moment\])?\[(say|ranked)\](\[| had )": "A sentence is reworded.",
-    r"\[moment\]\[reading\] was ": "The time to read follows the wording.",
-    rf" ({_PAXOS_RUNS})\]\[events\]\[\d+\]\[moment\]": "Single-decree Paxos has its own story.",
-    rf" ({_RETOLD_RUNS})\].*\[moment\]\[about\] was ": "A moment starts with another event of its step.",
-    r"of (timers|half-dead-switch)\].*\[moment\](\[verdict\])? is missing": (
-        "Repeated elections are told once, with their cause."
-    ),
-}
+INTENDED: dict[str, str] = {}
 """Patterns of differences that break nothing, with the reason. Empty this after a release."""
 
 PROSE = {
