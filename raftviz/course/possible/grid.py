@@ -104,6 +104,41 @@ class _Source(NamedTuple):
     tokens: list[Token]
 
 
+class _Header(NamedTuple):
+    """A grid's first line, split as if it were a header."""
+
+    text: str
+    corner: str | None
+    """The cell above the names, if there is one."""
+    fields: dict[int, str]
+    """The named columns, by position."""
+    indexes: list[str]
+    """The cells of the other columns."""
+
+    @property
+    def width(self) -> int:
+        """The number of columns after the corner."""
+        return len(self.fields) + len(self.indexes)
+
+    @property
+    def has_valid_columns(self) -> bool:
+        """Whether there are columns, and the unnamed ones count up from 1."""
+        counted = [str(index) for index in range(1, len(self.indexes) + 1)]
+        return self.width > 0 and self.indexes == counted
+
+    @property
+    def is_titled(self) -> bool:
+        """Whether the corner has a title, such as "node"."""
+        return (self.corner or "").rstrip(":").lower() in ("index", "node", "server", "节点")
+
+    @property
+    def may_be_row(self) -> bool:
+        """Whether it reads as a row, like "S1: 1 term 2" or "node 1 term 2", not "node term 1 2"."""
+        has_named_cell = NAMED_CELL.search(self.text) and not re.search(r"[\t|,]", self.text)
+        starts_with_labels = self.is_titled and 0 in self.fields
+        return bool(self.indexes and has_named_cell) and not starts_with_labels
+
+
 def parse_grid(text: str, protocol: str) -> list[Row]:
     """Split `text` into rows. Raise ClusterError if it exceeds a limit or leaves a doubt."""
     rows, doubts, errors = read_grid(text, protocol)
@@ -183,33 +218,81 @@ def _read(
     text: str, protocol: str, *, keep_notes: bool, pieces: Sequence[Piece] | None, spare: int = 0
 ) -> Grid:
     """Read a text with one row per line. `pieces` has what `lay_out` took out of those lines."""
-    sources = _split_lines(text, protocol, has_markers=False, has_pairs=False)
-    columns = _parse_header([_format_plain(each.tokens) for each in sources], protocol)
-    has_markers = not columns or columns.get(0) != "value"  # Only a value can be a word.
-    has_pairs = columns is None and protocol == "paxos"
-    sources = _split_lines(text, protocol, has_markers=has_markers, has_pairs=has_pairs)
-    has_names = columns is not None and re.match(r"(?i)\W*(node|server|节点)", sources[0].typed)
-    sources = sources[columns is not None :]
+    header, columns, sources = _split_header(text, protocol)
     doubts = [
         _doubt("note", Line(each.typed, ""), protocol) for each in _find_stray_markers(sources)
     ]
     sources = [each for each in sources if each.tokens]
     sources, errors = _take_decorations(sources, pieces or (), protocol)
     _check_row_count(len(sources) - spare)
+    matched = _match_pieces(sources, pieces or ())
     notes = NoteReader([each.tokens for each in sources], protocol, bool(columns))
-    lines, taken, remaining = [], [], iter(pieces or ())
-    for typed, _, tokens in sources:
-        piece = next((p for p in remaining if p.text.strip() == typed.strip()), Piece(typed, typed))
-        taken.append(piece)
-        kept, named, doubt = notes.read(tokens)
-        line = Line(typed, _format_plain(kept), named, piece.original)
-        whole = line._replace(plain=_format_plain(tokens), named="")
-        lines.append(whole if keep_notes or not line.plain else line)
-        if doubt or (named and keep_notes):
-            doubts.append(_doubt(doubt or "note", line, protocol))
-    starts = {SEPARATOR.split(line.plain)[0] for line in lines}
-    if has_names and len(starts) == len(lines) and all(map(str.isdecimal, starts)):
+    lines = []
+    for source, piece in zip(sources, matched, strict=True):
+        line, doubt = _read_line(source, piece, notes, keep_notes=keep_notes)
+        lines.append(line)
+        if doubt:
+            doubts.append(_doubt(doubt, line, protocol))
+    if _has_numbers_as_names(header, lines):
         doubts.append(_doubt("numbered", lines[0], protocol))
+    _check_lines(lines, columns, protocol, doubts, errors)
+    rows = [
+        _parse_row(line, number, columns, protocol, errors) for number, line in enumerate(lines, 1)
+    ]
+    if protocol == "raft":
+        rows = list(_read_logs(rows, lines, doubts, errors))
+    if pieces is not None:
+        rows = [_with_notes(row, piece, protocol) for row, piece in zip(rows, matched, strict=True)]
+    return Grid(rows, doubts, errors)
+
+
+def _split_header(text: str, protocol: str) -> tuple[str, dict[int, str], list[_Source]]:
+    """Return a text's header, or "" if it has none, the named columns, and the lines below."""
+    sources = _split_lines(text, protocol, has_markers=False, has_pairs=False)
+    columns = _parse_header([_format_plain(each.tokens) for each in sources], protocol)
+    has_markers = not columns or columns.get(0) != "value"  # Only a value can be a word.
+    has_pairs = columns is None and protocol == "paxos"
+    sources = _split_lines(text, protocol, has_markers=has_markers, has_pairs=has_pairs)
+    if columns is None:
+        return "", {}, sources
+    return sources[0].typed, columns, sources[1:]
+
+
+def _match_pieces(sources: Sequence[_Source], pieces: Sequence[Piece]) -> list[Piece]:
+    """Return the piece that each source came from, or a piece without notes if there is none."""
+    matched, remaining = [], iter(pieces)
+    for typed, _, _ in sources:
+        same = (each for each in remaining if each.text.strip() == typed.strip())
+        matched.append(next(same, Piece(typed, typed)))
+    return matched
+
+
+def _read_line(
+    source: _Source, piece: Piece, notes: NoteReader, *, keep_notes: bool
+) -> tuple[Line, str | None]:
+    """Return a source's line, and the kind of doubt that its notes leave, if any."""
+    kept, named, doubt = notes.read(source.tokens)
+    line = Line(source.typed, _format_plain(kept), named, piece.original)
+    if keep_notes or not line.plain:
+        line = line._replace(plain=_format_plain(source.tokens), named="")
+    return line, doubt or ("note" if named and keep_notes else None)
+
+
+def _has_numbers_as_names(header: str, lines: Sequence[Line]) -> bool:
+    """Return whether a header announces names, and each row starts with a different number."""
+    has_names = re.match(r"(?i)\W*(node|server|节点)", header)
+    starts = {SEPARATOR.split(line.plain)[0] for line in lines}
+    return bool(has_names) and len(starts) == len(lines) and all(map(str.isdecimal, starts))
+
+
+def _check_lines(
+    lines: Sequence[Line],
+    columns: dict[int, str],
+    protocol: str,
+    doubts: list[ClusterError],
+    errors: list[ClusterError],
+) -> None:
+    """Add a doubt for each unclear name or separator, and an error for each possible title."""
     for position, line in enumerate(lines):
         others = [each.plain for each in lines if each is not line]
         if _has_symbol_in_name(line):
@@ -220,15 +303,6 @@ def _read(
             )
         elif protocol == "raft" and not columns and (kind := _check_separators(line, lines)):
             doubts.append(_doubt(kind, line, protocol))
-    rows = [
-        _parse_row(line, number, columns or {}, protocol, errors)
-        for number, line in enumerate(lines, 1)
-    ]
-    if protocol == "raft":
-        rows = list(_read_logs(rows, lines, doubts, errors))
-    if pieces is not None:
-        rows = [_with_notes(row, piece, protocol) for row, piece in zip(rows, taken, strict=True)]
-    return Grid(rows, doubts, errors)
 
 
 def _take_decorations(
@@ -404,31 +478,42 @@ def _field_of(label: str) -> str | None:
 
 def _parse_header(lines: Sequence[str], protocol: str) -> dict[int, str] | None:
     """Return the position of each named column if the first line is a header, or else None."""
-    if len(lines) < 2:
+    if len(lines) < 2 or _are_numbered_nodes(lines):
         return None
+    header, rows = _split_header_cells(lines[0]), lines[1:]
+    if not header.has_valid_columns or header.may_be_row:
+        return None
+    if protocol == "raft" and _describes_entries(header, rows):
+        return None
+    is_bare = not header.corner and all(split_name(row)[0] for row in rows)
+    has_only_labels = protocol == "paxos" and not header.indexes
+    return header.fields if header.is_titled or is_bare or has_only_labels else None
+
+
+def _are_numbered_nodes(lines: Sequence[str]) -> bool:
+    """Return whether the lines count nodes from 1. "node 1 2" is a row if "node 2 2" follows."""
     numbers = [int(each[1]) for each in map(_NUMBERED_NODE.match, lines) if each]
-    if numbers == list(range(1, len(lines) + 1)):
-        return None  # "node 1 2" is a row if "node 2 2" follows.
-    first = HEADER.sub("index", lines[0])
-    first = _split_accepted_value(first)
-    first = re.sub(ANY_LABEL, lambda label: label[0].replace(" ", "_"), first, flags=re.IGNORECASE)
-    cells = SEPARATOR.split(first.rstrip(" \t,|"))
+    return numbers == list(range(1, len(lines) + 1))
+
+
+def _split_header_cells(line: str) -> _Header:
+    """Split a line into the cells that it would have as a header."""
+    text = _split_accepted_value(HEADER.sub("index", line))
+    text = re.sub(ANY_LABEL, lambda label: label[0].replace(" ", "_"), text, flags=re.IGNORECASE)
+    cells = SEPARATOR.split(text.rstrip(" \t,|"))
     corner = None if cells[0].isdigit() or _field_of(cells[0]) else cells.pop(0)
     fields = {at: field for at, cell in enumerate(cells) if (field := _field_of(cell))}
     indexes = [cell for at, cell in enumerate(cells) if at not in fields]
-    if not cells or indexes != [str(index) for index in range(1, len(indexes) + 1)]:
-        return None
-    is_titled = (corner or "").rstrip(":").lower() in ("index", "node", "server", "节点")
-    may_be_row = indexes and NAMED_CELL.search(first) and not re.search(r"[\t|,]", first)
-    if may_be_row and not (is_titled and 0 in fields):
-        return None  # "S1: 1 term 2" and "node 1 term 2" are rows, but "node term 1 2" is not.
-    if protocol == "raft" and fields == {0: "term"}:
-        widths = {len(SEPARATOR.split(split_name(line)[1])) for line in lines[1:]}
-        if (corner == "index" and not indexes) or (corner is None and max(widths) != len(cells)):
-            return None  # "Term" or "(index, term)" describes the entries, and is not a column.
-    is_bare = not corner and all(split_name(line)[0] for line in lines[1:])
-    has_only_labels = protocol == "paxos" and not indexes
-    return fields if is_titled or is_bare or has_only_labels else None
+    return _Header(text, corner, fields, indexes)
+
+
+def _describes_entries(header: _Header, rows: Sequence[str]) -> bool:
+    """Return whether "Term" or "(index, term)" describes Raft's entries, and is not a column."""
+    if header.fields != {0: "term"}:
+        return False
+    if header.corner is None:
+        return max(len(SEPARATOR.split(split_name(row)[1])) for row in rows) != header.width
+    return header.corner == "index" and not header.indexes
 
 
 def _split_accepted_value(header: str) -> str:

@@ -95,33 +95,59 @@ class NoteReader:
         text, head = join_tokens(group.inner), join_tokens(before[-_HEAD:]).lstrip(_BULLETS)
         if not text or _AFTER_LABEL.search(head):
             return None
-        if not head:  # "(a)" is a name, but "(t3)" and a lone "(leader)" are not.
-            is_lone = text.isalpha() and len(text) > 1 and not self._has_bracketed_names
-            is_term = re.fullmatch(r"t\d+", text) and group.text in mixed
-            return "" if is_term or (is_lone and not _KNOWN.match(text)) else None
-        following = [token for token in after if token.kind != "space"]
-        is_assigned = next((t.kind for t in following if t.kind != "group"), "") == "assign"
+        is_mixed = group.text in mixed
+        if not head:
+            return "" if self._is_leading_note(text, is_mixed) else None
+        is_assigned = _starts_with_assignment(after)
+        name = self._find_adjacent_name(group, head, is_assigned) if len(before) < _HEAD else ""
+        if name and not re.fullmatch("logs?", text, re.IGNORECASE):
+            if is_assigned and self._is_part_of_name(text, name):
+                return None
+            cells = self._read_note_after_name(group, is_assigned, is_mixed)
+            if cells is not None:
+                return cells
+        if self._is_raft:
+            return "" if self._is_note_in_log(text, is_mixed) else None
+        return "" if _is_unknown_phrase(text) and (is_mixed or name) else None
+
+    def _is_leading_note(self, text: str, is_mixed: bool) -> bool:
+        """Return whether a row's opening group is a note: "(t3)" or a lone "(leader)", not "(a)"."""
+        is_lone = text.isalpha() and len(text) > 1 and not self._has_bracketed_names
+        is_term = is_mixed and re.fullmatch(r"t\d+", text)
+        return bool(is_term or (is_lone and not _KNOWN.match(text)))
+
+    def _find_adjacent_name(self, group: Token, head: str, is_assigned: bool) -> str:
+        """Return the row's name if `group` directly follows it, and otherwise ""."""
         name, cells = split_name(head + ":" * is_assigned)
-        is_term_cell = self._has_term_cells and group.text == "(" and _SHORT_TERM.fullmatch(text)
+        is_short_term = _SHORT_TERM.fullmatch(join_tokens(group.inner))
+        is_term_cell = self._has_term_cells and group.text == "(" and is_short_term
         is_adjacent = is_term_cell or head[-1] not in ":=,|\t"
-        is_at_name = len(before) < _HEAD and name and not cells and is_adjacent
-        rest = NAMED_CELL.sub("", text).strip(" ,")
-        if is_at_name and not re.fullmatch("logs?", text, re.IGNORECASE):
-            is_about_role = _ROLE.fullmatch(name) and re.fullmatch(r"\D{2,}|t\d+", text)
-            if is_assigned and self._stems[name] > 1 and rest == text and not is_about_role:
-                return None  # "Server (A):" and "Server (B):"
-            term = _SHORT_TERM.fullmatch(rest) if self._is_raft else None
-            may_be_note = group.text in {"(", *mixed} - self._entry_brackets
-            if term and (is_assigned or may_be_note):
-                return text.replace(rest, f"term={term[1]}") if self._has_term_notes else ""
-            if is_assigned:
-                return "" if rest else text
-        if not self._is_raft:
-            is_words = len(text) > 1 and text.replace(" ", "").isalpha() and not _KNOWN.match(text)
-            return "" if is_words and (group.text in mixed or is_at_name) else None
-        if re.fullmatch(r"[tT]?\d+", text) and group.text in mixed and not self._has_columns:
-            return ""  # "1 1 (2)" or "[3] 1 2"
-        return "" if rest[:1].isalpha() and not _KNOWN.match(rest) else None
+        return name if is_adjacent and not cells else ""
+
+    def _is_part_of_name(self, text: str, name: str) -> bool:
+        """Return whether a group tells equal names apart, as in "Server (A):" and "Server (B):"."""
+        is_shared = self._stems[name] > 1
+        is_about_role = _ROLE.fullmatch(name) and re.fullmatch(r"\D{2,}|t\d+", text)
+        return is_shared and _strip_named_cells(text) == text and not is_about_role
+
+    def _read_note_after_name(self, group: Token, is_assigned: bool, is_mixed: bool) -> str | None:
+        """Return the cells that a note names, "" for another note, or None if it may be a cell."""
+        text = join_tokens(group.inner)
+        rest = _strip_named_cells(text)
+        term = _SHORT_TERM.fullmatch(rest) if self._is_raft else None
+        may_be_note = (is_mixed or group.text == "(") and group.text not in self._entry_brackets
+        if term and (is_assigned or may_be_note):
+            return text.replace(rest, f"term={term[1]}") if self._has_term_notes else ""
+        if is_assigned:
+            return "" if rest else text
+        return None
+
+    def _is_note_in_log(self, text: str, is_mixed: bool) -> bool:
+        """Return whether a group among a Raft row's entries is a note."""
+        if re.fullmatch(r"[tT]?\d+", text) and is_mixed and not self._has_columns:
+            return True  # "1 1 (2)" or "[3] 1 2"
+        rest = _strip_named_cells(text)
+        return rest[:1].isalpha() and not _KNOWN.match(rest)
 
     def _has_note_in_name(self, text: str) -> bool:
         """Return whether a name has a word too many, as in "S1 down:", but not in "Server A:"."""
@@ -129,26 +155,61 @@ class NoteReader:
         if not match or (_KNOWN.match(match[2]) and not _SHORT_TERM.fullmatch(match[2])):
             return False
         first, second = match.groups()
-        is_complete = re.search(r"\d", first) or (len(first) == 1 and not second.isdigit())
         firsts, seconds = zip(*self._long_names or [(first, second)], strict=True)
-        roles = {each.lower() for each in firsts if _ROLE.fullmatch(each)}
-        if _ROLE.fullmatch(first) and (len(roles) > 1 or re.fullmatch(r"\D+\d+", second)):
-            return True  # "Leader S1:", or "Leader A:" with "Follower B:"
-        if _ROLE.fullmatch(second) and first.lower() not in ("old", "new"):
-            return True  # "Ann leader:" has a role, but "Old leader:" is only a name.
+        if _has_role(first, second, firsts):
+            return True
         is_unique = self._stems[split_name(first)[0]] < 2
         if self._has_one_shape:
-            are_ids = all(map(_ID.fullmatch, seconds)) and not set(seconds) <= _ROLE_INITIALS
-            if len(set(firsts)) < len(firsts) or are_ids:
-                return False  # "DC1 A:", "DC1 B:" and "DC2 A:"
-        elif not (_NAME_PREFIX.fullmatch(first) or second.isdigit()):
-            is_proper = second.istitle() and not _ID.fullmatch(second)  # "San Jose:"
-            if first.istitle() and len(second) == 1 and second not in _ROLE_INITIALS:
-                is_proper = second.isupper() and all(len(each) > 1 for each in self._stems)
-            is_like_others = second.rstrip(digits) in (each.rstrip(digits) for each in self._stems)
-            if is_like_others or (is_unique and not is_proper):
-                return True  # "down S1:" or "Ann crashed:"
+            if _needs_second_words(firsts, seconds):
+                return False
+        elif self._has_stray_word(first, second, is_unique):
+            return True
+        is_complete = re.search(r"\d", first) or (len(first) == 1 and not second.isdigit())
         return bool(is_unique and (is_complete or _SHORT_TERM.fullmatch(second)))
+
+    def _has_stray_word(self, first: str, second: str, is_unique: bool) -> bool:
+        """Return whether a name is like "down S1:" or "Ann crashed:", among shorter names."""
+        if _NAME_PREFIX.fullmatch(first) or second.isdigit():
+            return False
+        is_like_others = second.rstrip(digits) in (each.rstrip(digits) for each in self._stems)
+        return is_like_others or (is_unique and not self._is_proper_name(first, second))
+
+    def _is_proper_name(self, first: str, second: str) -> bool:
+        """Return whether two words form one name, such as "San Jose" or "Rack B"."""
+        if first.istitle() and len(second) == 1 and second not in _ROLE_INITIALS:
+            return second.isupper() and all(len(each) > 1 for each in self._stems)
+        return second.istitle() and not _ID.fullmatch(second)
+
+
+def _starts_with_assignment(tokens: Sequence[Token]) -> bool:
+    """Return whether a sign such as ":" comes first in `tokens`, apart from spaces and groups."""
+    kinds = (token.kind for token in tokens if token.kind not in ("space", "group"))
+    return next(kinds, "") == "assign"
+
+
+def _strip_named_cells(text: str) -> str:
+    """Return a group's text without cells such as "term=3"."""
+    return NAMED_CELL.sub("", text).strip(" ,")
+
+
+def _is_unknown_phrase(text: str) -> bool:
+    """Return whether `text` has only words, and does not start with one that a grid uses."""
+    return len(text) > 1 and text.replace(" ", "").isalpha() and not _KNOWN.match(text)
+
+
+def _has_role(first: str, second: str, firsts: Sequence[str]) -> bool:
+    """Return whether one of a name's two words is a role. `firsts` start all two-word names."""
+    roles = {each.lower() for each in firsts if _ROLE.fullmatch(each)}
+    if _ROLE.fullmatch(first) and (len(roles) > 1 or re.fullmatch(r"\D+\d+", second)):
+        return True  # "Leader S1:", or "Leader A:" with "Follower B:"
+    # "Ann leader:" has a role, but "Old leader:" is only a name.
+    return bool(_ROLE.fullmatch(second)) and first.lower() not in ("old", "new")
+
+
+def _needs_second_words(firsts: Sequence[str], seconds: Sequence[str]) -> bool:
+    """Return whether second words identify the nodes, as in "DC1 A:", "DC1 B:" and "DC2 A:"."""
+    are_ids = all(map(_ID.fullmatch, seconds)) and not set(seconds) <= _ROLE_INITIALS
+    return len(set(firsts)) < len(firsts) or are_ids
 
 
 def _keep_if_log(labeled: re.Match[str]) -> str:

@@ -6,7 +6,7 @@ Each `description` states what is valid. The loader appends it to its error mess
 from __future__ import annotations
 
 import functools
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from raftviz.course.lessons.format import chosen, outlook
@@ -289,43 +289,75 @@ def node_schema_for(protocol: str | None = DEFAULT_PROTOCOL) -> NodeSchema:
     if protocol is not None and protocol not in PROTOCOLS:
         return node_schema_for()
     protocols = list(PROTOCOLS) if protocol is None else [protocol]
-    fields = tuple({each.name: each for name in protocols for each in VISIBLE[name]}.values())
-    on_disk = tuple(
-        {each.name: each for name in protocols for each in PROTOCOLS[name].disk}.values()
-    )
-    roles = dict.fromkeys(role for name in protocols for role in PROTOCOLS[name].role_names)
+    fields = {each.name: each.type for name in protocols for each in VISIBLE[name]}
+    on_disk = {each.name: each.type for name in protocols for each in PROTOCOLS[name].disk}
+    value_types = on_disk | fields
     labels = _labels(protocols)
+    schemas = _build_value_schemas(protocols, on_disk)
+    return NodeSchema(
+        value_types=value_types | {label: value_types[name] for label, name in labels.items()},
+        fields=_list_expected_fields(protocols, labels),
+        parts=_list_parts(on_disk, labels),
+        given=_build_given(protocols, schemas),
+        expect={
+            "type": "object",
+            "title": Part("thing.expect"),
+            "minProperties": 1,
+            "properties": _build_cluster_expectations(protocols, for_all=protocol is None),
+            "additionalProperties": _with_labels(_build_expected_node(protocols, schemas), labels),
+            "description": Part("lesson.expect"),
+        },
+    )
+
+
+def _build_value_schemas(
+    protocols: Sequence[str], on_disk: Mapping[str, ValueType]
+) -> dict[ValueType, Schema]:
+    """Return the schema of each value type, including the roles and the disk of `protocols`."""
+    roles = dict.fromkeys(role for name in protocols for role in PROTOCOLS[name].role_names)
     schemas: dict[ValueType, Schema] = {**VALUE_SCHEMAS, ValueType.ROLE: {"enum": list(roles)}}
-    disk = {
+    schemas[ValueType.DISK] = {
         "type": "object",
         "title": Part("thing.expected.disk"),
         "additionalProperties": False,
         "minProperties": 1,
-        "properties": {field.name: schemas[field.type] for field in on_disk},
+        "properties": {name: schemas[value_type] for name, value_type in on_disk.items()},
         "description": Part("lesson.expect.disk"),
     }
-    schemas[ValueType.DISK] = disk
-    has_acceptors = any(PROTOCOLS[name].has_acceptors for name in protocols)
-    acceptor_fields = {"promised": INDEX} if has_acceptors else {}
-    if any(PROTOCOLS[name].single_decree for name in protocols):
-        nothing = [{"type": "null"}, {"const": "none"}]
-        acceptor_fields["accepted"] = {
-            "anyOf": [*EXPECTED_ENTRY["anyOf"], *nothing],
-            "description": Part("lesson.expect.accepted"),
-        }
-    # The loader checks `chosen` and `outlook` itself, because each may also be a node's name.
-    on_chosen = {chosen.KEY: {} if protocol else chosen.SCHEMA} if has_acceptors else {}
-    has_outlook = any(PROTOCOLS[name].has_outlook for name in protocols)
-    on_outlook = {outlook.KEY: {} if protocol else outlook.SCHEMA} if has_outlook else {}
-    expect_overrides: dict[str, Schema] = {
-        "log": {**LOG, "items": EXPECTED_ENTRY},
-        "backup": {"anyOf": [{"type": "null"}, disk], "description": Part("lesson.expect.backup")},
-        "options": {
-            "anyOf": [{"type": "null"}, {"type": "object"}],
-            "description": Part("lesson.expect.options"),
-        },
+    return schemas
+
+
+def _list_expected_fields(protocols: Sequence[str], labels: Mapping[str, str]) -> tuple[str, ...]:
+    """Return the names of the fields that `expect` may check, and then their labels."""
+    fields = {each.name: each for name in protocols for each in VISIBLE[name]}
+    known = [name for name, field in fields.items() if field.expected]
+    return (*known, *(label for label, name in labels.items() if name in known))
+
+
+def _list_parts(
+    on_disk: Iterable[str], labels: Mapping[str, str]
+) -> dict[ValueType, str | tuple[str, ...]]:
+    """Return the subkeys that a placeholder may use, by value type."""
+    term_labels = [label for label, name in labels.items() if name == "term"]
+    return {
+        ValueType.INDEXES: "nodes",
+        ValueType.VALUES: "any",
+        ValueType.SERIALS: "any",
+        ValueType.OPTIONS: "any",
+        ValueType.SNAPSHOT: ("index", "term", *term_labels),
+        ValueType.DISK: (*on_disk, *labels),
     }
-    given_node = {
+
+
+def _merge_property(properties: dict[str, Schema], name: str, schema: Schema) -> None:
+    """Add a property. If another protocol defines it differently, accept both forms."""
+    other = properties.get(name, schema)
+    properties[name] = schema if other == schema else _either(other, schema)
+
+
+def _build_given(protocols: Sequence[str], schemas: Mapping[ValueType, Schema]) -> Schema:
+    """Return the schema of `given`."""
+    properties = {
         field.name: GIVEN_OVERRIDES.get(field.name) or schemas[field.type]
         for name in protocols
         for field in VISIBLE[name]
@@ -333,9 +365,8 @@ def node_schema_for(protocol: str | None = DEFAULT_PROTOCOL) -> NodeSchema:
     }
     for name in protocols:
         for key, schema in PROTOCOLS[name].given_fields.items():
-            other = given_node.get(key, schema)
-            given_node[key] = schema if other == schema else _either(other, schema)
-    given = {
+            _merge_property(properties, key, schema)
+    return {
         "type": "object",
         "title": Part("thing.given"),
         "propertyNames": {"pattern": NODE_NAME, "description": Part("lesson.names")},
@@ -343,51 +374,62 @@ def node_schema_for(protocol: str | None = DEFAULT_PROTOCOL) -> NodeSchema:
             "type": "object",
             "title": Part("thing.given.node"),
             "additionalProperties": False,
-            "properties": given_node,
+            "properties": properties,
             "description": Part("lesson.given.node"),
         },
         "description": Part("lesson.given"),
     }
-    expected_fields: dict[str, Schema] = {}
+
+
+def _build_cluster_expectations(protocols: Sequence[str], *, for_all: bool) -> Schema:
+    """Return the schemas of the `expect` keys that are not node names."""
+    properties: Schema = dict(CLUSTER_EXPECTATIONS)
+    # The loader checks `chosen` and `outlook` itself, because each may also be a node's name.
+    if any(PROTOCOLS[name].has_acceptors for name in protocols):
+        properties[chosen.KEY] = chosen.SCHEMA if for_all else {}
+    if any(PROTOCOLS[name].has_outlook for name in protocols):
+        properties[outlook.KEY] = outlook.SCHEMA if for_all else {}
+    return properties
+
+
+def _build_expected_node(protocols: Sequence[str], schemas: Mapping[ValueType, Schema]) -> Schema:
+    """Return the schema of one node's entry in `expect`."""
+    overrides: dict[str, Schema] = {
+        "log": {**LOG, "items": EXPECTED_ENTRY},
+        "backup": {
+            "anyOf": [{"type": "null"}, schemas[ValueType.DISK]],
+            "description": Part("lesson.expect.backup"),
+        },
+        "options": {
+            "anyOf": [{"type": "null"}, {"type": "object"}],
+            "description": Part("lesson.expect.options"),
+        },
+    }
+    properties: dict[str, Schema] = {}
     for field in (each for name in protocols for each in VISIBLE[name] if each.expected):
-        schema = expect_overrides.get(field.name) or schemas[field.type]
-        other = expected_fields.get(field.name, schema)
-        expected_fields[field.name] = schema if other == schema else _either(other, schema)
-    expected_node = {
+        _merge_property(properties, field.name, overrides.get(field.name) or schemas[field.type])
+    return {
         "type": "object",
         "title": Part("thing.expected.node"),
         "additionalProperties": False,
         "minProperties": 1,
-        "properties": expected_fields | acceptor_fields,
+        "properties": properties | _build_acceptor_fields(protocols),
         "description": Part("lesson.expect.node"),
     }
-    value_types = {field.name: field.type for field in (*on_disk, *fields)}
-    known = [field.name for field in fields if field.expected]
-    return NodeSchema(
-        value_types={**value_types, **{label: value_types[name] for label, name in labels.items()}},
-        fields=(*known, *(label for label, name in labels.items() if name in known)),
-        parts={
-            ValueType.INDEXES: "nodes",
-            ValueType.VALUES: "any",
-            ValueType.SERIALS: "any",
-            ValueType.OPTIONS: "any",
-            ValueType.SNAPSHOT: (
-                "index",
-                "term",
-                *(one for one in labels if labels[one] == "term"),
-            ),
-            ValueType.DISK: (*(field.name for field in on_disk), *labels),
-        },
-        given=given,
-        expect={
-            "type": "object",
-            "title": Part("thing.expect"),
-            "minProperties": 1,
-            "properties": CLUSTER_EXPECTATIONS | on_chosen | on_outlook,
-            "additionalProperties": _with_labels(expected_node, labels),
-            "description": Part("lesson.expect"),
-        },
-    )
+
+
+def _build_acceptor_fields(protocols: Sequence[str]) -> dict[str, Schema]:
+    """Return the schemas of what `expect` may check only on a Paxos acceptor."""
+    properties: dict[str, Schema] = {}
+    if any(PROTOCOLS[name].has_acceptors for name in protocols):
+        properties["promised"] = INDEX
+    if any(PROTOCOLS[name].single_decree for name in protocols):
+        nothing = [{"type": "null"}, {"const": "none"}]
+        properties["accepted"] = {
+            "anyOf": [*EXPECTED_ENTRY["anyOf"], *nothing],
+            "description": Part("lesson.expect.accepted"),
+        }
+    return properties
 
 
 def protocol_of(lesson: object) -> str:
