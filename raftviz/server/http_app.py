@@ -11,7 +11,7 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.counters import Counters
 from raftviz.server.core.jobs import CPU_CLOCK, Scheduler
 from raftviz.server.core.limits import Limits
-from raftviz.server.core.paths import WEB
+from raftviz.server.core.paths import SERVED_STATIC, WEB
 from raftviz.server.core.proxy import Deployment
 from raftviz.server.http import assets, locale, share_links, visitors
 from raftviz.server.http.site import Site
@@ -59,7 +59,7 @@ def create_http_app(
         "raftviz",
         root_path=str(WEB),
         template_folder=str(WEB / "templates"),
-        static_folder=str(WEB / "static"),
+        static_folder=str(SERVED_STATIC),
         static_url_path="/static",
     )
     app.scheduler = Scheduler(limits, time.perf_counter, time.sleep, cpu_clock=CPU_CLOCK)
