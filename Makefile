@@ -1,6 +1,6 @@
 # `make run` starts raftviz, `make test` tests it, and `make help` lists all targets.
 .DEFAULT_GOAL := help
-.PHONY: help setup run test test-rest test-all proof test-tools firefox go check format build site bench vendor clean
+.PHONY: help setup run watch test test-py test-js test-rest test-all proof test-tools firefox go check format generate build site bench vendor clean
 
 HOST ?= $(or $(RAFTVIZ_HOST),127.0.0.1)
 PORT ?= $(or $(RAFTVIZ_PORT),5000)
@@ -20,6 +20,7 @@ export PATH := $(CURDIR)/.venv/bin:$(CURDIR)/.venv/Scripts:$(PATH)
 # The tests start many Python processes, and each would otherwise compile raftviz again.
 unexport PYTHONDONTWRITEBYTECODE
 
+SERVER_SETTINGS = RAFTVIZ_HOST=$(HOST) RAFTVIZ_PORT=$(PORT) RAFTVIZ_OPEN=$(OPEN)
 PYTEST = $(BIN)/python -m pytest -n $(JOBS) --record="$(RECORD)"
 
 # $(call run_tests,SUITE,PYTEST COMMAND) runs a suite's Python and JavaScript tests at once, and fails if either part does.
@@ -27,16 +28,25 @@ run_tests = log=$$(mktemp); scripts/test_js.sh $(1) >"$$log" 2>&1 & js=$$!; \
 	$(2); status=$$?; \
 	wait $$js || status=1; cat "$$log"; rm -f "$$log"; exit $$status
 
+# $(call install,LEVEL) runs npm while pip works. If npm fails, the next call of node_modules.sh tries again and reports it.
+install = scripts/node_modules.sh --if-node 2>/dev/null & \
+	scripts/environment.sh $(1); status=$$?; wait; exit $$status
+
 help: ## List the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/make \1#\2/p' $(firstword $(MAKEFILE_LIST)) | awk -F'#' '{printf "  %-15s %s\n", $$1, $$2}'
 
 setup: ## Install the development tools into .venv and node_modules
-	@scripts/environment.sh dev
+	@$(call install,dev)
 	@scripts/node_modules.sh
 
 run: ## Start the server and open it in a browser (HOST=, PORT=, OPEN=auto|yes|no)
 	@scripts/environment.sh run
-	@RAFTVIZ_HOST=$(HOST) RAFTVIZ_PORT=$(PORT) RAFTVIZ_OPEN=$(OPEN) exec $(BIN)/python app.py
+	@$(SERVER_SETTINGS) exec $(BIN)/python app.py
+
+watch: ## Like `make run`, and rebuild the browser code for that server when a source changes
+	@$(call install,run)
+	@scripts/node_modules.sh
+	@$(SERVER_SETTINGS) exec node scripts/watch.mjs $(BIN)/python app.py
 
 # On a fresh clone, pytest's rewriting of assertions would take a fifth of the time. It only serves to show a failed
 # assertion's values, so a second run does it for just the failed tests. That run cannot change the exit code.
@@ -45,8 +55,18 @@ default_tests = $(PYTEST) --assert=plain --tb=short --showlocals $(ARGS) || { [ 
 	$(BIN)/python -m pytest -q $(ARGS) -n 0 --lf --lfnf=none; echo "The Python tests failed."; false; }
 
 test: ## Run the short default suite (ARGS="-k name" for pytest, JOBS=4 workers)
-	@scripts/environment.sh test
+	@$(call install,test)
 	@$(call run_tests,default,$(default_tests))
+
+# Each worker would collect the tests again, which takes longer than running a few of them.
+test-py: ## Run only the Python tests that you name (ARGS=tests/paxos)
+	@scripts/environment.sh test
+	@$(BIN)/python -m pytest -n $(if $(filter file,$(origin JOBS)),$(if $(ARGS),0,auto),$(JOBS)) $(ARGS)
+
+# Some of these tests get their rooms from a Python process.
+test-js: ## Run only the JavaScript tests that you name (ARGS=tests/js/store)
+	@$(call install,test)
+	@scripts/test_js.sh default $(ARGS)
 
 test-all: test-tools firefox go ## Run all tests, with a sample of each sweep; needs browsers, Redis and Go
 	@$(call run_tests,all,$(PYTEST) --suite=all $(ARGS))
@@ -92,6 +112,15 @@ bench: ## Run the benchmarks (ARGS=name), or compare with a commit (BASELINE=HEA
 	@$(BIN)/python scripts/find_browser.py --install
 	@$(if $(BASELINE),,$(BIN)/python scripts/find_redis.py --install)
 	@$(BIN)/python -m bench $(if $(BASELINE),--baseline='$(BASELINE)') $(ARGS)
+
+# The order matters: the recordings read the outlines, the bundles contain the generated pseudocode, and the build lists
+# every file.
+generate: ## Rewrite the references, the outlines and the wire recordings, then build
+	@$(call install,test)
+	$(BIN)/python scripts/write_outlines.py
+	$(BIN)/python scripts/write_references.py
+	$(BIN)/python tests/fixtures/make_wire.py
+	@$(MAKE) --no-print-directory build
 
 build: ## Bundle the browser code into static/dist, and prerender the first pictures
 	@scripts/environment.sh run

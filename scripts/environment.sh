@@ -53,6 +53,9 @@ if ! fits "$(bin)/python"; then
 fi
 
 rm -f "$stamp"
+# pip uses one core. Without this, each test worker would later compile the same files.
+if [ "$1" != run ]; then "$(bin)/python" -m compileall -q raftviz tests >/dev/null 2>&1 & fi
+trap wait EXIT
 echo "Installing the packages of $last into .venv ..."
 # Python compiles a module on its first import, and most modules are never imported.
 if ! PIP_DISABLE_PIP_VERSION_CHECK=1 "$(bin)/python" -m pip install -qq --no-input --no-compile -r "$last"; then

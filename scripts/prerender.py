@@ -37,7 +37,7 @@ from raftviz.server.http.protocols import protocols_json  # noqa: E402
 from raftviz.server.wire.serialize import Encoded, Json  # noqa: E402
 
 RENDERER = ROOT / "scripts" / "prerender.mjs"
-STALE = "static/prerendered is stale. Run `make build` and commit the result."
+STALE = "static/prerendered is stale. Run `make build` or `make generate`, and commit the result."
 
 
 def describe_pages(

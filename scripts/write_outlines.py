@@ -1,6 +1,6 @@
 """Regenerate the outlines of the built-in lessons and challenges, which the home page lists.
 
-Run `python scripts/write_outlines.py` after you add or change one.
+Run `make generate` after you add or change one.
 """
 
 import sys

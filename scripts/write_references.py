@@ -1,6 +1,6 @@
-"""Generate `events.md` and `properties.md` in `docs`, and both copies of each protocol's pseudocode.
+"""Generate the manual's references, and both copies of each protocol's pseudocode.
 
-Run it as `python scripts/write_references.py`.
+`make generate` runs this script.
 """
 
 from __future__ import annotations
@@ -25,6 +25,7 @@ import algorithm_page
 
 from raftviz import checks
 from raftviz.engine.interface import event_data
+from raftviz.engine.reference import reference
 from raftviz.registry import REGISTERED
 from raftviz.simulation import PROTOCOLS
 
@@ -277,10 +278,10 @@ def references() -> dict[Path, str]:
             pages[f"{protocol.name}.md"] = algorithm_manual.page(declared)
             modules[ALGORITHM / protocol.name / "page.js"] = algorithm_page.module(declared)
     manual = {DOCS / name: f"{GENERATED}\n\n{text}" for name, text in pages.items()}
-    return manual | modules
+    return manual | modules | {DOCS / "commands.md": reference()}
 
 
 if __name__ == "__main__":
     for path, text in references().items():
         path.parent.mkdir(exist_ok=True)
-        path.write_text(text, encoding="utf-8")
+        path.write_text(text, encoding="utf-8", newline="\n")

@@ -36,7 +36,7 @@ def code_spans(text: str) -> list[str]:
 def test_generated_references_are_up_to_date() -> None:
     pages = write_references.references()
     stale = [path.name for path, text in pages.items() if path.read_text("utf-8") != text]
-    assert stale == [], "regenerate: python scripts/write_references.py"
+    assert stale == [], "these files are stale: run `make generate`"
 
 
 def test_every_event_kind_has_a_section() -> None:

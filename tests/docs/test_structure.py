@@ -76,7 +76,7 @@ def test_every_bug_is_in_its_table(heading: str, made: BugTable) -> None:
 
 def test_command_reference_is_up_to_date() -> None:
     written = (DOCS / "commands.md").read_text("utf-8")
-    assert written == reference(), "regenerate: python -m raftviz commands > docs/commands.md"
+    assert written == reference(), "docs/commands.md is stale: run `make generate`"
 
 
 def row_of(action: argparse.Action) -> str:

@@ -1,7 +1,7 @@
 """Lesson outlines: what a list of lessons, or a link to one, needs to know about it.
 
 Parsing and validating all built-in lessons takes about a second, so their outlines are stored in
-outlines.json. `python scripts/write_outlines.py` regenerates it, and a test fails if it is stale.
+outlines.json. `make generate` regenerates it, and a test fails if it is stale.
 """
 
 from __future__ import annotations

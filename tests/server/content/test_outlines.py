@@ -6,7 +6,7 @@ from raftviz.server.content.outlines import FILE, Outline, builtin_outlines, out
 
 def test_stored_outlines_are_up_to_date() -> None:
     is_current = FILE.read_text("utf-8") == outlines_json()
-    assert is_current, "run python scripts/write_outlines.py"
+    assert is_current, "outlines.json is stale: run `make generate`"
 
 
 def test_stored_outlines_equal_those_of_loaded_lessons() -> None:

@@ -81,9 +81,9 @@ def test_pages_weigh_less_than_lessons(static: Path) -> None:
 
 def test_check_notices_missing_or_changed_text(tmp_path: Path) -> None:
     lesson, path = LIBRARY.find("election"), tmp_path / "search.json"
-    with pytest.raises(SystemExit, match="make build"):
+    with pytest.raises(SystemExit, match="make generate"):
         update_text(texts_json(LessonLibrary([lesson])), path, check=True)
     update_text(texts_json(LessonLibrary([lesson])), path, check=False)
     update_text(texts_json(LessonLibrary([lesson])), path, check=True)
-    with pytest.raises(SystemExit, match="make build"):
+    with pytest.raises(SystemExit, match="make generate"):
         update_text(texts_json(LessonLibrary([replace(lesson, recap="New.")])), path, check=True)

@@ -184,11 +184,11 @@ def test_check_notices_a_changed_run_or_script(
     prerender.update(LessonLibrary([lesson]), {}, "en", path, check=True)
 
     renamed = lessons.run(replace(lesson, title="Another title"))
-    with pytest.raises(SystemExit, match="make build"):
+    with pytest.raises(SystemExit, match="make generate"):
         prerender.update(LessonLibrary([lesson], [renamed]), {}, "en", path, check=True)
 
     manifest = prerender.read_manifest(prerender.ROOT / "static")
     manifest["offline"]["file"] = "AAAAAAAA-raftviz-offline.js"
     monkeypatch.setattr(prerender, "read_manifest", lambda _: manifest)
-    with pytest.raises(SystemExit, match="make build"):
+    with pytest.raises(SystemExit, match="make generate"):
         prerender.update(LessonLibrary([lesson]), {}, "en", path, check=True)

@@ -1,0 +1,134 @@
+"""The Makefile's targets for a contributor's loop: focused tests, generated files and watching."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import signal
+import socket
+import subprocess
+import sys
+from pathlib import Path
+from urllib.request import ProxyHandler, build_opener
+
+import pytest
+
+from tests.conventions.files import ROOT
+from tests.server.process import Server
+
+pytestmark = pytest.mark.integration
+
+JS_TESTS = """
+import { test } from '../suite.js';
+test('short NAME', () => {});
+test.slow('slow NAME', () => {});
+"""
+
+
+def plan(*arguments: str) -> str:
+    """Return the commands that `make` would run, whatever variables an outer `make` has set."""
+    command = ["make", "--dry-run", *arguments]
+    environment = {"PATH": os.environ["PATH"]}
+    return subprocess.check_output(command, cwd=ROOT, env=environment, text=True)
+
+
+def copy_files(checkout: Path, *names: str) -> None:
+    for name in names:
+        (checkout / name).parent.mkdir(parents=True, exist_ok=True)
+        (shutil.copytree if (ROOT / name).is_dir() else shutil.copy)(ROOT / name, checkout / name)
+
+
+@pytest.fixture
+def js_checkout(tmp_path: Path) -> Path:
+    """Return a checkout with the real JavaScript runner and two tiny folders of tests."""
+    copy_files(
+        tmp_path, "package.json", "scripts/test_js.sh", "tests/js/run.js", "tests/js/suite.js"
+    )
+    installer = tmp_path / "scripts/node_modules.sh"
+    installer.write_text("#!/bin/sh\n")
+    installer.chmod(0o755)
+    (tmp_path / "tests/js/english.js").write_text("export function useEnglish() {}\n")
+    (tmp_path / "tests/js/happy_dom.js").write_text("export function closeWindows() {}\n")
+    for name in ("store", "store_x"):
+        (tmp_path / "tests/js" / name).mkdir()
+        (tmp_path / "tests/js" / name / "a.test.js").write_text(JS_TESTS.replace("NAME", name))
+    return tmp_path
+
+
+def run_js(checkout: Path, *paths: str) -> subprocess.CompletedProcess[str]:
+    command = [checkout / "scripts/test_js.sh", "default", *paths]
+    return subprocess.run(command, capture_output=True, text=True, check=False)
+
+
+@pytest.mark.parametrize(
+    ("paths", "expected"),
+    [
+        ([], ["short store", "short store_x"]),
+        (["tests/js/store"], ["short store"]),
+        (["./tests/js/store/", "tests/js/store"], ["short store"]),
+        (["tests/js/store/a.test.js"], ["short store", "slow store"]),
+    ],
+)
+def test_paths_select_javascript_tests(
+    js_checkout: Path, paths: list[str], expected: list[str]
+) -> None:
+    assert run_js(js_checkout, *paths).returncode == 0
+    [record] = (js_checkout / "build").iterdir()
+    names = [" ".join(line.split()[1:3]) for line in record.read_text("utf-8").splitlines()]
+    assert [name for name in names if name.startswith(("short", "slow"))] == expected
+
+
+def test_path_without_javascript_tests_is_an_error(js_checkout: Path) -> None:
+    done = run_js(js_checkout, "tests/js/store", "tests/js/sto")
+    assert done.returncode == 2
+    assert "matches tests/js/sto." in done.stderr
+
+
+def test_python_tests_need_no_node() -> None:
+    commands = plan("test-py", "ARGS=tests/paxos")
+    assert commands.endswith("pytest -n 0 tests/paxos\n")
+    assert "node_modules" not in commands
+    assert "test_js" not in commands
+
+
+def test_generate_runs_each_generator_before_those_that_read_its_output() -> None:
+    scripts = [Path(word).stem for word in plan("generate").split() if word.endswith(("py", "mjs"))]
+    assert scripts == ["write_outlines", "write_references", "make_wire", "build", "prerender"]
+
+
+def test_watch_serves_edits_and_leaves_nothing_behind(tmp_path: Path) -> None:
+    checkout, temporary = tmp_path / "checkout", tmp_path / "temporary"
+    temporary.mkdir()
+    copy_files(checkout, "package.json", "scripts/build.mjs", "scripts/watch.mjs", "static")
+    (checkout / "node_modules").symlink_to(ROOT / "node_modules")
+    for page in (checkout / "static/js/pages").glob("*.js"):
+        page.write_text("")  # Empty pages build quickly.
+    built = sorted((checkout / "static/dist").iterdir())
+    command = ["scripts/watch.mjs", sys.executable, str(ROOT / "app.py")]
+    server = Server(command, program="node", folder=checkout, TMPDIR=str(temporary))
+
+    def edit(code: str, outcome: str) -> None:
+        printed = len(server.lines())
+        draft = tmp_path / "draft.js"
+        draft.write_text(code)
+        draft.replace(checkout / "static/js/pages/opening.js")
+        server.wait_for_line(outcome, after=printed)
+
+    def page() -> str:
+        with build_opener(ProxyHandler({})).open(f"{server.url}/lesson/election") as response:
+            return response.read().decode()
+
+    try:
+        edit("alert('first edit');", "Built")
+        assert "first edit" in page()
+        edit("alert(", "build failed")
+        assert "first edit" in page()
+        edit("alert('second edit');", "Built")
+        assert "second edit" in page()
+    finally:
+        code = server.stop(signal.SIGINT)
+    assert code == 0
+    with pytest.raises(ConnectionRefusedError):
+        socket.create_connection(("127.0.0.1", server.port))
+    assert sorted((checkout / "static/dist").iterdir()) == built
+    assert not list(temporary.glob("raftviz-watch-*"))
