@@ -13,9 +13,15 @@ const announceToggle = (newState) =>
 /** The result of the media query for reduced motion. A test may change it. */
 export const reducedMotion = { matches: false };
 
+const openWindows = [];
+
+/** Closes every page. happy-dom keeps an open window in a static map, and with it the page's views and its run. */
+export const closeWindows = () => Promise.all(openWindows.splice(0).map((window) => window.happyDOM.close()));
+
 /** Installs an empty page as the globals, in which every observed element is 1000 by 700 px. */
 export function useHappyDom() {
   const window = new Window({ url: 'http://localhost/' });
+  openWindows.push(window);
   const names = 'document location innerWidth innerHeight CSS MutationObserver Node Element HTMLElement';
   for (const name of `${names} HTMLInputElement SVGElement SVGGElement SVGRectElement`.split(' ')) {
     globalThis[name] = window[name];

@@ -9,6 +9,7 @@ import test from 'node:test';
 import { fileURLToPath } from 'node:url';
 
 import { useEnglish } from './english.js';
+import { closeWindows } from './happy_dom.js';
 
 const FOLDER = fileURLToPath(new URL('.', import.meta.url));
 
@@ -31,7 +32,8 @@ const files = [...new Set((paths.length > 0 ? paths : [FOLDER]).flatMap(findTest
 
 const globals = new Set(Object.keys(globalThis));
 
-function reset() {
+async function reset() {
+  await closeWindows();
   for (const name of Object.keys(globalThis)) {
     if (!globals.has(name)) Reflect.deleteProperty(globalThis, name);
   }
