@@ -15,6 +15,8 @@ from tests.server.process import ROOT
 @pytest.fixture(scope="session", autouse=True)
 def fresh_bundles(tmp_path_factory: pytest.TempPathFactory) -> None:
     """Run the build once per test run. Other xdist workers wait for it to finish."""
+    if os.environ.get("CI"):
+        return  # CI runs `make check`, which fails if the committed build is stale.
     if shutil.which("node") is None or not (ROOT / "node_modules").is_dir():
         pytest.fail("Browser tests need Node and node_modules: run `make setup`.", pytrace=False)
     shared = tmp_path_factory.getbasetemp()

@@ -19,7 +19,7 @@ from tests.browser.screen_fit import (
 )
 from tests.browser.slides import assert_slides_are_readable
 
-SHORT_CASE = "test_every_step_follows_the_rules[laptop-en-election]"
+SHORT_CASE = "test_every_step_follows_the_rules[laptop-en-promises]"
 
 
 @pytest.mark.parametrize("lesson", [each.id for each in lessons.library()])

@@ -11,7 +11,6 @@ from unittest.mock import patch
 import pytest
 
 from raftviz import Simulation
-from raftviz.cli import main
 from raftviz.course import lessons
 from raftviz.course.lessons import Lesson
 from raftviz.course.lessons.chapters import ORDER, chapters, number_of, places
@@ -211,22 +210,22 @@ def test_library_files_parse_identically_with_the_strict_parser(file: Path) -> N
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("_cached_strict_parser")
-def test_library_passes_check(capsys: pytest.CaptureFixture[str]) -> None:
-    assert main(["check", str(FOLDER)]) == 0
-    out = capsys.readouterr().out.splitlines()
-    # "Why a majority?" uses unsafe quorum sizes on purpose, which is the only warning.
-    (warning,) = [line for line in out if line.startswith("warn")]
-    assert "an election quorum of 3 and a commit quorum of 2" in warning
-    out.remove(warning)
-    files = sorted(FOLDER.glob("*.yaml"))
-    ids = [path.stem for path in files if "." not in path.stem]
-    assert [line.split(":")[0] for line in out] == [
-        f"ok   {name}{language}"
-        for name in ids
-        for language in ("", " in zh")
-        if not language or FOLDER / f"{name}.zh.yaml" in files
-    ]
-    assert set(ids) == set(ORDER)
+def test_library_loads_with_the_strict_parser() -> None:
+    """Load each file as `raftviz check` does. `test_all_expectations_pass` runs the lessons."""
+    for name, builtin in LIBRARY.items():
+        lesson = lessons.load(FOLDER / f"{name}.yaml")
+        assert (lesson.id, set(lesson.texts)) == (name, set(builtin.texts))
+        assert not lesson.warnings, name
+
+
+def test_only_one_lesson_runs_with_a_warning() -> None:
+    found = []
+    for name, lesson in LIBRARY.items():
+        simulation = played(name).simulation
+        found += [*simulation.quorums.warnings, *lesson.start_warnings(simulation)]
+    # "Why a majority?" uses unsafe quorum sizes on purpose.
+    (warning,) = found
+    assert "an election quorum of 3 and a commit quorum of 2" in warning.localize("en")
 
 
 @EACH

@@ -17,7 +17,7 @@ from tests.story.oracle_runs import PROTOCOLS
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_story_is_true_and_complete(protocol):
-    found = findings(protocol, range(10))
+    found = findings(protocol, range(1, 11))  # Seed 0 is the proof's short case.
     assert not found, "\n".join(found)
 
 
