@@ -16,8 +16,8 @@ from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core.limits import Limits
 from raftviz.server.export import run_page
 from raftviz.server.room.reload import Reload
-from raftviz.server.room.room import StartLesson
 from raftviz.server.room.start import copy_of
+from raftviz.server.room.switching import StartLesson
 from raftviz.server.wire.requests import Fork, HistoryPoint, Play
 from raftviz.simulation import programs, session
 from raftviz.utils.generators import finish

@@ -17,7 +17,8 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.detour import StartDetour
 from raftviz.server.room.report import class_report
-from raftviz.server.room.room import Change, Room, StartLesson
+from raftviz.server.room.room import Change, Room
+from raftviz.server.room.switching import StartLesson
 from raftviz.server.storage import Database, RoomStore
 from raftviz.server.wire.requests import (
     Allow,

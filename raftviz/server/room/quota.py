@@ -5,6 +5,8 @@ A single room never fills up, because old events spill to disk.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import ServerQuota
 from raftviz.server.room.branches import Branch, Branches
@@ -27,6 +29,19 @@ class RoomQuota:
         new, branch.counted = branch.own_events - branch.counted, branch.own_events
         self.events += new
         self._server_quota.used += new
+
+    def adopt(self, branches: Sequence[Branch]) -> None:
+        """Charge branches to the quota. Their events so far are sent on request, not broadcast."""
+        for branch in branches:
+            self.collect(branch)
+            branch.sent = branch.last
+            branch.take_log_update()
+
+    def discard(self, branches: Sequence[Branch]) -> None:
+        """Release branches from the quota, and free their memory."""
+        for branch in branches:
+            self.release_branch(branch)
+            branch.release()
 
     def release_branch(self, branch: Branch) -> None:
         """Release a removed branch's events from the quota."""

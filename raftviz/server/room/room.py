@@ -11,7 +11,6 @@ import logging
 from collections import deque
 from collections.abc import Callable, Sequence
 from contextlib import nullcontext
-from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from raftviz.engine.core.commands import is_timer_switch
@@ -32,9 +31,8 @@ from raftviz.server.room.programs import problems, require_offered, require_writ
 from raftviz.server.room.quota import RoomQuota
 from raftviz.server.room.reload import Reload
 from raftviz.server.room.situations import ROUTINE_PREFIXES
-from raftviz.server.room.start import RoomStart, lecture_id, lesson_key
+from raftviz.server.room.switching import LessonSwitcher, StartLesson
 from raftviz.server.wire.challenges import DecideResponse, GoalsResponse
-from raftviz.server.wire.lessons import WireStep
 from raftviz.server.wire.requests import (
     ClassRequest,
     ControlRequest,
@@ -46,7 +44,6 @@ from raftviz.server.wire.requests import (
     Goals,
     HistoryPoint,
     Pause,
-    PlannedLesson,
     Play,
     Press,
     Rename,
@@ -73,21 +70,6 @@ if TYPE_CHECKING:
     from raftviz.server.room.attempt import Attempt
 
 _log = logging.getLogger("raftviz.room")
-
-
-@dataclass(frozen=True, slots=True)
-class StartLesson:
-    """Request to replace a room's history with `start`, and to move its class there."""
-
-    start: RoomStart
-    shown: PlannedLesson
-    """The current lesson. It becomes the first entry of a lecture that has no plan."""
-    target: PlannedLesson
-    """The lesson that `start` opens."""
-    returns: bool = False
-    """Whether a detour ends if `target` is the lesson that waits."""
-    keep: bool = False
-    """Whether the current lesson waits, and `target` resumes."""
 
 
 Change = ControlRequest | Reload | StartLesson | StartDetour
@@ -139,12 +121,8 @@ class Room:
         """The client whose page was hidden while it was alone in the room."""
         self._skipping_member: str | None = None
         """The client that offered to play empty ticks by itself while it was alone in the room."""
-        self.session = session
         self.library_match: tuple[SessionInfo, SessionInfo, bool] | None = None
         """The room's and the library's session that were last compared, and whether they matched."""
-        self.attempt = _new_attempt(session)
-        """The attempt at the room's challenge, if it has one."""
-        self.waiting = waiting
         self.members: dict[str, ClientRole] = {}
         self.playback = Playback()
         self.branches = Branches(first, limits, others, active, fork_count)
@@ -168,14 +146,10 @@ class Room:
             self.members,
             stopwatch,
         )
-        self._adopt([*self.branches, *self.waiting_branches])
-
-    def _adopt(self, branches: Sequence[Branch]) -> None:
-        """Charge branches to the quota. Their events so far are sent on request, not broadcast."""
-        for branch in branches:
-            self.quota.collect(branch)
-            branch.sent = branch.last
-            branch.take_log_update()
+        self._switcher = LessonSwitcher(
+            session, waiting, self.branches, self.classroom, self.quota, self._outbox, self._player
+        )
+        self.quota.adopt([*self.branches, *self.waiting_branches])
 
     # Reading
 
@@ -185,9 +159,28 @@ class Room:
         return self.branches.active
 
     @property
+    def session(self) -> SessionInfo:
+        """The description of the session that the room shows."""
+        return self._switcher.session
+
+    @session.setter
+    def session(self, session: SessionInfo) -> None:
+        self._switcher.session = session
+
+    @property
+    def attempt(self) -> Attempt | None:
+        """The attempt at the room's challenge, if it has one."""
+        return self._switcher.attempt
+
+    @property
+    def waiting(self) -> Waiting | None:
+        """The session that resumes after the current detour, if there is one."""
+        return self._switcher.waiting
+
+    @property
     def home(self) -> SessionInfo:
         """The room's session or, during a detour, the one that waits."""
-        return self.waiting.start.session if self.waiting else self.session
+        return self._switcher.home
 
     @property
     def waiting_branches(self) -> Sequence[Branch]:
@@ -401,7 +394,7 @@ class Room:
         if isinstance(request, Reload):
             return self._reload(request, now)
         if isinstance(request, StartLesson | StartDetour | EndDetour):
-            return self._move_class(request, now)
+            return self._switcher.move_class(request, now)
         if isinstance(request, Do):
             return self._evict_branches(self._do(request, now))
         if isinstance(request, Decide):
@@ -437,7 +430,7 @@ class Room:
         raise TypeError(request)
 
     def _press(self, request: Press) -> PressResponse:
-        classroom, steps = self.classroom, self._steps
+        classroom, steps = self.classroom, self._switcher.steps
         applied = classroom.press(request, steps, self.active)
         if applied and classroom.position:
             self._outbox.queue_position(classroom.position)
@@ -449,100 +442,15 @@ class Room:
     def _reload(self, request: Reload, now: float) -> BranchResponse:
         """Replace all branches with a replay of the active one on the reloaded program."""
         branch, message = request.replay(self.branches)
-        removed = self._replace_branches([branch])
+        removed = self._switcher.replace_branches([branch])
         for each in reversed(removed):  # Children first, so that the page never has an orphan.
             self._outbox.queue_branch(branch, each)
-        self._release(removed)
+        self.quota.discard(removed)
         if problems(branch.simulation):
             self._player.pause()
         self._player.after_command(branch, now, jumped=True, violated=False)
         self._outbox.queue_notice("info", message)
         return {"ok": True, "branch": branch.id}
-
-    def _move_class(self, request: StartLesson | StartDetour | EndDetour, now: float) -> Ok:
-        """Show another session. Clients see that in the class state, and open the room again."""
-        if isinstance(request, StartLesson):
-            self._start_lesson(request)
-        elif isinstance(request, StartDetour):
-            self._start_detour(request, now)
-        elif request.number == self.classroom.detours:
-            self._end_detour()
-        return Ok(ok=True)
-
-    def _start_lesson(self, request: StartLesson) -> None:
-        start, revision = request.start, request.start.session.get("revision")
-        if (request.target["id"], revision) == (lecture_id(self.home), self.home.get("revision")):
-            self._release(start.branches)
-            if request.returns:
-                self._end_detour()
-            return
-        try:
-            lecture = self.classroom.lecture_after(request.shown, request.target)
-        except RequestError:
-            self._release(start.branches)
-            raise
-        lecture.revision = revision
-        self._end_detour()
-        left, entered = lesson_key(self.session), lesson_key(start.session)
-        self._release(self._show(start))
-        self.classroom.change_lesson(lecture, left, entered, request.keep)
-        if self.classroom.progress.has_begun:
-            self.classroom.show_step(self._steps, self.active)
-
-    def _start_detour(self, change: StartDetour, now: float) -> None:
-        start, number = change.start, change.request.number
-        if number != self.classroom.detours + 1:
-            self._release(start.branches)
-            return
-        self.classroom.progress.close_detour_polls(self.active.simulation.node_ids)
-        if "lesson" in self.session:  # The class returns to its step, not to an experiment.
-            self._player.switch_to(next(iter(self.branches)), now)
-        session, active = self.session, self.active.id
-        wrong = self.attempt.wrong if self.attempt else ()
-        left = self._show(replace(start, session={**start.session, "detour": number}))
-        if self.waiting:
-            self._release(left)
-        else:
-            self.waiting = Waiting(RoomStart(session, left[0], tuple(left[1:]), active), wrong)
-        self.classroom.start_detour(
-            {"number": number, "query": change.request.query, "lesson": "lesson" in self.home},
-            change.request.keep,
-        )
-
-    def _end_detour(self) -> None:
-        waiting, self.waiting = self.waiting, None
-        if waiting is None:
-            return
-        self.classroom.progress.close_detour_polls(self.active.simulation.node_ids)
-        self._release(self._show(waiting.start))
-        if self.attempt:
-            self.attempt.wrong = waiting.wrong
-        self.classroom.end_detour()
-        self.classroom.show_step(self._steps, self.active)
-
-    @property
-    def _steps(self) -> Sequence[WireStep]:
-        return self.session["lesson"]["steps"] if "lesson" in self.session else ()
-
-    def _show(self, start: RoomStart) -> list[Branch]:
-        """Replace the session and its branches, and return the previous branches."""
-        self._player.pause()
-        self.session, self.attempt = start.session, _new_attempt(start.session)
-        return self._replace_branches(start.branches, start.active)
-
-    def _replace_branches(
-        self, branches: Sequence[Branch], active: str | None = None
-    ) -> list[Branch]:
-        """Replace all branches. Return the removed ones, which the caller must release or keep."""
-        self._outbox.flush()
-        removed = self.branches.replace(branches, active)
-        self._adopt(branches)
-        return removed
-
-    def _release(self, branches: Sequence[Branch]) -> None:
-        for branch in branches:
-            self.quota.release_branch(branch)
-            branch.release()
 
     def _drop(self, branch_id: str, now: float) -> BranchResponse:
         """Remove a branch, first switching to its parent if it is active."""
@@ -560,7 +468,7 @@ class Room:
         for child in self.branches.remove(branch):
             self._outbox.queue_branch(child)
         self._outbox.queue_branch(self.active, branch)
-        self._release([branch])
+        self.quota.discard([branch])
 
     def _evict_branches(self, response: BranchResponse) -> BranchResponse:
         """Evict unnamed branches while there are too many, and return `response` unchanged."""
@@ -658,11 +566,3 @@ class Room:
         self.quota.release_all()
         for branch in (*self.branches, *self.waiting_branches):
             branch.release()
-
-
-def _new_attempt(session: SessionInfo) -> Attempt | None:
-    if "challengeKey" not in session:
-        return None
-    from raftviz.server.room.attempt import Attempt
-
-    return Attempt(session["challengeKey"])

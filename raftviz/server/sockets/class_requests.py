@@ -24,8 +24,9 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.core.rate_limit import failed_attempt_limiter
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.programs import live_program
-from raftviz.server.room.room import Room, StartLesson
+from raftviz.server.room.room import Room
 from raftviz.server.room.start import RoomStart, lecture_id, library_lesson_id
+from raftviz.server.room.switching import StartLesson
 from raftviz.server.sockets.client import ConnectedClient
 from raftviz.server.sockets.lesson_match import translated_steps
 from raftviz.server.sockets.permissions import has_teacher_access_in

@@ -13,7 +13,7 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.room.classroom import LESSON_RATE, Classroom
 from raftviz.server.room.polls import Question, Questions, step_poll
 from raftviz.server.room.report import class_csv, class_report
-from raftviz.server.room.room import StartLesson
+from raftviz.server.room.switching import StartLesson
 from raftviz.server.wire.requests import (
     Ask,
     Assign,

@@ -16,7 +16,8 @@ from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits, ServerQuota
 from raftviz.server.room.lecture import MAX_VISITS, Lecture
-from raftviz.server.room.room import Room, StartLesson
+from raftviz.server.room.room import Room
+from raftviz.server.room.switching import StartLesson
 from raftviz.server.sockets.lesson_match import matches_library
 from raftviz.server.wire.requests import PlannedLesson
 from tests.challenges.samples import LEADERS

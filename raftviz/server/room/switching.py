@@ -1,0 +1,155 @@
+"""Switching a room to another lesson, to a detour, and back."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from raftviz.server.core.errors import RequestError
+from raftviz.server.room.branches import Branch, Branches
+from raftviz.server.room.classroom import Classroom
+from raftviz.server.room.detour import StartDetour, Waiting
+from raftviz.server.room.outbox import Outbox
+from raftviz.server.room.player import RoomPlayer
+from raftviz.server.room.quota import RoomQuota
+from raftviz.server.room.start import RoomStart, lecture_id, lesson_key
+from raftviz.server.wire.lessons import WireStep
+from raftviz.server.wire.requests import EndDetour, PlannedLesson
+from raftviz.server.wire.responses import Ok, SessionInfo
+
+if TYPE_CHECKING:
+    from raftviz.server.room.attempt import Attempt
+
+
+@dataclass(frozen=True, slots=True)
+class StartLesson:
+    """Request to replace a room's history with `start`, and to move its class there."""
+
+    start: RoomStart
+    shown: PlannedLesson
+    """The current lesson. It becomes the first entry of a lecture that has no plan."""
+    target: PlannedLesson
+    """The lesson that `start` opens."""
+    returns: bool = False
+    """Whether a detour ends if `target` is the lesson that waits."""
+    keep: bool = False
+    """Whether the current lesson waits, and `target` resumes."""
+
+
+class LessonSwitcher:
+    """Owner of the session that a room shows, and of the one that waits during a detour."""
+
+    def __init__(
+        self,
+        session: SessionInfo,
+        waiting: Waiting | None,
+        branches: Branches,
+        classroom: Classroom,
+        quota: RoomQuota,
+        outbox: Outbox,
+        player: RoomPlayer,
+    ) -> None:
+        self.session = session
+        self.attempt = _new_attempt(session)
+        """The attempt at the session's challenge, if it has one."""
+        self.waiting = waiting
+        self._branches = branches
+        self._classroom = classroom
+        self._quota = quota
+        self._outbox = outbox
+        self._player = player
+
+    @property
+    def home(self) -> SessionInfo:
+        """The current session or, during a detour, the one that waits."""
+        return self.waiting.start.session if self.waiting else self.session
+
+    @property
+    def steps(self) -> Sequence[WireStep]:
+        """The steps of the current session's lesson, if it has one."""
+        return self.session["lesson"]["steps"] if "lesson" in self.session else ()
+
+    def move_class(self, request: StartLesson | StartDetour | EndDetour, now: float) -> Ok:
+        """Show another session. Clients see that in the class state, and open the room again."""
+        if isinstance(request, StartLesson):
+            self._start_lesson(request)
+        elif isinstance(request, StartDetour):
+            self._start_detour(request, now)
+        elif request.number == self._classroom.detours:
+            self._end_detour()
+        return Ok(ok=True)
+
+    def _start_lesson(self, request: StartLesson) -> None:
+        start, revision = request.start, request.start.session.get("revision")
+        if (request.target["id"], revision) == (lecture_id(self.home), self.home.get("revision")):
+            self._quota.discard(start.branches)
+            if request.returns:
+                self._end_detour()
+            return
+        try:
+            lecture = self._classroom.lecture_after(request.shown, request.target)
+        except RequestError:
+            self._quota.discard(start.branches)
+            raise
+        lecture.revision = revision
+        self._end_detour()
+        left, entered = lesson_key(self.session), lesson_key(start.session)
+        self._quota.discard(self._show(start))
+        self._classroom.change_lesson(lecture, left, entered, request.keep)
+        if self._classroom.progress.has_begun:
+            self._classroom.show_step(self.steps, self._branches.active)
+
+    def _start_detour(self, change: StartDetour, now: float) -> None:
+        start, number = change.start, change.request.number
+        if number != self._classroom.detours + 1:
+            self._quota.discard(start.branches)
+            return
+        self._classroom.progress.close_detour_polls(self._branches.active.simulation.node_ids)
+        if "lesson" in self.session:  # The class returns to its step, not to an experiment.
+            self._player.switch_to(next(iter(self._branches)), now)
+        session, active = self.session, self._branches.active.id
+        wrong = self.attempt.wrong if self.attempt else ()
+        left = self._show(replace(start, session={**start.session, "detour": number}))
+        if self.waiting:
+            self._quota.discard(left)
+        else:
+            self.waiting = Waiting(RoomStart(session, left[0], tuple(left[1:]), active), wrong)
+        self._classroom.start_detour(
+            {"number": number, "query": change.request.query, "lesson": "lesson" in self.home},
+            change.request.keep,
+        )
+
+    def _end_detour(self) -> None:
+        waiting, self.waiting = self.waiting, None
+        if waiting is None:
+            return
+        self._classroom.progress.close_detour_polls(self._branches.active.simulation.node_ids)
+        self._quota.discard(self._show(waiting.start))
+        if self.attempt:
+            self.attempt.wrong = waiting.wrong
+        self._classroom.end_detour()
+        self._classroom.show_step(self.steps, self._branches.active)
+
+    def _show(self, start: RoomStart) -> list[Branch]:
+        """Replace the session and its branches, and return the previous branches."""
+        self._player.pause()
+        self.session, self.attempt = start.session, _new_attempt(start.session)
+        return self.replace_branches(start.branches, start.active)
+
+    def replace_branches(
+        self, branches: Sequence[Branch], active: str | None = None
+    ) -> list[Branch]:
+        """Replace all branches. Return the removed ones, which the caller must release or keep."""
+        self._outbox.flush()
+        removed = self._branches.replace(branches, active)
+        self._quota.adopt(branches)
+        return removed
+
+
+def _new_attempt(session: SessionInfo) -> Attempt | None:
+    if "challengeKey" not in session:
+        return None
+    from raftviz.server.room.attempt import Attempt
+
+    return Attempt(session["challengeKey"])
