@@ -42,6 +42,7 @@ def test_advice_keeps_excluded_nodes_out_and_causes_no_violation(fault, then, se
     sim.do(then)
     sim.do({"advance": 3000})
     fixes = {repr(fix): fix for each in sim.waiting() for fix in (each.helps, each.advice[1])}
+    assert any(fixes.values()), "the diagnosis suggests at least one command"
     for fix in fixes.values():
         future = sim.fork()
         for command in fix:

@@ -21,8 +21,9 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.report import class_report
-from raftviz.server.room.room import Room, StartLesson
+from raftviz.server.room.room import Room
 from raftviz.server.room.start import RoomStart, lecture_id
+from raftviz.server.room.switching import StartLesson
 from raftviz.server.wire.requests import Ask, Press, Reply, Teach
 from tests.server.storage.detours import LIBRARY, restart, send
 from tests.server.storage_helpers import StoredRooms
@@ -74,6 +75,14 @@ def open_rounds(room: Room) -> list[dict[str, int]]:
     """Return the votes in each round of the open poll on screen."""
     poll = room.classroom.questions.shown
     return [each.votes for each in poll.rounds] if poll and poll.open else []
+
+
+def test_changed_vote_survives_a_restart(tmp_path: Path) -> None:
+    stored = StoredRooms(tmp_path / "first", LIBRARY)
+    room = stored.rooms.create(start_sandbox({"nodes": 3}, Limits()), "a", 0.0)
+    ask = Ask({"text": "Agreed?", "choices": ["Yes", "No"]})
+    send(stored, room, Teach(True, "1234567"), ask, Reply(1, 0, "Ann"), Reply(1, 1, "Ann"))
+    assert open_rounds(restart(stored).load(room.id)) == [{"Ann": 1}]
 
 
 def test_round_follows_its_own_poll_rather_than_an_equal_one(tmp_path: Path) -> None:

@@ -84,6 +84,25 @@ def assert_no_leftovers(stored: StoredRooms, room: Room) -> None:
         assert stored.disk.database.read(f"SELECT count(*) FROM {table}") == [(rows.count(name),)]
 
 
+def test_kill_while_the_journal_is_written_keeps_the_old_room(
+    stored: StoredRooms, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    room = stored.rooms.create(start_sandbox({"nodes": 3}, Limits()), "a", 0.0)
+    before, writes, restarts = observable_state(room), [], []
+    monkeypatch.setattr(sqlite_journal, "ROWS_AT_ONCE", 2)
+
+    def kill_midway(rows: int) -> None:
+        writes.append(rows)
+        if len(writes) == 2:  # The journal has both crashes, but lacks the last command.
+            restarts.append(stored.restart_after_kill(tmp_path / "second"))
+
+    for node in ("node1", "node2"):  # They are saved together with the next request.
+        room.submit(Do({"crash": node}, None), lambda _: None)
+    with after_each_write(stored.disk.database, kill_midway):
+        stored.request(room, Do(HEAL, None))
+    assert observable_state(restarts[0].load(room.id)) == before != observable_state(room)
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("children", [0, 1, 2])
 def test_each_slice_changes_few_rows(stored: StoredRooms, children: int) -> None:

@@ -152,7 +152,11 @@ test.slow('an entry that a new leader commits again is labeled once', async () =
 
 test.slow('an entry that was committed in the given state has no label', async () => {
   const run = frozen(await openRoom({ lesson: 'figure-8' }));
-  assert.ok(labelsOf(run).every(({ kind, text }) => kind !== 'commit' || !text.includes('x=1')));
+  const commits = labelsOf(run).filter(({ kind }) => kind === 'commit');
+  assert.deepEqual(
+    commits.flatMap(({ text }) => text.match(/\w=\d/g)),
+    ['x=2', 'x=4', 'y=1', 'x=5', 'x=6'],
+  );
 });
 
 test.slow('a stage direction has no label', async () => {
