@@ -134,6 +134,9 @@ export async function createNetwork({ roundTrip = FRAME } = {}) {
     close() {
       Object.assign(globalThis, realTimers);
       delete performance.now;
+      // Node keeps a finished test's hooks, so this function must not keep the pages alive.
+      links.clear();
+      timers.clear();
     },
   };
 }
