@@ -42,11 +42,14 @@ function builtFiles(checkout) {
 after(() => fs.rmSync(temporary, { recursive: true }));
 
 test.slow('the build is the same at another path', () => {
+  const checkCopy = (/** @type {string} */ name, /** @type {string} */ from) =>
+    build(copyCheckout(join(temporary, name, 'another path'), from, [...SOURCES, 'static/dist']), '--check');
+  // The committed build serves as the reference, unless it is stale.
+  if (checkCopy('committed', ROOT).status === 0) return;
   const reference = copyCheckout(join(temporary, 'reference'), ROOT, SOURCES);
   const built = build(reference);
   assert.equal(built.status, 0, built.stderr);
-  const moved = copyCheckout(join(temporary, 'at/another path'), reference, [...SOURCES, 'static/dist']);
-  const { status, stderr } = build(moved, '--check');
+  const { status, stderr } = checkCopy('rebuilt', reference);
   assert.equal(status, 0, stderr);
 });
 

@@ -97,8 +97,9 @@ export function fill(name, value) {
 /**
  * Opens a paused room. The page shows the result of a command at once, without playback.
  * @param {{sandbox: object}|{lesson: string}} what
+ * @param {{views?: string[]}} [options] The ids of the views to create. Drawing takes most of a room's time.
  */
-export async function openRoom(what) {
+export async function openRoom(what, { views: ids = VIEWS } = {}) {
   const store = createStore();
   store.opened(await request(what));
   const player = createPlayer(store.journal(), 1);
@@ -110,7 +111,7 @@ export async function openRoom(what) {
   let shown = null;
 
   useHappyDom();
-  document.body.innerHTML = VIEWS.map((id) => `<div id="${id}"></div>`).join('');
+  document.body.innerHTML = ids.map((id) => `<div id="${id}"></div>`).join('');
   function dispatch(action) {
     if (action.type === 'select') uiState.selection = action.selection;
     else commands.push(...(action.commands ?? [action.command]));
@@ -197,3 +198,6 @@ export async function openRoom(what) {
     },
   };
 }
+
+/** Opens a room without views, for a test that reads only the model or creates its own view. */
+export const openBareRoom = (what) => openRoom(what, { views: [] });

@@ -7,12 +7,14 @@ import sys
 
 from msgspec.structs import replace
 
-from raftviz.course import lessons
 from raftviz.course.bug_runs.runs import BugRun, load_runs
+from raftviz.course.manual import Manual
 from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
+from raftviz.server.content.search import manual_document, search_documents
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.limits import Limits
+from raftviz.server.core.paths import WEB
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.diagnosis import DiagnosisCache
 from raftviz.server.room.start import describe_session
@@ -79,8 +81,10 @@ def main() -> None:
     library = LessonLibrary()
     for line in sys.stdin:
         match json.loads(line):
-            case "lessons":
-                response = [each.id for each in lessons.library()]
+            case {"documents": "course"}:
+                response = search_documents(library, "en")
+            case {"documents": "manual"}:
+                response = [manual_document(passage) for passage in Manual(WEB).passages()]
             case {"raftFaults": settings}:
                 response = record_faults(**settings)
             case {"paxosFaults": settings}:

@@ -1,14 +1,14 @@
 // The split-brain demo in a real room, for tests of what retells a run.
 
 import { freezeRun } from '../../static/js/features/export/model_at.js';
-import { openRoom } from './room_page.js';
+import { openBareRoom } from './room_page.js';
 
 /** Returns the room's run as an export sees it. */
 export const frozen = (room) => freezeRun(room.model(), room.store.journal());
 
 /** Plays the demo with a pause of `idle` ms after each action, and returns the room. */
 export async function playSplitBrain(idle, sandbox = {}) {
-  const room = await openRoom({ sandbox: { nodes: 5, seed: 7, ...sandbox } });
+  const room = await openBareRoom({ sandbox: { nodes: 5, seed: 7, ...sandbox } });
   const wait = { advance: idle };
   await room.run({ run_until: { leader: true } }, wait);
   const { nodes } = room.model().view;

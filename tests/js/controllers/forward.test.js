@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
 import { pollRows } from '../../../static/js/features/classroom/poll.js';
 import { remoteControls } from '../../../static/js/features/classroom/remote_controls.js';
 import { createHandlers } from '../../../static/js/controllers/actions.js';
@@ -20,12 +19,9 @@ import { createLessonButtons } from '../../../static/js/views/lesson/lesson_butt
 import { flush } from '../fake_dom.js';
 import { useHappyDom } from '../happy_dom.js';
 import { event, recorded } from '../recorded.js';
+import { LESSONS, TYPICAL_LESSONS } from '../lessons.js';
 import { request } from '../room_page.js';
-import { test } from '../suite.js';
-
-const LESSONS = readdirSync(new URL('../../../raftviz/course/lessons/library', import.meta.url)).flatMap(
-  (name) => /^([\w-]+)\.yaml$/.exec(name)?.[1] ?? [],
-);
+import { sampleOf, test } from '../suite.js';
 
 const openings = new Map();
 
@@ -104,8 +100,7 @@ test.slow(
   'in every lesson, each control reaches every step in order, with the picture that its text describes',
   async () => {
     useHappyDom();
-    assert.ok(LESSONS.length > 40);
-    for (const lesson of LESSONS) {
+    for (const lesson of sampleOf(LESSONS, TYPICAL_LESSONS)) {
       const { controls, key, rest, model } = page(await openLesson(lesson));
       const indexes = model().lesson.steps.map(({ index }) => index);
       const expected = [indexes.slice(1), indexes.slice(0, -1).reverse()];

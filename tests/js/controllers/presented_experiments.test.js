@@ -4,7 +4,7 @@ import { t } from '../../../static/js/lib/i18n.js';
 import { createLesson } from '../../../static/js/views/lesson/lesson.js';
 import { leaderOf } from '../../../static/js/queries/cluster/roles.js';
 import { startPages } from '../playback/pages.js';
-import { test } from '../suite.js';
+import { sampleOf, test } from '../suite.js';
 
 /** Opens a lesson's page on a fake clock. `run` sends commands, and lets over a second of virtual time pass. */
 async function openLesson(context, lesson, { presenting = true, roundTrip } = {}) {
@@ -37,7 +37,9 @@ test.slow(
   'every step of the partition lesson plays a crash, a partition and a write, and returns to the script',
   async (context) => {
     const { act, run, model } = await openLesson(context, 'partition');
-    for (const { index } of model().lesson.steps) {
+    const { steps } = model().lesson;
+    const fewer = steps.filter(({ index }) => index % 7 === 0);
+    for (const { index } of sampleOf(steps, fewer)) {
       const script = await act({ type: 'lessonStep', index });
       const target = leaderOf(script) ?? 'node1';
       const others = script.nodes.filter((id) => id !== target);

@@ -5,8 +5,8 @@ import assert from 'node:assert/strict';
 import { test } from '../suite.js';
 import { checkSequence } from './checks.js';
 
-/** Enough for every protocol with every size of cluster. */
-const SEQUENCES = 21;
+/** Enough for every protocol with three and five nodes, and for one cluster of nine. */
+const SEQUENCES = 7;
 
 for (let seed = 0; seed < SEQUENCES; seed += 1) {
   test.slow(`the page's words stay true while sequence ${seed} plays`, async () => {

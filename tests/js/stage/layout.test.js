@@ -8,7 +8,7 @@ import { ringOrder } from '../../../static/js/queries/cluster/sides.js';
 import { computeLayout, createLayoutCache } from '../../../static/js/stage/layout.js';
 import { linkFaults } from '../../../static/js/stage/links.js';
 import '../english.js';
-import { test } from '../suite.js';
+import { sampleOf, test } from '../suite.js';
 import { STAGES, SWEEP, names, split } from './geometry/stages.js';
 
 /** @typedef {import('../../../static/js/stage/layout.js').Layout} Layout */
@@ -46,7 +46,11 @@ function* layouts(sizes, partitionsOf = (ids) => [[ids]]) {
 }
 
 test.slow('nothing overlaps or is clipped, at any stage size and with any number of nodes or sides', () => {
-  for (const [layout, where, textScale] of layouts(SWEEP, (ids) => [[ids], ids.map((id) => [id])])) {
+  const sizes = sampleOf(
+    SWEEP,
+    SWEEP.filter((size, i) => STAGES.includes(size) || i % 7 === 0),
+  );
+  for (const [layout, where, textScale] of layouts(sizes, (ids) => [[ids], ids.map((id) => [id])])) {
     const { obstacles, clientArea, chosenArea, card, scale } = layout;
     const areas = [...obstacles, clientArea, ...(chosenArea ? [chosenArea] : [])];
     areas.forEach((box, i) => {

@@ -6,14 +6,14 @@ import { runOf } from '../../../static/js/queries/run/steps.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { fastForwardLegs, narratedRate } from '../../../static/js/store/pace.js';
 import { createPlayer } from '../../../static/js/store/player.js';
-import { openRoom } from '../room_page.js';
+import { openBareRoom } from '../room_page.js';
 import { test } from '../suite.js';
 
 const WRITE = { write: { key: 'x', value: 1 } };
 
 /** Elects a leader, and then runs the commands. `from` is the last event before them. */
 async function record(commands, sandbox = {}) {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 7, ...sandbox } });
+  const room = await openBareRoom({ sandbox: { nodes: 3, seed: 7, ...sandbox } });
   await room.run({ advance: 1000 });
   const journal = room.store.journal();
   const from = journal.last();

@@ -6,14 +6,14 @@ import { createPlayer } from '../../../static/js/store/player.js';
 import { createSituations, situationAt, situationIn } from '../../../static/js/store/situations.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { flush } from '../fake_dom.js';
-import { openRoom, request } from '../room_page.js';
+import { openBareRoom, request } from '../room_page.js';
 import { test } from '../suite.js';
 
 const SECOND = { advance: 1000 };
 
 for (const protocol of ['raft', 'multi-paxos', 'zab']) {
   test.slow(`${protocol}: the situation follows the cursor`, async () => {
-    const room = await openRoom({ sandbox: { nodes: 3, seed: 1, protocol } });
+    const room = await openBareRoom({ sandbox: { nodes: 3, seed: 1, protocol } });
     await room.run(SECOND);
     const { situation, seq } = room.model();
     await room.run(SECOND, { write: { key: 'x', value: 1 } }, SECOND);
@@ -63,7 +63,7 @@ test('only a moving cursor keeps the previous situation in a gap, and not for lo
 
 /** Joins a room that has replaced its leader, as a page does after a reload. */
 async function joinAfterFailover(context, ...later) {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  const room = await openBareRoom({ sandbox: { nodes: 3, seed: 1 } });
   await room.run(SECOND, { crash: 'leader' }, SECOND, ...later);
   const store = createStore();
   store.opened(await request({ join: 'viewer' }));

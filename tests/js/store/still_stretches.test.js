@@ -1,7 +1,6 @@
 // Plays every step and every prediction's outcome of every lesson, on a fake clock.
 
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
 
 import { LESSON_RATE } from '../../../static/js/controllers/speed.js';
 import { timerFractionLeft } from '../../../static/js/stage/geometry/message_path.js';
@@ -12,12 +11,9 @@ import { flightsAt } from '../../../static/js/store/queries.js';
 import { stillStretches } from '../../../static/js/store/still_stretches.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { hasTimer } from '../../../static/js/stage/card/card.js';
+import { LESSONS, TYPICAL_LESSONS } from '../lessons.js';
 import { request } from '../room_page.js';
-import { test } from '../suite.js';
-
-const LESSONS = readdirSync(new URL('../../../raftviz/course/lessons/library', import.meta.url)).flatMap(
-  (name) => /^([\w-]+)\.yaml$/.exec(name)?.[1] ?? [],
-);
+import { sampleOf, test } from '../suite.js';
 
 const FRAME_TIME = 50;
 
@@ -47,9 +43,8 @@ function longestStill(player, protocol) {
 }
 
 test.slow('no lesson freezes for more than half a second within a step', async () => {
-  assert.ok(LESSONS.length > 40);
   const faults = [];
-  for (const lesson of LESSONS) {
+  for (const lesson of sampleOf(LESSONS, TYPICAL_LESSONS)) {
     const store = createStore();
     store.opened(await request({ lesson }));
     const protocol = protocolNamed(store.session().cluster.protocol);

@@ -1,14 +1,12 @@
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import MiniSearch from 'minisearch';
 
 import { createSearch } from '../../../../static/js/features/catalog/search_index.js';
+import { request } from '../../room_page.js';
 import { test } from '../../suite.js';
 import { HELD_OUT, TUNING } from './questions.js';
 
-const options = { cwd: new URL('../../../..', import.meta.url), encoding: 'utf8', maxBuffer: Infinity };
-const documents = JSON.parse(execFileSync('python', ['-m', 'tests.js.search_documents'], options));
-const search = createSearch(MiniSearch, documents.course);
+const search = createSearch(MiniSearch, await request({ documents: 'course' }));
 
 /** Returns the questions that have none of their lessons among the first `count` results. */
 async function missed(questions, count = 3) {
@@ -104,7 +102,7 @@ test('finds nothing for an unknown number, an unknown word or punctuation', asyn
 });
 
 test.slow("the manual's first result answers a newcomer's question", async () => {
-  const searchManual = createSearch(MiniSearch, documents.manual);
+  const searchManual = createSearch(MiniSearch, await request({ documents: 'manual' }));
   const cases = [
     ['reset progress', '/docs/screen#saving-and-resetting-progress'],
     ['dark mode', '/docs/screen#dark-mode-and-language'],

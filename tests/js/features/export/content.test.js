@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { createExportContent } from '../../../../static/js/features/export/content.js';
 import { chosen } from '../../../../static/js/features/export/options.js';
-import { openRoom } from '../../room_page.js';
+import { openBareRoom } from '../../room_page.js';
 import { test } from '../../suite.js';
 
 globalThis.OffscreenCanvas = class {
@@ -11,7 +11,7 @@ globalThis.OffscreenCanvas = class {
 };
 
 test.slow('a figure stays the same while the run plays on and evicts its oldest events', async () => {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  const room = await openBareRoom({ sandbox: { nodes: 3, seed: 1 } });
   await room.run({ run_until: { leader: true } });
   const journal = room.store.journal();
   const source = { model: room.model, journal: () => journal, comparedRun: () => null };

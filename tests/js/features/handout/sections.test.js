@@ -6,7 +6,7 @@ import { MAX_MOMENTS, lessonSections, momentSections } from '../../../../static/
 import { mayMakeHandout } from '../../../../static/js/queries/screen/teaching.js';
 import { createPhrases } from '../../../../static/js/queries/words/phrases.js';
 import { PHRASES } from '../../english.js';
-import { openRoom } from '../../room_page.js';
+import { openBareRoom } from '../../room_page.js';
 import { frozen, playSplitBrain } from '../../split_brain.js';
 import { test } from '../../suite.js';
 
@@ -16,7 +16,7 @@ test.slow('a short run starts with all its moments checked', async () => {
 });
 
 test.slow("a Paxos duel's slides tell its proposals, rejections and choice", async () => {
-  const room = await openRoom({ sandbox: { protocol: 'paxos', nodes: 3, seed: 1 } });
+  const room = await openBareRoom({ sandbox: { protocol: 'paxos', nodes: 3, seed: 1 } });
   await room.run({ duel: ['node1', 'node2'] }, { advance: 900 });
   const run = frozen(room);
   const moments = createMomentPicker(run, () => {}).checked();
@@ -31,7 +31,7 @@ test.slow("a Paxos duel's slides tell its proposals, rejections and choice", asy
 });
 
 test.slow('a handout does not offer stage directions', async () => {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  const room = await openBareRoom({ sandbox: { nodes: 3, seed: 1 } });
   await room.run({ timeout: 'node1' }, { advance: 100 }, { heartbeat: 'node1' });
   const { moments } = room.model();
   assert.ok(moments.at(-1).direction);
@@ -41,7 +41,7 @@ test.slow('a handout does not offer stage directions', async () => {
 });
 
 test.slow('a long run drops routine writes first, and no more can be checked than the limit', async () => {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  const room = await openBareRoom({ sandbox: { nodes: 3, seed: 1 } });
   await room.run({ run_until: { leader: true } });
   for (let value = 0; value < MAX_MOMENTS; value += 1) {
     await room.run({ write: { key: 'x', value } }, { advance: 60 });
@@ -66,7 +66,7 @@ test.slow('a long run drops routine writes first, and no more can be checked tha
 test.slow("a question's figure shows its step's end, without verdicts unless the step asks for them", async () => {
   const seen = new Set();
   for (const lesson of ['partition', 'figure-8', 'lying-node']) {
-    const run = frozen(await openRoom({ lesson }));
+    const run = frozen(await openBareRoom({ lesson }));
     for (const { step, pictures } of lessonSections(run, run.model.lesson, 'ring', new Map())) {
       const { seq, screen, violation, trail } = pictures[0].model;
       assert.equal(seq, step.end);
@@ -82,7 +82,7 @@ test.slow("a question's figure shows its step's end, without verdicts unless the
 });
 
 test('a lesson whose steps ask for a ring can be printed in rows', async () => {
-  const run = frozen(await openRoom({ lesson: 'partition' }));
+  const run = frozen(await openBareRoom({ lesson: 'partition' }));
   const sections = lessonSections(run, run.model.lesson, 'rows', new Map());
   assert.ok(sections.every(({ pictures }) => pictures[0].model.screen.arrangement === 'rows'));
 });

@@ -4,13 +4,13 @@ import assert from 'node:assert/strict';
 import { fitCluster, onSlide } from '../../../../static/js/features/handout/slide_figures.js';
 import { NO_NEEDS, regionsOf } from '../../../../static/js/stage/card/regions.js';
 import { createLayoutCache } from '../../../../static/js/stage/layout.js';
-import { openRoom } from '../../room_page.js';
+import { openBareRoom } from '../../room_page.js';
 import { test } from '../../suite.js';
 
 const POINTS_PER_PX = 0.75;
 
 test.slow('five nodes keep names of 12 points and text of 9 in a tight space', async () => {
-  const model = (await openRoom({ sandbox: { nodes: 5, seed: 1 } })).model();
+  const model = (await openBareRoom({ sandbox: { nodes: 5, seed: 1 } })).model();
   for (const width of [560, 620, 680, 840, 970]) {
     for (let height = 380; height <= 600; height += 20) {
       const { scale, arrangement } = fitCluster([model], { width, height }, 'auto');
@@ -25,7 +25,7 @@ test.slow('five nodes keep names of 12 points and text of 9 in a tight space', a
 test.slow('a chosen arrangement holds at one scale, with and without a partition', async () => {
   const space = { width: 670, height: 480 };
   for (const nodes of [3, 5, 9]) {
-    const room = await openRoom({ sandbox: { nodes, seed: 1 } });
+    const room = await openBareRoom({ sandbox: { nodes, seed: 1 } });
     const whole = room.model();
     await room.run({ isolate: 'node1' }, { isolate: 'node2' });
     const models = [whole, room.model()];
@@ -39,7 +39,7 @@ test.slow('a chosen arrangement holds at one scale, with and without a partition
 });
 
 test.slow("a deck's cards keep their width as the logs grow", async () => {
-  const room = await openRoom({ lesson: 'leader-crash' });
+  const room = await openBareRoom({ lesson: 'leader-crash' });
   const widths = room.model().lesson.steps.map(({ index }) => {
     room.showStep(index);
     return createLayoutCache()(onSlide(room.model(), 'rows'), { width: 970, height: 480, scale: 1.4 }).card.width;

@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { runInNewContext } from 'node:vm';
 import { createPicture, stillOf } from '../../../../static/js/features/opening/picture.js';
-import { openRoom } from '../../room_page.js';
+import { openBareRoom } from '../../room_page.js';
 import { test } from '../../suite.js';
 
 test('drawing a stage without a size ends', async () => {
-  const room = await openRoom({ lesson: 'partition' });
+  const room = await openBareRoom({ lesson: 'partition' });
   room.showStep(0);
   const root = document.createElement('div');
   const draw = createPicture(root, stillOf(room.model()));

@@ -7,14 +7,14 @@ import { RequestError } from '../../../../static/js/net/protocol.js';
 import { splitAt } from '../../../../static/js/features/rules/field.js';
 import { createRulesPane } from '../../../../static/js/features/rules/pane.js';
 import { flush } from '../../fake_dom.js';
-import { all, openRoom, request, texts } from '../../room_page.js';
+import { all, openBareRoom, request, texts } from '../../room_page.js';
 import { test } from '../../suite.js';
 
 const { rulebook } = protocolNamed('raft');
 
 /** Opens the pane beside a real room. `started` collects the sandboxes that it asks for, unless `refusal` is set. */
 async function openPane(editing, options = {}, overrides = {}) {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1, options } });
+  const room = await openBareRoom({ sandbox: { nodes: 3, seed: 1, options } });
   const page = { room, started: [], detours: [], refusal: null };
   const uiState = { editing, classroom: overrides.classroom ?? room.model().classroom };
   /** The request that the room has not answered yet. */
@@ -80,9 +80,9 @@ test('every rule, group, name and suggestion has a text, and lessons link to rul
 });
 
 test('only a Raft sandbox has the pane', async () => {
-  assert.equal(hasRulesPane((await openRoom({ sandbox: {} })).model()), true);
-  assert.equal(hasRulesPane((await openRoom({ sandbox: { protocol: 'zab' } })).model()), false);
-  assert.equal(hasRulesPane((await openRoom({ lesson: 'election' })).model()), false);
+  assert.equal(hasRulesPane((await openBareRoom({ sandbox: {} })).model()), true);
+  assert.equal(hasRulesPane((await openBareRoom({ sandbox: { protocol: 'zab' } })).model()), false);
+  assert.equal(hasRulesPane((await openBareRoom({ lesson: 'election' })).model()), false);
 });
 
 test('an unknown rule opens the list, which marks the changed rules', async () => {
@@ -190,7 +190,7 @@ test('a conflicting option is named, and the new cluster drops only that one', a
 });
 
 test('a lesson offers to change its rule only to the teacher of a class', async () => {
-  const model = (await openRoom({ lesson: 'why-majority' })).model();
+  const model = (await openBareRoom({ lesson: 'why-majority' })).model();
   const inClass = { ...model, classroom: { taught: true } };
   assert.deepEqual([model, { ...inClass, role: 'viewer' }, inClass].map(changeRuleAction), [
     null,

@@ -6,7 +6,7 @@ import { entryLabel } from '../../../../static/js/queries/words/format.js';
 import { isDecided } from '../../../../static/js/queries/cluster/log.js';
 import { lossCauses } from '../../../../static/js/queries/why/loss_causes.js';
 import { createWhy } from '../../../../static/js/views/inspect/why/why.js';
-import { all, button, openRoom, texts } from '../../room_page.js';
+import { all, button, openBareRoom, texts } from '../../room_page.js';
 import { test } from '../../suite.js';
 
 const ELECTION = { advance: 1500 };
@@ -16,7 +16,7 @@ const write = (key, to) => [{ write: { key, value: 1, client: key, to } }, { adv
 
 /** Opens a cluster that has committed x=1. */
 async function openCluster(protocol, seed) {
-  const room = await openRoom({ sandbox: { protocol, nodes: 5, seed } });
+  const room = await openBareRoom({ sandbox: { protocol, nodes: 5, seed } });
   await room.run({ run_until: { leader: true } }, { advance: 200 }, ...write('x'));
   const leader = () => room.model().situation.leader;
   const old = leader();

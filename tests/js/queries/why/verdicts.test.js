@@ -4,7 +4,7 @@ import { t } from '../../../../static/js/lib/i18n.js';
 import { commitLimitText } from '../../../../static/js/queries/why/verdicts.js';
 import { withoutRepeats } from '../../../../static/js/views/inspect/why/waiting.js';
 import { createWhy } from '../../../../static/js/views/inspect/why/why.js';
-import { all, openRoom, texts } from '../../room_page.js';
+import { all, openBareRoom, texts } from '../../room_page.js';
 import { test } from '../../suite.js';
 
 const SETTLE = { advance: 300 };
@@ -24,7 +24,7 @@ function askCommitIndex(room, found = []) {
 
 for (const protocol of ['raft', 'multipaxos', 'zab']) {
   test.slow(`in ${protocol}, the answer about commitIndex starts with the next entry and names it`, async () => {
-    const room = await openRoom({ sandbox: { protocol, options: {}, nodes: 3, seed: 1 } });
+    const room = await openBareRoom({ sandbox: { protocol, options: {}, nodes: 3, seed: 1 } });
     await room.run({ advance: 1000 }, write('x', 1), SETTLE, write('y', 2), SETTLE);
     const { seq } = room
       .model()
@@ -41,7 +41,7 @@ for (const protocol of ['raft', 'multipaxos', 'zab']) {
 }
 
 test.slow('without a next entry, the answer about commitIndex gives the state of the node', async () => {
-  const room = await openRoom({ sandbox: { protocol: 'raft', options: {}, nodes: 3, seed: 1 } });
+  const room = await openBareRoom({ sandbox: { protocol: 'raft', options: {}, nodes: 3, seed: 1 } });
   assert.equal(all('.why-chain', askCommitIndex(room)).length, 0);
   const steps = { empty: { advance: 1000 }, end: write('x', 1), down: { crash: 'node1' } };
   for (const [reason, command] of Object.entries(steps)) {
@@ -66,7 +66,7 @@ test('a restart that the answer about the cluster offers is not offered again', 
 });
 
 test("no reason is guessed for the commitIndex of a user's program", async () => {
-  const model = (await openRoom({ sandbox: { nodes: 3, seed: 1 } })).model();
+  const model = (await openBareRoom({ sandbox: { nodes: 3, seed: 1 } })).model();
   const question = { kind: 'field', node: 'node1', field: 'commitIndex', at: model.seq };
   assert.notEqual(commitLimitText(model, question), '');
   assert.equal(commitLimitText({ ...model, session: { ...model.session, program: {} } }, question), '');

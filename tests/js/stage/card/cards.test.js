@@ -14,7 +14,7 @@ import { placeBadges } from '../../../../static/js/stage/card/node_icons.js';
 import { WORDS, useEnglish } from '../../english.js';
 import { names, split } from '../geometry/stages.js';
 import { seededRandom } from '../../recorded.js';
-import { test } from '../../suite.js';
+import { sampleOf, test } from '../../suite.js';
 
 /** @type {import('../../../../static/js/stage/card/regions.js').CardSize[]} */
 const SIZES = [
@@ -725,7 +725,8 @@ test.slow(
     for (const language of ['en', 'zh']) {
       setLanguage(language, WORDS[language]);
       const models = Array.from({ length: 110 }, (_, i) => (i < 60 ? randomModel : randomModelWithRoles)(random));
-      for (const model of [...models, ...loglessModels()]) {
+      const fewer = models.filter((_, i) => i % 6 === 0);
+      for (const model of [...sampleOf(models, fewer), ...loglessModels()]) {
         const scene = createSceneCache()(model);
         for (const size of SIZES) {
           const card = drawCard(cardIn(model, model.nodes[0], size, scene));

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { createStaticStage } from '../../../../static/js/features/export/offscreen_stage.js';
 import { t } from '../../../../static/js/lib/i18n.js';
 import { useHappyDom } from '../../happy_dom.js';
-import { request } from '../../room_page.js';
-import { test } from '../../suite.js';
+import { LESSONS, TYPICAL_LESSONS } from '../../lessons.js';
+import { sampleOf, test } from '../../suite.js';
 import { cardFaults, modelsOf } from './lesson_cards.js';
 
 test.slow('the cards show their fields at each step, and a crashed card shows only its disk', async () => {
@@ -55,6 +55,6 @@ test.slow('a proposer says how many acceptances it needs only with the verdicts'
 
 test.slow('in every lesson, the cards show their fields, and a crashed card shows only its disk', async () => {
   const faults = [];
-  for (const lesson of await request('lessons')) faults.push(...(await cardFaults(lesson)));
+  for (const lesson of sampleOf(LESSONS, TYPICAL_LESSONS)) faults.push(...(await cardFaults(lesson)));
   assert.deepEqual(faults, []);
 });

@@ -9,7 +9,7 @@ import { grow } from '../../../../static/js/stage/card/marks.js';
 import { cardOf, columnsFor, createSceneCache, regionsFor } from '../../../../static/js/stage/card/scene.js';
 import { accessibleName } from '../../../../static/js/stage/node_description.js';
 import { event } from '../../recorded.js';
-import { request } from '../../room_page.js';
+import { LESSONS } from '../../lessons.js';
 import { test } from '../../suite.js';
 import { LAYOUTS, flatten, modelsOf } from '../card/lesson_cards.js';
 
@@ -133,7 +133,7 @@ function faultsOf(card, deleted) {
 test.slow('in every lesson, a deleted entry is shown once, inside its slot and with text', async () => {
   const faults = [];
   let count = 0;
-  for (const lesson of await request('lessons')) {
+  for (const lesson of LESSONS) {
     for await (const model of modelsOf(lesson)) {
       if (model.aside || model.screen.hidden.includes('logs')) continue;
       const { start, end } = model.lesson.steps[model.step];

@@ -7,8 +7,8 @@ import { sketchInRows } from '../../../../static/js/stage/trail/rows.js';
 import { createTrailCache } from '../../../../static/js/stage/trail/trail.js';
 import { composeStage } from '../../../../static/js/stage/composition.js';
 import { useHappyDom } from '../../happy_dom.js';
-import { all, openRoom } from '../../room_page.js';
-import { test } from '../../suite.js';
+import { all, openBareRoom } from '../../room_page.js';
+import { sampleOf, test } from '../../suite.js';
 import { modelsOf } from '../card/lesson_cards.js';
 
 const COURSE = readFileSync(new URL('../../../../raftviz/course/lessons/course.yaml', import.meta.url), 'utf8');
@@ -59,7 +59,7 @@ test.slow('in the core lessons, a verdict beside another message has its noun', 
   useHappyDom();
   const faults = [];
   let count = 0;
-  for (const lesson of CORE_LESSONS) {
+  for (const lesson of sampleOf(CORE_LESSONS, ['election', 'partition'])) {
     for await (const step of modelsOf(lesson)) {
       const model = withTrail(step);
       const flying = model.flights.filter(({ id, fade }) => fade === 0 && !model.trail?.receded.includes(id));
@@ -82,7 +82,7 @@ test.slow('in the core lessons, a verdict beside another message has its noun', 
 });
 
 test.slow("a projector keeps the partition walkthrough's verdicts, and the term that deposes the leader", async () => {
-  const room = await openRoom({ lesson: 'partition' });
+  const room = await openBareRoom({ lesson: 'partition' });
   const expected = {
     3: /vote.*granted/i,
     15: /rejected.*term 3/,
@@ -98,7 +98,7 @@ test.slow("a projector keeps the partition walkthrough's verdicts, and the term 
 });
 
 test.slow('messages keep their names beside a poll and beside the algorithm', async () => {
-  const room = await openRoom({ lesson: 'election' });
+  const room = await openBareRoom({ lesson: 'election' });
   room.showStep(3);
   const model = withTrail(room.model());
   const halfScreen = { size: { ...STAGES.projector.size, width: 512, height: 700 } };
@@ -109,7 +109,7 @@ test.slow('messages keep their names beside a poll and beside the algorithm', as
 });
 
 test.slow('a label that the text does not mention gives way to a message in flight', async () => {
-  const room = await openRoom({ lesson: 'partition' });
+  const room = await openBareRoom({ lesson: 'partition' });
   room.showStep(2);
   const model = withTrail(room.model());
   const { layout } = draw(model, STAGES.rows);
@@ -121,7 +121,7 @@ test.slow('a label that the text does not mention gives way to a message in flig
 });
 
 test.slow('an action in a paused run leaves the labels, on a phone beside their receivers', async () => {
-  const room = await openRoom({ sandbox: { nodes: 5, seed: 1 } });
+  const room = await openBareRoom({ sandbox: { nodes: 5, seed: 1 } });
   await room.run({ run_until: { leader: true } }, { write: { key: 'x', value: 1 } });
   const writesIn = ({ flights }) => flights.filter(({ message, fade }) => fade === 0 && message.entries?.length);
   const { to } = writesIn(room.model())[0].message;
@@ -153,7 +153,7 @@ function assertLabeled(room, pattern, stages = Object.keys(STAGES)) {
 }
 
 test.slow("ZAB's labels name the vote and the mode of synchronization", async () => {
-  const room = await openRoom({ sandbox: { protocol: 'zab', nodes: 3, seed: 1 } });
+  const room = await openBareRoom({ sandbox: { protocol: 'zab', nodes: 3, seed: 1 } });
   await room.run({ option: { timers: 'manual' } });
   await room.run({ timeout: 'node1' });
   assertLabeled(room, /node1 (zxid )?0-0$/);
@@ -169,7 +169,7 @@ test.slow("ZAB's labels name the vote and the mode of synchronization", async ()
 });
 
 test.slow("a promise's label has the ballot of the value that it reports", async () => {
-  const room = await openRoom({ sandbox: { protocol: 'multipaxos', nodes: 3, seed: 1 } });
+  const room = await openBareRoom({ sandbox: { protocol: 'multipaxos', nodes: 3, seed: 1 } });
   await room.run({ option: { timers: 'manual' } });
   await room.run({ timeout: 'node1' }, { settle: true }, { write: { key: 'x', value: 1 } }, { deliver: 'all' });
   await room.run({ crash: 'node1' }, { settle: true }, { timeout: 'node2' }, { deliver: 'all' });

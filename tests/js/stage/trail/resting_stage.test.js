@@ -3,12 +3,12 @@
 import assert from 'node:assert/strict';
 import { createTrailCache } from '../../../../static/js/stage/trail/trail.js';
 import { composeStage } from '../../../../static/js/stage/composition.js';
-import { all, openRoom } from '../../room_page.js';
+import { all, openBareRoom } from '../../room_page.js';
 import { test } from '../../suite.js';
 
 /** Returns the model at the end of a lesson's step, counted from 1, with its trail. */
 async function atStep(lesson, number) {
-  const room = await openRoom({ lesson });
+  const room = await openBareRoom({ lesson });
   room.showStep(number - 1);
   return { ...room.model(), trail: createTrailCache()(room.model()) };
 }

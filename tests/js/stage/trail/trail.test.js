@@ -7,7 +7,8 @@ import { MAX_EVENTS, exchangesSince } from '../../../../static/js/stage/trail/ex
 import { labelForms, wordingOf } from '../../../../static/js/stage/trail/labels.js';
 import { selectExchanges } from '../../../../static/js/stage/trail/selection.js';
 import { EMPTY_TRAIL, createTrailCache, trailOf } from '../../../../static/js/stage/trail/trail.js';
-import { openRoom, request } from '../../room_page.js';
+import { LESSONS } from '../../lessons.js';
+import { openBareRoom } from '../../room_page.js';
 import { frozen, playSplitBrain } from '../../split_brain.js';
 import { test } from '../../suite.js';
 import { modelsOf } from '../card/lesson_cards.js';
@@ -15,7 +16,7 @@ import { faultsOf } from './faults.js';
 
 /** Returns the model at the end of a lesson's step, counted from 1, with changes to that step. */
 async function atStep(lesson, number, changes = {}) {
-  const room = await openRoom({ lesson });
+  const room = await openBareRoom({ lesson });
   room.showStep(number - 1);
   const model = room.model();
   const steps = model.lesson.steps.map((step, i) => (i === number - 1 ? { ...step, ...changes } : step));
@@ -118,7 +119,7 @@ test.slow("a challenge's setup has no trail", async () => {
 });
 
 test.slow('a press of Step forward shows only what it played, and fades nothing', async () => {
-  const room = await openRoom({ sandbox: { nodes: 5, seed: 1 } });
+  const room = await openBareRoom({ sandbox: { nodes: 5, seed: 1 } });
   await room.run({ timeout: 'node1' }, { deliver: { to: 'node2' } }, { deliver: { to: 'node1' } });
   room.uiState.steppedFrom = room.model().seq;
   await room.run({ drop: { to: 'node3' } });
@@ -128,7 +129,7 @@ test.slow('a press of Step forward shows only what it played, and fades nothing'
 
 /** Returns a sandbox in which node1 has asked for votes, after further commands. */
 async function afterCampaign(commands, nodes = 3) {
-  const room = await openRoom({ sandbox: { nodes, seed: 1 } });
+  const room = await openBareRoom({ sandbox: { nodes, seed: 1 } });
   await room.run({ timeout: 'node1' }, ...commands);
   return room;
 }
@@ -196,7 +197,7 @@ test.slow('a pause on a moment fades the messages that did not count, unless the
 test.slow('in every lesson, each exchange happened as labeled, and an open question has no trail', async () => {
   const faults = [];
   let count = 0;
-  for (const lesson of await request('lessons')) {
+  for (const lesson of LESSONS) {
     for await (const model of modelsOf(lesson)) {
       const { ask, predict } = model.lesson.steps[model.step];
       const where = `${lesson} ${model.step + 1}`;
@@ -211,7 +212,7 @@ test.slow('in every lesson, each exchange happened as labeled, and an open quest
 });
 
 test.slow("a lesson's handout has trails, except beside its questions", async () => {
-  const run = frozen(await openRoom({ lesson: 'two-sides' }));
+  const run = frozen(await openBareRoom({ lesson: 'two-sides' }));
   const sections = lessonSections(run, run.model.lesson, 'ring', new Map());
   const withTrail = sections.filter(({ pictures }) => pictures[0].model.trail?.exchanges.length > 0);
   assert.ok(withTrail.length > 3);

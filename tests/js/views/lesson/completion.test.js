@@ -7,7 +7,7 @@ import { createCompletion } from '../../../../static/js/views/lesson/completion.
 import { createTakeaways } from '../../../../static/js/views/lesson/takeaways.js';
 import { flush } from '../../fake_dom.js';
 import { useHappyDom } from '../../happy_dom.js';
-import { all, openRoom, texts } from '../../room_page.js';
+import { all, openBareRoom, texts } from '../../room_page.js';
 import { test } from '../../suite.js';
 
 function useParser() {
@@ -17,7 +17,7 @@ function useParser() {
 
 /** Shows a built-in lesson's completion screen. `edit` returns changes to the model. */
 async function finish(id, edit = () => ({})) {
-  const model = (await openRoom({ lesson: id })).model();
+  const model = (await openBareRoom({ lesson: id })).model();
   useParser();
   const actions = [];
   const view = createCompletion(document.body, (action) => actions.push(action));

@@ -7,7 +7,7 @@ import { createPhrases } from '../../../../static/js/queries/words/phrases.js';
 import { createCaption } from '../../../../static/js/views/story/caption.js';
 import { stepText } from '../../../../static/js/views/story/last_step.js';
 import { PHRASES } from '../../english.js';
-import { openRoom } from '../../room_page.js';
+import { openBareRoom } from '../../room_page.js';
 import { test } from '../../suite.js';
 
 const SECOND = { advance: 1000 };
@@ -18,7 +18,7 @@ const textOf = (say) => momentText({ explain }, say);
 
 /** Opens a sandbox with a leader. `show` draws the caption, with other values for some fields of the model. */
 async function openCaption(protocol = 'raft') {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1, protocol } });
+  const room = await openBareRoom({ sandbox: { nodes: 3, seed: 1, protocol } });
   await room.run(SECOND);
   const root = document.createElement('div');
   const asked = [];

@@ -24,6 +24,9 @@ const TOURS = {
   '2pc': ['write', 'block', 'unblock', 'partition', 'stranded', 'heal', 'block'],
 };
 
+/** Opens a room with only the suggestion and the bar that it points to. */
+const openTour = (sandbox) => openRoom({ sandbox }, { views: ['stage-tools', 'suggestion'] });
+
 const shownMove = () => document.getElementById('suggestion').dataset.move;
 
 /** Lets time pass while the suggestion is to watch. */
@@ -33,7 +36,7 @@ async function watch(room) {
 
 for (const [protocol, tour] of Object.entries(TOURS)) {
   test.slow(`the server accepts each suggested move in ${protocol}`, async ({ mock }) => {
-    const room = await openRoom({ sandbox: { protocol, nodes: 5, seed: 1 } });
+    const room = await openTour({ protocol, nodes: 5, seed: 1 });
     mock.timers.enable({ apis: ['setTimeout'] });
     await room.run({ run_until: { leader: true } }, { advance: 100 });
     for (const name of tour) {
@@ -55,7 +58,7 @@ for (const [protocol, tour] of Object.entries(TOURS)) {
 test.slow(
   'an ending that the user has moved on from returns after rewinding, until the next fault',
   async ({ mock }) => {
-    const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+    const room = await openTour({ nodes: 3, seed: 1 });
     mock.timers.enable({ apis: ['setTimeout'] });
     await room.run({ run_until: { leader: true } }, { advance: 100 });
     for (const _ of TOUR.slice(0, TOUR.indexOf('lost'))) {
@@ -76,7 +79,7 @@ test.slow(
 );
 
 test.slow('a second click sends nothing until the first move shows, even if the run goes on meanwhile', async () => {
-  const room = await openRoom({ sandbox: { nodes: 5, seed: 1 } });
+  const room = await openTour({ nodes: 5, seed: 1 });
   await room.run({ advance: 1000 }, { split: [2, 3] }, { advance: 1000 });
   const { p } = room.model();
   await room.run({ advance: 100 });
@@ -91,7 +94,7 @@ test.slow('a second click sends nothing until the first move shows, even if the 
 
 test.slow('two-phase commit blocks every participant at the second click', async () => {
   for (const nodes of [3, 5]) {
-    const room = await openRoom({ sandbox: { protocol: '2pc', nodes, seed: nodes } });
+    const room = await openTour({ protocol: '2pc', nodes, seed: nodes });
     for (const name of ['write', 'block']) {
       assert.equal(shownMove(), name);
       click();
@@ -106,13 +109,13 @@ test.slow('two-phase commit blocks every participant at the second click', async
 });
 
 test('without a quorum, the first suggestion is a restart instead of a write', async () => {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  const room = await openTour({ nodes: 3, seed: 1 });
   await room.run({ crash: 'node1' }, { crash: 'node2' });
   assert.equal(shownMove(), 'restart');
 });
 
 test('an outcome that does not come is not watched forever', async () => {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1, timing: { election_timeout: [150, 150] } } });
+  const room = await openTour({ nodes: 3, seed: 1, timing: { election_timeout: [150, 150] } });
   await room.run({ write: { key: 'x', value: 1, to: 'node1' } });
   assert.equal(shownMove(), 'watch.cluster');
   await room.run({ advance: 2000 });
@@ -139,7 +142,7 @@ for (const protocol of ['raft', 'multipaxos']) {
 }
 
 test('an election is promised only if the situation does', async () => {
-  const room = await openRoom({ sandbox: { nodes: 5, seed: 1 } });
+  const room = await openTour({ nodes: 5, seed: 1 });
   await room.run({ advance: 1000 }, { write: { key: 'x', value: 1 } }, { advance: 100 }, { crash: 'leader' });
   const model = room.model();
   const moveWith = (situation) => nextMove({ ...model, live: true, situation }, null).name;
@@ -171,7 +174,7 @@ test.slow('the suggestion follows the displayed state, not the latest one', asyn
 });
 
 test('a move that the user may not make is not suggested', async () => {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  const room = await openTour({ nodes: 3, seed: 1 });
   await room.run({ crash: 'node1' }, { run_until: { leader: true } }, { advance: 100 });
   const allowing = (...allowed) => nextMove({ ...room.model(), may: (name) => allowed.includes(name) }, null);
   assert.equal(allowing('restart').name, 'restart');
@@ -179,7 +182,7 @@ test('a move that the user may not make is not suggested', async () => {
 });
 
 test('a chosen value leads to Start over, and to a duel between the proposers at the start', async () => {
-  const room = await openRoom({ sandbox: { protocol: 'paxos', nodes: 3, seed: 1 } });
+  const room = await openTour({ protocol: 'paxos', nodes: 3, seed: 1 });
   const main = () => all('.tools .primary:not(.tool-arrow)').map((each) => each.dataset.tool);
   const from = room.model().seq;
   assert.deepEqual([suggested(room).name, ...main()], ['choose', 'write']);
@@ -201,14 +204,14 @@ test('a lesson has no suggestion and no past', async () => {
 
 test("the question's tooltip explains ballots only in single-decree Paxos", async () => {
   for (const protocol of ['paxos', 'multi-paxos']) {
-    await openRoom({ sandbox: { protocol, nodes: 3, seed: 1 } });
+    await openTour({ protocol, nodes: 3, seed: 1 });
     const { title } = all('#suggestion > p')[0];
     assert.equal(title.includes(t('suggest.ballots')), protocol === 'paxos');
   }
 });
 
 test('a redirected client is offered the leader, until the user does something else', async () => {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  const room = await openTour({ nodes: 3, seed: 1 });
   await room.run({ run_until: { leader: true } }, { advance: 100 });
   const { nodes } = room.model().view;
   const to = Object.keys(nodes).find((id) => nodes[id].state === 'follower');
@@ -225,7 +228,7 @@ const UNTIL_OK = { run_until: { committed: 1 } };
 
 /** Opens a sandbox, writes, runs the command `wait`, and applies `fault` to the leader. */
 async function interruptWrite(wait, fault) {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  const room = await openTour({ nodes: 3, seed: 1 });
   await room.run({ advance: 500 }, { write: { key: 'x', value: 1 } }, wait);
   await room.run({ [fault]: 'leader' }, { advance: 600 });
   return room;
@@ -264,7 +267,7 @@ test.slow('a write that was never committed does not delay the restart, also aft
 
 for (const fault of [{ crash: ['node1', 'node2'] }, { isolate: 'node3' }, { network: { loss: 1 } }]) {
   test.slow(`no move undoes ${Object.keys(fault)} for the nodes that a forced cluster excludes`, async () => {
-    const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+    const room = await openTour({ nodes: 3, seed: 1 });
     await room.run({ advance: 1000 }, fault, { force_new_cluster: 'node3' }, { advance: 4000 });
     for (let count = 0; count < 4; count += 1) {
       const { name, commands } = suggested(room);

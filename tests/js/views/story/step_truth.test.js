@@ -7,7 +7,7 @@ import { momentText } from '../../../../static/js/queries/run/moments.js';
 import { eventsOfPress, findStep, idleLeader } from '../../../../static/js/queries/run/steps.js';
 import { stepText } from '../../../../static/js/views/story/last_step.js';
 import { openSandbox } from '../../stepping_page.js';
-import { test } from '../../suite.js';
+import { sampleOf, test } from '../../suite.js';
 
 const isUnknown = ({ kind, data }) => kind === 'client_reply' && data.outcome === 'unknown';
 
@@ -62,7 +62,7 @@ async function checkPresses(page, count, seen) {
 for (const protocol of ['raft', 'multipaxos', 'zab']) {
   test.slow(`${protocol}: a step agrees with its moment, and says nothing twice`, async () => {
     const seen = new Set();
-    for (const seed of [1, 2, 7]) {
+    for (const seed of sampleOf([1, 2, 7], [7])) {
       const page = await openSandbox({ nodes: 3, seed, protocol });
       await page.run({ advance: 1000 });
       const { nodes } = page.model().view;

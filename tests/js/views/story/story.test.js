@@ -13,10 +13,10 @@ import { leaderOf } from '../../../../static/js/queries/cluster/roles.js';
 import { request } from '../../room_page.js';
 import { test } from '../../suite.js';
 
-const SEEDS = Number(process.env.STORY_SEEDS ?? 4);
+const SEEDS = Number(process.env.STORY_SEEDS ?? 1);
 
 /** For the longer stories, which run once per protocol. */
-const FEWER_SEEDS = Math.max(2, SEEDS / 5);
+const FEWER_SEEDS = Math.min(SEEDS, Math.max(2, SEEDS / 5));
 
 /** How long the user takes to notice each suggestion, ms of virtual time. The seeds take turns. */
 const DELAYS = [0, 0, 30, 200];

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 
 import { createEvents } from '../../../../static/js/views/inspect/events.js';
 import { createStoryList, MAX_LINES } from '../../../../static/js/views/story/story_list.js';
-import { all, openRoom, texts } from '../../room_page.js';
+import { all, openBareRoom, texts } from '../../room_page.js';
 import { test } from '../../suite.js';
 
 /** Opens the story of `count` moments, one per event, whose texts are their numbers. The second is a verdict. */
 async function openStory(count) {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  const room = await openBareRoom({ sandbox: { nodes: 3, seed: 1 } });
   const root = document.body.appendChild(document.createElement('div'));
   const actions = [];
   const view = createEvents(root, (action) => actions.push(action));
@@ -74,7 +74,7 @@ test('the list brings the events back', async () => {
 
 /** Opens the panel's list after an election and a write. Returns a function that draws it and counts its lines. */
 async function openList(lastWords = () => null) {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  const room = await openBareRoom({ sandbox: { nodes: 3, seed: 1 } });
   await room.run({ advance: 1000 }, { write: { key: 'x', value: 1 } }, { advance: 200 });
   const actions = [];
   const narrator = { lastWords, hintText: () => '', footer: document.createElement('div') };
@@ -139,7 +139,7 @@ test('a step between two moments is the current line', async () => {
 
 for (const [protocol, tab] of Object.entries({ raft: 'story', '2pc': 'panel-events' })) {
   test.slow(`Inspect opens on ${tab} for ${protocol}`, async () => {
-    const room = await openRoom({ sandbox: { nodes: 3, seed: 1, protocol } });
+    const room = await openBareRoom({ sandbox: { nodes: 3, seed: 1, protocol } });
     assert.equal(room.model().tab, tab);
   });
 }

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { createSuggestion } from '../../../../static/js/views/story/suggestion.js';
-import { all, followSuggestion, openRoom, texts } from '../../room_page.js';
+import { all, followSuggestion, openBareRoom, openRoom, texts } from '../../room_page.js';
 import { test } from '../../suite.js';
 
 const SECOND = { advance: 1000 };
@@ -12,7 +12,7 @@ const LIVE = { playing: true, live: true };
 
 /** Opens a sandbox. `show` returns the suggestion's text, with other values for some fields of the model. */
 async function openSuggestion(sandbox = {}) {
-  const room = await openRoom({ sandbox: { nodes: 5, seed: 1, ...sandbox } });
+  const room = await openBareRoom({ sandbox: { nodes: 5, seed: 1, ...sandbox } });
   const root = document.createElement('div');
   const suggestion = createSuggestion(root, () => {});
   let previous = null;
@@ -83,7 +83,7 @@ test.slow('a write to the old leader is suggested once the other side has electe
 });
 
 test.slow('the suggestion has a button only for a move that the bottom bar lacks', async ({ mock }) => {
-  const room = await openRoom({ sandbox: { nodes: 5, seed: 1 } });
+  const room = await openRoom({ sandbox: { nodes: 5, seed: 1 } }, { views: ['stage-tools', 'suggestion'] });
   mock.timers.enable({ apis: ['setTimeout'] });
   const offers = [];
   await room.run(SECOND);

@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { newRound } from '../../../../static/js/store/prediction_round.js';
 import { createCaption } from '../../../../static/js/views/story/caption.js';
 import { describeCluster } from '../../../../static/js/stage/summary.js';
-import { openRoom, request } from '../../room_page.js';
+import { LESSONS } from '../../lessons.js';
+import { openBareRoom } from '../../room_page.js';
 import { test } from '../../suite.js';
 import { VERDICT_NAMES, openLesson } from './withheld_verdicts.js';
 
@@ -55,7 +56,7 @@ test('an unknown outcome is hidden until the answer, and its request is never sa
 });
 
 test("a sandbox withholds its situation during a teacher's poll and until a free prediction is scored", async () => {
-  const { uiState, model } = await openRoom({ sandbox: { nodes: 3 } });
+  const { uiState, model } = await openBareRoom({ sandbox: { nodes: 3 } });
   const root = document.createElement('div');
   const caption = createCaption(root, () => {});
   const explain = (event) => (event.say === model().situation.say ? { text: 'The situation' } : null);
@@ -77,7 +78,7 @@ test("a sandbox withholds its situation during a teacher's poll and until a free
 
 test.slow('no lesson shows a verdict beside an open question, and the verdicts return with the answer', async () => {
   const returned = new Set();
-  for (const lesson of await request('lessons')) {
+  for (const lesson of LESSONS) {
     const { steps, uiState, model, verdictsAt } = await openLesson(lesson);
     for (const { index, ask, predict, shows, hides } of steps) {
       if (!(ask ?? predict) || shows?.includes('verdicts')) continue;

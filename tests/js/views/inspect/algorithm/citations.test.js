@@ -8,6 +8,7 @@ import { createLessonCitations } from '../../../../../static/js/views/inspect/al
 import { sourceCitations } from '../../../../../static/js/views/inspect/why/comparison_table.js';
 import { flush } from '../../../fake_dom.js';
 import { useHappyDom } from '../../../happy_dom.js';
+import { LESSONS } from '../../../lessons.js';
 import { all, openRoom, request, texts } from '../../../room_page.js';
 import { test } from '../../../suite.js';
 
@@ -109,7 +110,7 @@ test('every citation in the narration and in practice resolves', () => {
 
 test.slow('every citation in a lesson resolves', async () => {
   let count = 0;
-  for (const lesson of await request('lessons')) {
+  for (const lesson of LESSONS) {
     const { session } = await request({ lesson });
     const sources = session.lesson.steps.flatMap((step) => step.sources).filter(citesFigure);
     for (const source of sources) assertResolves(source, session.protocol);

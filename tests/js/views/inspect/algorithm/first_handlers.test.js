@@ -8,7 +8,7 @@ import { loadAlgorithm } from '../../../../../static/js/algorithm/index.js';
 import { stepWithholdsVerdicts } from '../../../../../static/js/store/verdicts.js';
 import { outcomeRow } from '../../../../../static/js/views/inspect/algorithm/deciding.js';
 import { stepsAtCursor } from '../../../../../static/js/views/inspect/algorithm/selection.js';
-import { openRoom } from '../../../room_page.js';
+import { openBareRoom } from '../../../room_page.js';
 import { test } from '../../../suite.js';
 
 const TABLE = new URL('first_handlers.txt', import.meta.url);
@@ -32,7 +32,7 @@ function rowOf(algorithm, model, lessonStep) {
 test.slow('each step of the core and Paxos lessons opens on the handler that it is about', async () => {
   const rows = [formatRow('', 'step', 'first handler', 'line in view')];
   for (const lesson of [...CORE, ...PAXOS]) {
-    const room = await openRoom({ lesson });
+    const room = await openBareRoom({ lesson });
     const algorithm = await loadAlgorithm(room.model().protocol.name);
     rows.push(`\n${lesson}`);
     for (const step of room.model().lesson.steps) {

@@ -11,14 +11,14 @@ import { createAlgorithmSection } from '../../../../../static/js/views/inspect/a
 import { stepsAtCursor, stepsOfAnswer } from '../../../../../static/js/views/inspect/algorithm/selection.js';
 import { createWhy } from '../../../../../static/js/views/inspect/why/why.js';
 import { flush } from '../../../fake_dom.js';
-import { all, openRoom, texts } from '../../../room_page.js';
+import { all, openBareRoom, texts } from '../../../room_page.js';
 import { test } from '../../../suite.js';
 
 const ELECT = { run_until: { leader: true } };
 
 /** Opens a room. `draw` returns the number of marked lines, with other values for some fields of the model. */
 async function openHandler(what = { sandbox: { nodes: 3, seed: 1 } }) {
-  const room = await openRoom(what);
+  const room = await openBareRoom(what);
   if (what.sandbox) await room.run(ELECT);
   const actions = [];
   const view = createHandlerView(await loadAlgorithm(room.model().protocol.name), (action) => actions.push(action));
@@ -114,7 +114,7 @@ test.slow('a paused run stays on the moment that is told, although heartbeats fo
 });
 
 test.slow('the hint says nothing about the step until the pseudocode has loaded', async () => {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  const room = await openBareRoom({ sandbox: { nodes: 3, seed: 1 } });
   let section;
   const loaded = new Promise((resolve) => (section = createAlgorithmSection(() => {}, resolve)));
   function deniesHandler() {
@@ -155,7 +155,7 @@ test.slow('a footnote explains the dagger wherever a line has one', async () => 
 });
 
 test.slow("an answer about Paxos's value leaves room for the handler until its causes are unfolded", async () => {
-  const room = await openRoom({ sandbox: { protocol: 'paxos', nodes: 5, seed: 1 } });
+  const room = await openBareRoom({ sandbox: { protocol: 'paxos', nodes: 5, seed: 1 } });
   await room.run({ write: { key: 'x', value: 1, to: 'node1' } }, { advance: 100 });
   const model = room.model();
   const { seq } = model.events.find(({ kind }) => kind === 'accepted');
@@ -169,7 +169,7 @@ test.slow("an answer about Paxos's value leaves room for the handler until its c
 });
 
 test.slow("an answer about Raft's election keeps its causes and ends with the event in question", async () => {
-  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  const room = await openBareRoom({ sandbox: { nodes: 3, seed: 1 } });
   await room.run(ELECT);
   const model = room.model();
   const { seq } = model.events.findLast(({ kind }) => kind === 'role_changed');
@@ -189,7 +189,7 @@ test.slow("the section follows a room's change of protocol", async () => {
     ['leader-crash', 6, /RequestVote/],
     ['highest-ballot', 8, /Promise/],
   ]) {
-    const room = await openRoom({ lesson });
+    const room = await openBareRoom({ lesson });
     room.showStep(step);
     model = room.model();
     section.draw(model, []);

@@ -8,14 +8,14 @@ import { reasonsOf } from '../../../../../static/js/views/inspect/why/waiting.js
 import { createWhy } from '../../../../../static/js/views/inspect/why/why.js';
 import { PHRASES } from '../../../english.js';
 import { flush } from '../../../fake_dom.js';
-import { all, openRoom, request, texts } from '../../../room_page.js';
+import { all, openBareRoom, request, texts } from '../../../room_page.js';
 import { test } from '../../../suite.js';
 
 const explain = ({ say }) => ({ text: JSON.stringify(say), sources: [] });
 
 /** Opens Why? about the cluster in a run that consists of `commands`, at the first event of the last one. */
 async function openWhy(context, ...commands) {
-  const { store, run, seekSeq } = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  const { store, run, seekSeq } = await openBareRoom({ sandbox: { nodes: 3, seed: 1 } });
   await run(...commands);
   await seekSeq(2); // This fetches every situation.
   const journal = store.journal();
