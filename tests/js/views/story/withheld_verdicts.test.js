@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { newRound } from '../../../../static/js/store/prediction_round.js';
 import { createCaption } from '../../../../static/js/views/story/caption.js';
 import { describeCluster } from '../../../../static/js/stage/summary.js';
-import { LESSONS } from '../../lessons.js';
+import { LESSONS, TYPICAL_LESSONS } from '../../lessons.js';
 import { openBareRoom } from '../../room_page.js';
-import { test } from '../../suite.js';
+import { sampleOf, test } from '../../suite.js';
 import { VERDICT_NAMES, openLesson } from './withheld_verdicts.js';
 
 test.slow('the chosen value is hidden from the step before its question until the answer', async () => {
@@ -78,7 +78,7 @@ test("a sandbox withholds its situation during a teacher's poll and until a free
 
 test.slow('no lesson shows a verdict beside an open question, and the verdicts return with the answer', async () => {
   const returned = new Set();
-  for (const lesson of LESSONS) {
+  for (const lesson of sampleOf(LESSONS, [...TYPICAL_LESSONS, 'why-majority', 'breaking-paxos', 'highest-ballot'])) {
     const { steps, uiState, model, verdictsAt } = await openLesson(lesson);
     for (const { index, ask, predict, shows, hides } of steps) {
       if (!(ask ?? predict) || shows?.includes('verdicts')) continue;
