@@ -22,10 +22,10 @@ def part(room: Room, node: str, selector: str) -> Locator:
     return room.page.locator(f"#stage .node[data-node='{node}'] {selector}")
 
 
-def extreme_cluster(nodes: int) -> Simulation:
-    """Return a cluster with the longest names, long keys and values, and 10,000 log entries."""
+def extreme_cluster(nodes: int, entries: int) -> Simulation:
+    """Return a cluster with the longest names, long keys and values, and long logs."""
     names = [f"Warehouse-Mombasa-W{number}" for number in range(1, nodes + 1)]
-    log = [1] * 5_000 + [2] * 5_000
+    log = [1] * (entries // 2) + [2] * (entries // 2)
     given = {name: {"term": 2, "log": log, "commitIndex": len(log)} for name in names}
     if nodes > 2:  # One node lags far behind, so the cards must show two distant ranges.
         given[names[-1]] = {"term": 2, "log": log[:40]}
@@ -40,11 +40,13 @@ def extreme_cluster(nodes: int) -> Simulation:
     return simulation
 
 
-def assert_extreme_cards_fit(open_room: Open, server: Server, nodes: int) -> None:
-    room = open_room(room_path(server, extreme_cluster(nodes)), viewport=LAPTOP)
+def assert_extreme_cards_fit(
+    open_room: Open, server: Server, nodes: int, entries: int = 10_000
+) -> None:
+    room = open_room(room_path(server, extreme_cluster(nodes, entries)), viewport=LAPTOP)
     room.page.evaluate("raftviz.seekSeq(raftviz.last)")
     expect(room.page.locator("#stage .node[data-node]")).to_have_count(nodes)
-    expect(part(room, "Warehouse-Mombasa-W1", "[data-index='10002']")).to_be_visible()
+    expect(part(room, "Warehouse-Mombasa-W1", f"[data-index='{entries + 2}']")).to_be_visible()
     faults = []
     for arrangement in ("Ring", "Rows"):
         room.arrange(arrangement)

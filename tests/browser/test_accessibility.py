@@ -136,11 +136,8 @@ def test_question_and_lesson_summary_are_accessible(open_room: Open) -> None:
     assert axe_violations(room.page, ".completion", phone=True) == []
 
 
-def test_sandbox_and_its_dialogs_are_accessible(open_room: Open) -> None:
-    room = elected(open_room, "/sandbox?nodes=5&seed=1")
+def check_dialogs(room: Room, _: Open) -> None:
     page = room.page
-    viewer = open_room(f"/room/{room.model('room')}")
-    assert axe_violations(viewer.page, phone=True) == []
     for key, name in (("?", "Shortcuts"), ("s", "Export")):
         page.keyboard.press(key)
         expect(page.get_by_role("dialog", name=name)).to_be_visible()
@@ -150,6 +147,15 @@ def test_sandbox_and_its_dialogs_are_accessible(open_room: Open) -> None:
     expect(page.get_by_role("dialog", name="Share")).to_be_visible()
     assert axe_violations(page, ":popover-open") == []
     page.keyboard.press("Escape")
+
+
+def check_viewer(room: Room, open_room: Open) -> None:
+    viewer = open_room(f"/room/{room.model('room')}")
+    assert axe_violations(viewer.page, phone=True) == []
+
+
+def check_actions(room: Room, _: Open) -> None:
+    page = room.page
     for panel in ("Key-value", "Safety"):
         room.inspect(panel)
         room.act("Inject a message" if panel == "Safety" else "Change membership")
@@ -180,6 +186,13 @@ def test_sandbox_and_its_dialogs_are_accessible(open_room: Open) -> None:
     assert axe_violations(page, "#lesson") == []
 
 
+@pytest.mark.parametrize("check", sweep(check_dialogs, check_viewer, check_actions))
+def test_sandbox_and_its_dialogs_are_accessible(
+    open_room: Open, check: Callable[[Room, Open], None]
+) -> None:
+    check(elected(open_room, "/sandbox?nodes=5&seed=1"), open_room)
+
+
 def test_past_picker_and_cluster_menu_are_accessible(open_room: Open) -> None:
     room = elected(open_room)
     room.seek(0.5)
@@ -193,14 +206,15 @@ def test_past_picker_and_cluster_menu_are_accessible(open_room: Open) -> None:
     assert axe_violations(room.page, ":popover-open") == []
 
 
-def test_every_tab_of_the_drawer_is_accessible(open_room: Open) -> None:
+@pytest.mark.parametrize("views", sweep(["Events", "Logs"], list(VIEWS)), ids=["some", "all"])
+def test_every_tab_of_the_drawer_is_accessible(open_room: Open, views: list[str]) -> None:
     room = elected(open_room)
     room.do("write: {key: 'x', value: 1}", "advance: 100")
     room.inspect()
     assert axe_violations(room.page, phone=True) == []
     tabs = room.page.get_by_role("tab").all_inner_texts()
     assert len(tabs) == 5
-    for view in VIEWS:
+    for view in views:
         room.inspect(view)
         assert axe_violations(room.page, "#tabs") == [], view
 

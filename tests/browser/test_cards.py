@@ -40,9 +40,12 @@ def fields(room: Room, node: str) -> dict[str, str]:
     return dict(pairs)
 
 
-@pytest.mark.parametrize("nodes", sweep(5, 9))  # `prove_lesson_layout.py` has the other sizes.
-def test_cards_fit_long_names_values_and_logs(open_room: Open, server: Server, nodes: int) -> None:
-    assert_extreme_cards_fit(open_room, server, nodes)
+# `prove_lesson_layout.py` has the other cluster sizes.
+@pytest.mark.parametrize(("nodes", "entries"), sweep((5, 100), (5, 10_000), (9, 10_000)))
+def test_cards_fit_long_names_values_and_logs(
+    open_room: Open, server: Server, nodes: int, entries: int
+) -> None:
+    assert_extreme_cards_fit(open_room, server, nodes, entries)
 
 
 def assert_five_fields(room: Room) -> None:
@@ -64,8 +67,12 @@ def assert_five_fields(room: Room) -> None:
         expect(frame).to_be_in_viewport(ratio=1)
 
 
-def test_cards_show_five_fields_in_a_laptop_window(open_room: Open) -> None:
+@pytest.mark.parametrize(("width", "height"), sweep((1280, 600), (1366, 650)))
+def test_cards_show_five_fields_in_a_laptop_window(
+    open_room: Open, width: int, height: int
+) -> None:
     room = elected(open_room, "/sandbox?nodes=5&seed=1")
+    room.resize(width, height)
     leader = leader_of(room)
     candidate, *others = (name for name in room.model("nodes") if name != leader)
     room.do("write: {key: 'x', value: 1}", "advance: 100")
@@ -78,12 +85,10 @@ def test_cards_show_five_fields_in_a_laptop_window(open_room: Open) -> None:
         ],
     ):
         room.do(*commands)
-        for width, height in ((1366, 650), (1280, 600)):
-            room.resize(width, height)
-            for arrangement in ("Rows", "Ring"):
-                room.arrange(arrangement)
-                assert_five_fields(room)
-            expect(room.page.locator("#legend")).to_be_in_viewport(ratio=1)
+        for arrangement in ("Rows", "Ring"):
+            room.arrange(arrangement)
+            assert_five_fields(room)
+        expect(room.page.locator("#legend")).to_be_in_viewport(ratio=1)
     expect(room.node(candidate, "candidate")).to_be_visible()
     expect(room.node(others[0], "crashed")).to_be_visible()
 

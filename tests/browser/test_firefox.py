@@ -10,6 +10,7 @@ import pytest
 from raftviz.course import lessons
 from tests.browser.firefox import Firefox
 from tests.browser.sharing import page_sizes
+from tests.campaigns import sweep
 from tests.server.process import Server
 
 LESSON = lessons.run(lessons.find("election"))
@@ -48,12 +49,19 @@ def test_lesson_plays_and_exports_video(window: Firefox, server: Server) -> None
     assert window.console_errors == []
 
 
-def test_each_slide_is_one_wide_page(window: Firefox, server: Server) -> None:
-    window.open(f"{server.url}/lesson/{LESSON.lesson.id}?screen=handout")
+@pytest.mark.parametrize(
+    "path", sweep("/sandbox?nodes=3&seed=1&play=no", f"/lesson/{LESSON.lesson.id}")
+)
+def test_each_slide_is_one_wide_page(window: Firefox, server: Server, path: str) -> None:
+    window.open(server.url + path)
+    window.expect("window.raftviz?.model().connection", "open")
+    for name in ("More options", "Export", "Handout"):
+        window.press(name)
     window.expect("document.querySelector('.handout-preview section') !== null", True)
     window.evaluate("document.querySelector('[name=handout-format][value=slides]').click()")
     window.expect("document.querySelector('.handout-preview > *').dataset.format", "slides")
     slides = window.evaluate("document.querySelectorAll('.handout-preview .handout-page').length")
+    assert slides > 1
     aspects = [width / height for width, height in page_sizes(window.print())]
     assert aspects == [pytest.approx(16 / 9, abs=0.01)] * slides
 

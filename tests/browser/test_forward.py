@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import BrowserContext, expect
 
 from raftviz.course import lessons
 from tests.browser.room import Room
 from tests.browser.walkthrough import STEPS, expect_shown
+from tests.campaigns import sweep
 from tests.server.process import Server
 
 Open = Callable[..., Room]
@@ -71,21 +73,21 @@ def test_healing_in_the_first_lesson_commits_the_write_on_simple_cards(open_room
     expect(title).to_have_text(heading)
 
 
+@pytest.mark.parametrize("width", sweep(360, 720, 1000))
 def test_embed_takes_the_same_keys_and_keeps_its_button_in_place(
-    context: Callable[..., BrowserContext], server: Server
+    context: Callable[..., BrowserContext], server: Server, width: int
 ) -> None:
     steps = lessons.run(lessons.find("what-is-consensus")).steps
     page = context().new_page()
     title, button = page.locator("#words h2"), page.locator("#transport .primary")
-    for width in (360, 720, 1000):
-        page.set_viewport_size({"width": width, "height": 520})
-        page.goto(f"{server.url}/embed?lesson=what-is-consensus&step=3")
-        expect(title).to_have_text(steps[2].title)
-        place = button.bounding_box()
-        page.keyboard.press("Shift+ArrowLeft")
-        expect(title).not_to_have_text(steps[2].title)
+    page.set_viewport_size({"width": width, "height": 520})
+    page.goto(f"{server.url}/embed?lesson=what-is-consensus&step=3")
+    expect(title).to_have_text(steps[2].title)
+    place = button.bounding_box()
+    page.keyboard.press("Shift+ArrowLeft")
+    expect(title).not_to_have_text(steps[2].title)
+    assert button.bounding_box() == place
+    for key, index in (("ArrowRight", 2), ("ArrowRight", 3), ("PageDown", 4), ("PageUp", 3)):
+        page.keyboard.press(key)
+        expect(title).to_have_text(steps[index].title)
         assert button.bounding_box() == place
-        for key, index in (("ArrowRight", 2), ("ArrowRight", 3), ("PageDown", 4), ("PageUp", 3)):
-            page.keyboard.press(key)
-            expect(title).to_have_text(steps[index].title)
-            assert button.bounding_box() == place

@@ -12,9 +12,10 @@ from tests.browser.layout import PHONE
 from tests.browser.room import Room, elected
 from tests.browser.sharing import dialog, handout_dialog, open_handout, printed_pages
 from tests.browser.slides import SLIDE_FAULTS, assert_slides_are_readable
-from tests.campaigns import swept
+from tests.campaigns import sweep
 
-SLIDE_SAMPLE = ("highest-ballot", "two-phase-commit")
+PAPERS = [("16:9", 16 / 9), ("A4", 297 / 210), ("Letter", 11 / 8.5)]
+"""Each paper's name and aspect ratio."""
 
 CARD_COLUMNS = """(figure) => new Set([...figure.querySelectorAll('text')]
   .filter((each) => each.textContent === 'Follower')
@@ -31,7 +32,8 @@ def questions_of(room):
     return room.model("lesson.steps.flatMap((step) => step.ask ?? step.predict ?? [])")
 
 
-def test_lesson_prints_one_slide_per_step_and_answers_only_on_request(open_room):
+@pytest.mark.parametrize("papers", sweep(PAPERS[:1], PAPERS), ids=["wide", "all"])
+def test_lesson_prints_one_slide_per_step_and_answers_only_on_request(open_room, papers):
     room = open_room("/lesson/election")
     questions, steps = questions_of(room), room.model("lesson.steps.length")
     sheet = open_handout(room)
@@ -55,16 +57,15 @@ def test_lesson_prints_one_slide_per_step_and_answers_only_on_request(open_room)
     expect(right).to_contain_text([each["answer"] for each in questions])
     slides = sheet.locator(".handout-page").count()
     assert slides >= 1 + steps + len(questions) + 2  # With the title, the recap and the diagram.
-    for paper, aspect in (("16:9", 16 / 9), ("A4", 297 / 210), ("Letter", 11 / 8.5)):
+    for paper, aspect in papers:
         sheet.get_by_role("radio", name=paper).check()
         slides = handout_dialog(room.page).locator(".handout-page").count()
         aspects = [width / height for width, height in printed_pages(room.page)]
         assert aspects == [pytest.approx(aspect, abs=0.01)] * slides
 
 
-@pytest.mark.parametrize("lesson", ["two-sides", *(swept(each) for each in SLIDE_SAMPLE)])
-def test_slides_are_readable_and_keep_all_text(open_room, lesson):
-    assert_slides_are_readable(open_room, lesson)
+def test_slides_are_readable_and_keep_all_text(open_room):
+    assert_slides_are_readable(open_room, "election")  # `prove_lesson_layout.py` has the others.
 
 
 def test_text_that_exceeds_one_slide_continues_on_the_next(open_room):

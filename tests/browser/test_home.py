@@ -10,6 +10,7 @@ from playwright.sync_api import BrowserContext, Locator, Page, expect
 
 from raftviz.course.lessons.loader import ORDER
 from tests.browser.room import POLL, Room
+from tests.campaigns import sweep
 from tests.server.process import Server
 
 Contexts = Callable[..., BrowserContext]
@@ -123,13 +124,13 @@ def test_search_at_the_bottom_of_the_window_brings_its_results_into_view(
 
 @pytest.mark.parametrize(
     ("fragment", "content"),
-    [
+    sweep(
+        ("challenges", '[data-challenge="two-down"]'),
         ("lessons", "#finder-form"),
         (f"lesson-{ORDER[-1]}", f"#lesson-{ORDER[-1]}"),
         ("chapter-trouble", "#lesson-split-vote"),
-        ("challenges", '[data-challenge="two-down"]'),
         ("saved", "#opener"),
-    ],
+    ),
 )
 def test_fragment_expands_its_section(
     context: Contexts, server: Server, fragment: str, content: str

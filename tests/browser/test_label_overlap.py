@@ -101,8 +101,12 @@ def watcher(context: Callable[..., BrowserContext]) -> Page:
     return context().new_page()
 
 
-@pytest.mark.parametrize("nodes", sweep(9, 3, 5, 7))
-def test_labels_do_not_overlap(watcher: Page, server: Server, nodes: int) -> None:
+@pytest.mark.parametrize(
+    ("nodes", "sizes"), sweep((9, SIZES[1:3]), *((nodes, SIZES) for nodes in (9, 3, 5, 7)))
+)
+def test_labels_do_not_overlap(
+    watcher: Page, server: Server, nodes: int, sizes: list[tuple[int, int, bool]]
+) -> None:
     watcher.set_viewport_size({"width": 1440, "height": 900})
     watcher.goto(server.url + room_path(server, crowded(nodes)))
     room = Room(watcher)
@@ -111,7 +115,7 @@ def test_labels_do_not_overlap(watcher: Page, server: Server, nodes: int) -> Non
     end = room.model("span[1]")
     start = room.model("arrows[0].p0")
     wrong = []
-    for width, height, projector in SIZES:
+    for width, height, projector in sizes:
         watcher.evaluate(
             f"document.documentElement.toggleAttribute('data-projector', {str(projector).lower()})"
         )
@@ -160,16 +164,24 @@ NINE_NODES = "/sandbox?nodes=9&seed=3&play=no"
 
 
 @pytest.mark.parametrize(
-    "path", sweep("/lesson/partition?step=9", "/lesson/two-sides?step=6", NINE_NODES)
+    ("path", "sizes"),
+    sweep(
+        ("/lesson/partition?step=9", [(1280, 640)]),
+        ("/lesson/partition?step=9", SHORT),
+        ("/lesson/two-sides?step=6", SHORT),
+        (NINE_NODES, SHORT),
+    ),
 )
-def test_nothing_is_clipped_in_small_windows(open_room: Open, path: str) -> None:
+def test_nothing_is_clipped_in_small_windows(
+    open_room: Open, path: str, sizes: list[tuple[int, int]]
+) -> None:
     room = open_room(path)
     room.page.evaluate("document.fonts.ready.then(() => true)")
     wrong = []
     for tab in (None, "Space-time", "Logs", "Branches"):
         if tab:
             room.inspect(tab)
-        for width, height in SHORT:
+        for width, height in sizes:
             room.resize(width, height)
             faults = room.page.evaluate(CLIPPED) + measure(room, "stageFaults")
             wrong += [f"{width}×{height}, {tab or 'no drawer'}: {each}" for each in faults]

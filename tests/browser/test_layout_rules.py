@@ -11,6 +11,7 @@ from tests.browser.classroom import join
 from tests.browser.layout import PHONE, measure
 from tests.browser.projector import dispatch
 from tests.browser.screen_fit import SCREENS, VIEWS, assert_rules_hold, broken_rules, open_lesson
+from tests.campaigns import sweep
 
 
 @pytest.mark.sweep
@@ -69,12 +70,15 @@ def test_small_projector_keeps_the_votes_beside_the_gutter(context, server) -> N
     assert broken_rules(open_lesson(context, server, "figure-8", "small_projector"), [11]) == []
 
 
-def test_reveal_is_in_view_after_a_wrong_vote(context, server) -> None:
+@pytest.mark.parametrize("questions", sweep(slice(1), slice(None)), ids=["first", "all"])
+def test_reveal_is_in_view_after_a_wrong_vote(context, server, questions) -> None:
     projector = open_lesson(context, server, "log-repair", "small_projector")
     student = join(
         context(**SCREENS["phone"]).new_page(), server, projector.model("classroom.code")
     )
-    for step in projector.model("lesson.steps.filter((step) => step.ask ?? step.predict)"):
+    for step in projector.model("lesson.steps.filter((step) => step.ask ?? step.predict)")[
+        questions
+    ]:
         question = step.get("ask") or step["predict"]
         measure(projector, "visit", step["index"])
         student.wait_for(f"model.classroom.question?.step === {step['index']}")

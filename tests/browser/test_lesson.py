@@ -75,7 +75,14 @@ def test_timeline_covers_the_current_step(open_room: Open) -> None:
     room.expect_lines(step.lines)
 
 
-def test_misconception_is_collapsed_until_opened(open_room: Open) -> None:
+SCREENS = [(1440, 900, False), (1024, 768, False), (1440, 900, True)]
+"""Width, height, and whether to switch to large text, which the last screen must do."""
+
+
+@pytest.mark.parametrize("screens", sweep(SCREENS[-1:], SCREENS), ids=["large-text", "all"])
+def test_misconception_is_collapsed_until_opened(
+    open_room: Open, screens: list[tuple[int, int, bool]]
+) -> None:
     step = max(STEPS, key=lambda each: len(each.say_html) if each.differs else 0)
     room = open_room(f"/lesson/partition?step={step.index + 1}")
     assert step.differs_html is not None
@@ -85,7 +92,7 @@ def test_misconception_is_collapsed_until_opened(open_room: Open) -> None:
     summary, correction = note.get_by_text("Common misconception"), note.locator("> div")
     expect(note.locator("> :is(blockquote, div)")).to_have_text(texts)
     room.page.evaluate("localStorage.clear()")
-    for width, height, projector in ((1440, 900, False), (1024, 768, False), (1440, 900, True)):
+    for width, height, projector in screens:
         room.page.set_viewport_size({"width": width, "height": height})
         if projector:
             room.press("Large text")

@@ -40,8 +40,14 @@ def test_completion_screen_fits_and_counts_only_the_steps_shown(open_room: Open)
 
 @pytest.mark.parametrize(
     ("name", "size"),
-    [("prevote", TOUCH_PHONE), ("partition", TOUCH_PHONE), ("election", {}), ("figure-8", {})],
-    ids=["prevote-phone", "partition-phone", "election-desk", "figure-8-desk"],
+    [
+        ("election", TOUCH_PHONE),
+        ("prevote", TOUCH_PHONE),
+        ("partition", TOUCH_PHONE),
+        ("election", {}),
+        ("figure-8", {}),
+    ],
+    ids=["election-phone", "prevote-phone", "partition-phone", "election-desk", "figure-8-desk"],
 )
 @pytest.mark.sweep
 def test_lesson_from_first_click_to_summary(open_room: Open, name: str, size: Any) -> None:

@@ -7,26 +7,17 @@ from collections.abc import Callable
 
 import pytest
 
-from raftviz.course import lessons
 from tests.browser.layout import LAPTOP, PHONE
 from tests.browser.room import Room
 from tests.browser.screen_fit import assert_every_step_fits, walk
-from tests.campaigns import swept
+from tests.campaigns import sweep
 
 Open = Callable[..., Room]
 
-DEFAULT_RUN = ("partition", "figure-8")
 IN_CHINESE = ("what-is-consensus", "figure-8", "one-value", "four-phases")
 
-OTHERS = [each.id for each in lessons.library() if each.id not in DEFAULT_RUN]
-SAMPLE = OTHERS[::4]
-"""The lessons that the sweep walks. `prove_lesson_layout.py` walks all of them."""
-
-WALKS = [
-    *((lesson, "en") for lesson in DEFAULT_RUN),
-    *(swept(lesson, "en") for lesson in SAMPLE),
-    *(swept(lesson, "zh") for lesson in IN_CHINESE),
-]
+WALKS = sweep(("partition", "en"), *((lesson, "zh") for lesson in IN_CHINESE))
+"""`prove_lesson_layout.py` walks every lesson in English."""
 
 
 @pytest.mark.parametrize(("lesson", "language"), WALKS)

@@ -5,7 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import NamedTuple
 
+import pytest
+
 from tests.browser.room import Room
+from tests.campaigns import sweep
 
 Open = Callable[..., Room]
 
@@ -52,31 +55,33 @@ def count_objects(room: Room) -> ObjectCounts:
     )
 
 
-def use(room: Room) -> None:
+def use(room: Room, frames: int) -> None:
     """Play, compare and preview an export, each of which creates its own stage."""
-    room.page.evaluate(PLAY, [0.1, 0.9, 60])
+    room.page.evaluate(PLAY, [0.1, 0.9, 3 * frames])
     room.page.evaluate("raftviz.dispatch({ type: 'compare' })")
     room.page.locator(".compare-choice").first.click()
     room.wait_for("model.compare")
-    room.page.evaluate(PLAY, [0.3, 0.4, 20])
+    room.page.evaluate(PLAY, [0.3, 0.4, frames])
     room.press("Exit comparison")
     preview = "document.querySelector('.takeaway-preview')"
     old_url = room.page.evaluate(f"{preview}?.src ?? ''")
     room.page.keyboard.press("s")
     room.wait_for(f"{preview}?.src && {preview}.src !== '{old_url}' && {preview}.complete")
     room.page.keyboard.press("Escape")
-    room.page.evaluate(PLAY, [0.5, 0.6, 20])
+    room.page.evaluate(PLAY, [0.5, 0.6, frames])
 
 
-def test_page_does_not_leak_during_long_playback(open_room: Open) -> None:
+# Even the shorter case draws over 50 frames, so a leak of one node per frame exceeds the limit.
+@pytest.mark.parametrize("frames", sweep(10, 20))
+def test_page_does_not_leak_during_long_playback(open_room: Open, frames: int) -> None:
     room = open_room("/sandbox?nodes=5&seed=1", reduced_motion="no-preference")
     room.page.evaluate("raftviz.dispatch({ type: 'command', command: { advance: 3000 } })")
     room.wait_for("model.last > 500")
     room.wait_until_idle()
     room.inspect("Space-time")
-    use(room)
+    use(room, frames)
     first = count_objects(room)
-    use(room)
+    use(room, frames)
     again = count_objects(room)
     assert first.animations > 0
     assert again.nodes < first.nodes + 50

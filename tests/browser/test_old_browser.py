@@ -10,6 +10,7 @@ from playwright.sync_api import BrowserContext
 
 from raftviz.cli import main
 from tests.browser.old_browser import expect_notice, open_in_old_browser
+from tests.campaigns import sweep
 from tests.server.process import Server
 
 Context = Callable[..., BrowserContext]
@@ -17,9 +18,9 @@ Context = Callable[..., BrowserContext]
 
 @pytest.mark.parametrize(
     ("path", "is_readable"),
-    [
-        ("/", False),
+    sweep(
         ("/lesson/partition", False),
+        ("/", False),
         ("/lesson/partition?step=3&lang=zh", False),
         ("/sandbox", False),
         ("/embed?lesson=election", False),
@@ -27,7 +28,7 @@ Context = Callable[..., BrowserContext]
         ("/docs/", True),
         ("/glossary?lang=zh", True),
         ("/nowhere", True),
-    ],
+    ),
 )
 def test_served_page_names_the_versions_that_work(
     context: Context, server: Server, path: str, is_readable: bool

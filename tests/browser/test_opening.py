@@ -12,6 +12,7 @@ from playwright.sync_api import BrowserContext, Page, Route, WebSocketRoute, exp
 
 from bench.page import MAX_OPENING_KB
 from tests.browser.room import COMMANDS, Room
+from tests.campaigns import sweep
 from tests.server.process import Server
 
 Context = Callable[..., BrowserContext]
@@ -86,11 +87,11 @@ class Opening:
 
 @pytest.mark.parametrize(
     ("path", "stored", "options"),
-    [
+    sweep(
         ("partition", {}, {"viewport": {"width": 1313, "height": 701}}),
         ("leader-crash?lang=zh", {"theme": "dark"}, PHONE),
         ("highest-ballot", {"projector": "on"}, {"color_scheme": "dark"}),
-    ],
+    ),
 )
 def test_attaching_changes_no_pixel(
     context: Context, server: Server, path: str, stored: dict[str, str], options: dict[str, Any]
@@ -109,7 +110,7 @@ def test_attaching_changes_no_pixel(
 
 @pytest.mark.parametrize(
     ("path", "options"),
-    [("sandbox?play=no", PHONE), ("sandbox?play=no", {}), ("challenge/paxos-gap?lang=zh", {})],
+    sweep(("sandbox?play=no", PHONE), ("sandbox?play=no", {}), ("challenge/paxos-gap?lang=zh", {})),
 )
 def test_attaching_a_sandbox_or_a_challenge_changes_no_pixel(
     context: Context, server: Server, path: str, options: dict[str, Any]

@@ -6,9 +6,10 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.layout import LAPTOP, PHONE
+from tests.campaigns import sweep
 
 
-@pytest.mark.parametrize("viewport", [LAPTOP, PHONE], ids=["laptop", "phone"])
+@pytest.mark.parametrize("viewport", sweep(LAPTOP, PHONE), ids=["laptop", "phone"])
 def test_hold_marks_its_node_and_offers_a_button_that_covers_no_card(open_room, viewport):
     room = open_room(
         "/sandbox?nodes=5&seed=7&play=no", viewport=viewport, reduced_motion="no-preference"

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.layout import PHONE
 from tests.browser.room import Room
+from tests.campaigns import sweep
 
 Open = Callable[..., Room]
 
@@ -41,9 +43,10 @@ def test_key_value_rows_align_and_projector_mode_enlarges_card_text(
     expect(room.page.get_by_role("tab", name="Events")).to_be_visible()
 
 
-def test_logs_scroll_to_what_a_step_changed(open_room: Open) -> None:
+@pytest.mark.parametrize("sizes", sweep(SIZES[-1:], SIZES), ids=["phone", "all"])
+def test_logs_scroll_to_what_a_step_changed(open_room: Open, sizes: list[tuple[int, int]]) -> None:
     room = open_room("/lesson/log-repair?step=7")
-    for size in SIZES:
+    for size in sizes:
         room.resize(*size)
         logs = room.inspect("Logs")
         room.page.keyboard.press("PageDown")

@@ -9,6 +9,7 @@ from playwright.sync_api import BrowserContext, expect
 
 from tests.browser.projector import dispatch
 from tests.browser.room import Room, elected, leader_of
+from tests.campaigns import sweep
 from tests.server.process import Server
 
 MAX_HEIGHTS = {(1180, 650): 82, (1024, 700): 128, (390, 664): 138, (844, 390): 62}
@@ -71,7 +72,7 @@ def play_split_brain_and_crash(room: Room) -> None:
     room.do(f"restart: '{leader}'", "advance: 200", "write: {key: 'y', value: 5}", "advance: 200")
 
 
-@pytest.mark.parametrize(("nodes", "language"), [(5, "zh"), (9, "en")])
+@pytest.mark.parametrize(("nodes", "language"), sweep((5, "zh"), (9, "en")))
 def test_strip_keeps_its_height_at_every_moment(
     context: Callable[..., BrowserContext], server: Server, nodes: int, language: str
 ) -> None:
@@ -235,7 +236,7 @@ IS_UNCOVERED = """(text) => {
 }"""
 
 
-@pytest.mark.parametrize("nodes", [5, 9])
+@pytest.mark.parametrize("nodes", sweep(9, 5))
 def test_sentences_stay_in_view_beside_a_form(open_room: Callable[..., Room], nodes: int) -> None:
     room = elected(open_room, f"/sandbox?nodes={nodes}&seed=7", viewport=NARROW)
     for size in ((1180, 650), (390, 664), (844, 390), (844, 340), (683, 325)):
