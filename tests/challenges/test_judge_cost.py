@@ -14,6 +14,7 @@ from raftviz.course import challenges
 from raftviz.course.challenges.linearizability import LinearizabilityTracker
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error
+from tests.campaigns import sweep
 from tests.challenges.samples import SETTLE, with_goals
 from tests.server.metered import WorkMeter
 
@@ -33,7 +34,7 @@ UNREACHABLE = {
 
 @pytest.mark.parametrize(
     ("protocol", "move"),
-    [("raft", WRITE), ("multipaxos", WRITE), ("zab", WRITE), ("raft", {"read": {"key": "x"}})],
+    sweep(("raft", WRITE), ("multipaxos", WRITE), ("zab", WRITE), ("raft", {"read": {"key": "x"}})),
 )
 def test_work_is_linear_in_the_requests(protocol: str, move: dict[str, Any]) -> None:
     lesson = with_goals(UNREACHABLE, setup=[{"timeout": "node3"}, SETTLE], protocol=protocol)

@@ -14,6 +14,7 @@ from hypothesis import strategies as st
 
 from raftviz.checks import ClientHistory, Operation, Verdict, check_linearizability
 from raftviz.engine.core.events import Event
+from tests.campaigns import sweep
 from tests.checks.histories import (
     Script,
     apply_request,
@@ -67,12 +68,14 @@ def small_history(
 
 
 @pytest.mark.slow
-@settings(max_examples=400)
-@given(STEPS)
-def test_verdict_agrees_with_brute_force(
-    steps: list[tuple[str, str, str, object, object]],
-) -> None:
-    check_against_all_orders(ClientHistory.of(small_history(steps).events))
+@pytest.mark.parametrize("examples", sweep(100, 400))
+def test_verdict_agrees_with_brute_force(examples: int) -> None:
+    @settings(max_examples=examples)
+    @given(STEPS)
+    def check(steps: list[tuple[str, str, str, object, object]]) -> None:
+        check_against_all_orders(ClientHistory.of(small_history(steps).events))
+
+    check()
 
 
 def check_against_all_orders(past: ClientHistory) -> Verdict:
@@ -168,19 +171,21 @@ def real_register(
 
 
 @pytest.mark.slow
-@settings(max_examples=150)
-@given(st.data())
-def test_register_histories_pass_and_forged_ones_agree_with_brute_force(
-    data: st.DataObject,
-) -> None:
-    def choose(below: int) -> int:
-        return data.draw(st.integers(0, below - 1))
+@pytest.mark.parametrize("examples", sweep(25, 150))
+def test_register_histories_pass_and_forged_ones_agree_with_brute_force(examples: int) -> None:
+    @settings(max_examples=examples)
+    @given(st.data())
+    def check(data: st.DataObject) -> None:
+        def choose(below: int) -> int:
+            return data.draw(st.integers(0, below - 1))
 
-    script = real_register(choose, clients=3, count=5, values=3)
-    assert check_against_all_orders(ClientHistory.of(script.events)).ok
-    forged = forge(script, choose, values=3)
-    if forged is not None:
-        check_against_all_orders(ClientHistory.of(forged))
+        script = real_register(choose, clients=3, count=5, values=3)
+        assert check_against_all_orders(ClientHistory.of(script.events)).ok
+        forged = forge(script, choose, values=3)
+        if forged is not None:
+            check_against_all_orders(ClientHistory.of(forged))
+
+    check()
 
 
 def forge(script: Script, choose: Callable[[int], int], values: int) -> list[Event] | None:

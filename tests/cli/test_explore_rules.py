@@ -14,6 +14,7 @@ from raftviz.course import lessons
 from raftviz.explain.narrate import text
 from raftviz.explore.rule_search import search_rules
 from raftviz.utils.generators import finish
+from tests.campaigns import swept
 
 Capture = pytest.CaptureFixture[str]
 
@@ -33,7 +34,7 @@ def _empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     [
         (UNSAFE, "Unsafe", "votes (2)"),
         ("wins=votes > nodes", "Can stall", "nodes / 2 (1.5)"),
-        ("match_index=myLastIndex + 1", "Unsafe", " + 1"),
+        swept("match_index=myLastIndex + 1", "Unsafe", " + 1"),
     ],
 )
 def test_failure_is_explained_and_saved_as_a_lesson_that_passes(

@@ -19,6 +19,7 @@ from raftviz.cli import main
 from raftviz.course import challenges
 from raftviz.course.challenges.students import student_names
 from raftviz.i18n.console import console_text
+from tests.campaigns import campaign
 from tests.cli.submissions import (
     CHALLENGE,
     LINK,
@@ -153,7 +154,7 @@ def test_maximum_is_reported_only_if_it_is_assumed(
 
 @pytest.mark.slow
 @pytest.mark.parametrize("platform", LAYOUTS)
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", campaign(range(3)))
 def test_every_file_is_credited_or_reported(run: Run, platform: str, seed: int) -> None:
     rng = random.Random(seed)
     strays = [f"{folder}stray{number}.txt" for number, folder in enumerate(FOLDERS)]

@@ -9,6 +9,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.explain.narrate import languages
 from raftviz.simulation import PROTOCOLS
+from tests.campaigns import campaign
 from tests.diagnosis.waits import SETTLE, diagnosis_text, random_diagnoses, write
 
 FAULTS = ("crash", "wipe", "backup", "restore", "pause", "isolate")
@@ -26,7 +27,7 @@ def random_command(rng, sim):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", PROTOCOLS)
+@pytest.mark.parametrize("protocol", campaign(PROTOCOLS))
 def test_why_always_has_an_answer_about_the_cluster(protocol):
     wipes = 0
     for seed in range(6):

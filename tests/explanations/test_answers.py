@@ -12,6 +12,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.server.room.diagnosis import serialize_wait
 from raftviz.server.wire.serialize import wire_event
+from tests.campaigns import campaign, sweep
 from tests.explanations.continuations import Future
 from tests.explanations.scenarios import PROTOCOLS, moments
 
@@ -359,7 +360,7 @@ def test_every_summary_occurs_and_is_true():
     assert check_answers(runs + random_runs([1], 15)) == KEYS
 
 
-@pytest.mark.parametrize("protocol", PROTOCOLS)
+@pytest.mark.parametrize("protocol", campaign(PROTOCOLS, fast=2))
 def test_reply_to_a_write_names_the_quorum_and_lists_its_copies(protocol):
     start = () if protocol == "paxos" else ({"advance": 500},)
     (sim,) = scripted(*start, protocol=protocol, timers="auto")
@@ -419,5 +420,6 @@ def test_one_cut_link_is_not_called_a_partition():
     assert names == {"deposed.elected"}
 
 
-def test_summaries_are_true_in_random_runs():
-    assert check_answers(random_runs([0, 3, 1001], 40))
+@pytest.mark.parametrize("seeds", sweep([0], [3, 1001]))
+def test_summaries_are_true_in_random_runs(seeds):
+    assert check_answers(random_runs(seeds, 40))

@@ -29,7 +29,7 @@ from raftviz.explore.schedule import TREE_INTERVAL, explore
 from raftviz.explore.shrink import shrink, size
 from raftviz.protocols.raft.algorithm.bugs import FIXED_IN_0_2
 from raftviz.simulation import PROTOCOLS
-from tests.campaigns import campaign
+from tests.campaigns import campaign, sweep
 from tests.explore.stories import without_bugs
 
 QUICK_BUGS = ["vote-twice", "majority-minus-one", "vote-without-log-check", "forget-log-tail"]
@@ -92,8 +92,9 @@ def test_all_faults_are_healed_before_liveness_check() -> None:
 
 
 @pytest.mark.slow
-def test_search_finds_no_liveness_violation_without_bugs() -> None:
-    report = search(SearchConfig(seed=3, properties=LIVENESS_PROPERTIES), events=60_000)
+@pytest.mark.parametrize("events", sweep(35_000, 60_000))
+def test_search_finds_no_liveness_violation_without_bugs(events: int) -> None:
+    report = search(SearchConfig(seed=3, properties=LIVENESS_PROPERTIES), events)
     assert report.finding is None and report.schedules > 20
 
 
@@ -107,18 +108,20 @@ def test_search_without_bugs_finds_nothing_and_reaches_goals() -> None:
 
 
 @pytest.mark.slow
-def test_result_is_independent_of_worker_count() -> None:
-    one, two = (hunt("forget-log-tail", workers) for workers in (1, 2))
+@pytest.mark.parametrize("bug", sweep(QUICK_BUGS[0], "forget-log-tail"))
+def test_result_is_independent_of_worker_count(bug: str) -> None:
+    one, two = (hunt(bug, workers) for workers in (1, 2))
     assert one == two and one.finding is not None
-    other = hunt("forget-log-tail", seed=7)
+    other = hunt(bug, seed=7)
     assert other.finding is not None
     assert other.finding.schedule != one.finding.schedule
 
 
 @pytest.mark.slow
-def test_budget_is_never_exceeded() -> None:
-    whole = search(SearchConfig(seed=3), 20_000)
-    assert whole.events <= 20_000 < whole.events + 20_000
+@pytest.mark.parametrize("budget", sweep(5_000, 20_000))
+def test_budget_is_never_exceeded(budget: int) -> None:
+    whole = search(SearchConfig(seed=3), budget)
+    assert 0 < whole.events <= budget
     short = search(SearchConfig(seed=3), whole.events - 1)
     assert (short.schedules, short.events < whole.events) == (whole.schedules - 1, True)
     assert search(SearchConfig(seed=3), 1).schedules == 0

@@ -54,7 +54,7 @@ def test_unsafe_rule_gets_a_short_run_on_few_nodes(rules, nodes, key, params):
         ({"wins": "votes // (nodes - 4) == -3"}, "no_leader", ["stall", "stopped"]),
     ],
 )
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_verdict_shows_the_most_instructive_failure(rules, key, notes):
     verdict = finish(search_rules(rules, runs=200))
     assert verdict.harm.key == f"harm.{key}"

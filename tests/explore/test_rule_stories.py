@@ -114,7 +114,6 @@ def test_long_story_keeps_the_harmed_write_and_only_its_decision() -> None:
         ("restart_log", "commitIndex", {"story.commit.unknown"}),
         ("match_index", "matchIndex + entries", {"story.message.repeated", "story.miscounts"}),
         ("truncate", "conflict or entries == 0", {"story.crossed"}),
-        ("follower_commit", "commitIndex + 1", {"story.unchecked"}),
         pytest.param(
             "count_reply",
             "requestTerm >= currentTerm - 1",
@@ -133,6 +132,7 @@ def test_long_story_keeps_the_harmed_write_and_only_its_decision() -> None:
             {"story.own.false", "story.denies.too"},
             marks=pytest.mark.sweep,
         ),
+        ("follower_commit", "commitIndex + 1", {"story.unchecked"}),
     ],
 )
 def test_story_gives_the_background_of_a_decision(rule: str, version: str, keys: set[str]) -> None:

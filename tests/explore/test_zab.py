@@ -34,9 +34,11 @@ FOUND = {
 }  # fmt: skip
 """For each bug: the number of a schedule that finds it, and the first seed to try."""
 
+QUICK_BUGS = {"store-after-gap", "store-too-early", "forget-log-tail", "majority-minus-one"}
+
 
 @pytest.mark.slow
-@pytest.mark.parametrize("bug", [swept(bug) if FOUND[bug][0] > 1 else bug for bug in BUGS])
+@pytest.mark.parametrize("bug", [bug if bug in QUICK_BUGS else swept(bug) for bug in BUGS])
 def test_bug_is_found_and_shrunk(bug: str) -> None:
     wanted, (number, first) = properties_violated_by(bug, "zab"), FOUND[bug]
     configs = (

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 import pytest
 from jsonschema import Draft202012Validator
 
@@ -12,6 +14,7 @@ from raftviz.course.lessons.syntax.yaml_tree import parse
 from raftviz.engine.core.commands import COMMANDS
 from raftviz.errors import LessonError
 from raftviz.utils.validation import find_problem
+from tests.campaigns import sweep
 from tests.lessons.samples import CASES, VALID_LESSON, Case, changed
 from tests.tables import for_each
 
@@ -20,9 +23,9 @@ LOADER = loader_schema()
 
 
 @pytest.mark.slow
-def test_schemas_are_valid_json_schema() -> None:
-    Draft202012Validator.check_schema(PUBLISHED)
-    Draft202012Validator.check_schema(LOADER)
+@pytest.mark.parametrize("schema", sweep(PUBLISHED, LOADER), ids=["published", "loader"])
+def test_schemas_are_valid_json_schema(schema: dict[str, Any]) -> None:
+    Draft202012Validator.check_schema(schema)
 
 
 def test_published_schema_defines_every_command() -> None:

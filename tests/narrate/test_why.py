@@ -8,7 +8,6 @@ from raftviz.course import lessons
 from raftviz.engine.core.events import Event
 from raftviz.explain.narrate import sources, text, why
 from tests.narrate.stories import STORIES, narrated_events, run
-from tests.tables import for_each
 
 
 def chain_of(events: list[Event], kind: str, node: str) -> list[str]:
@@ -35,8 +34,8 @@ def test_apply_chain_leads_back_to_heartbeat() -> None:
     assert chain[-1] == "node1's heartbeat timer is triggered."
 
 
-@pytest.mark.slow
-@for_each("name", STORIES)
+@pytest.mark.sweep
+@pytest.mark.parametrize("name", STORIES)
 def test_every_chain_ends_at_command(name: str) -> None:
     events = run(name).events
     for event in events:

@@ -9,6 +9,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.errors import OptionError
 from raftviz.explain.narrate import describe_wait, text
+from tests.campaigns import sweep
 from tests.errors import is_error
 from tests.explanations.answers import narration
 from tests.explanations.campaign import findings
@@ -203,7 +204,7 @@ def test_random_run_stays_safe_and_is_narrated_truthfully(protocol: str, seed: i
 
 
 @BOTH
-@pytest.mark.parametrize("seed", [FIRST_ROLES_SEED, FIRST_ROLES_SEED + 1])
+@pytest.mark.parametrize("seed", sweep(FIRST_ROLES_SEED, FIRST_ROLES_SEED + 1))
 @pytest.mark.slow
 def test_explanations_are_true(protocol: str, seed: int) -> None:
     assert [str(each) for each in findings(protocol, seed, length=25)][:1] == []

@@ -229,7 +229,8 @@ def test_impossible_acceptors_are_explained(kind: str, text: str) -> None:
 
 
 @pytest.mark.slow
-def test_small_grids_agree_with_the_exhaustive_models() -> None:
+@pytest.mark.parametrize("count", campaign([20, 100]))
+def test_small_grids_agree_with_the_exhaustive_models(count: int) -> None:
     """`prove_analysis.py` compares all of them."""
     rng = random.Random(1)
     for protocol, cases in (
@@ -240,7 +241,7 @@ def test_small_grids_agree_with_the_exhaustive_models() -> None:
         every = list(cases)
         for is_reached in (False, True):
             alike = [each for each in every if each[1] == is_reached]
-            assert compare.disagreements(rng.sample(alike, min(len(alike), 100)), protocol) == []
+            assert compare.disagreements(rng.sample(alike, min(len(alike), count)), protocol) == []
 
 
 @pytest.mark.slow

@@ -11,6 +11,7 @@ import pytest
 from raftviz import analyze
 from raftviz.course.possible.grid import FIELDS, Row, format_grid, parse_grid
 from raftviz.errors import ClusterError
+from tests.campaigns import sweep
 from tests.errors import is_error
 from tests.possible.typed_grids import LABELS, random_grid
 from tests.tables import for_each
@@ -59,8 +60,9 @@ def read_states(text: str, protocol: str) -> list[object] | None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", FIELDS)
-def test_each_form_reads_back_as_the_same_grid(protocol: str) -> None:
-    for seed in range(150):
+@pytest.mark.parametrize("seeds", sweep(range(30), range(30, 150)))
+def test_each_form_reads_back_as_the_same_grid(protocol: str, seeds: range) -> None:
+    for seed in seeds:
         rng = Random(seed)
         rows = random_grid(rng, protocol)
         for text in print_forms(rng, rows, protocol):
@@ -92,8 +94,9 @@ TITLES = (
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", FIELDS)
-def test_title_or_header_gives_the_same_grid_or_an_error(protocol: str) -> None:
-    for seed in range(6):
+@pytest.mark.parametrize("seeds", sweep(range(1), range(1, 6)))
+def test_title_or_header_gives_the_same_grid_or_an_error(protocol: str, seeds: range) -> None:
+    for seed in seeds:
         rng = Random(seed)
         rows = random_grid(rng, protocol)
         clean = read_states(format_grid(rows), protocol)

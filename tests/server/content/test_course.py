@@ -98,13 +98,13 @@ def test_outcome_matches_a_fork_that_runs_the_prediction(served: LessonLibrary) 
     assert len(served.start("election").branch.simulation.events) == len(run.simulation.events)
 
 
-@pytest.mark.slow
-def test_every_library_prediction_has_an_outcome(served: LessonLibrary) -> None:
-    for own in lessons.library():
-        for step in lesson_data(served, own.id)["steps"]:
-            if step["predict"]:
-                found = served.outcome(own.id, step["index"] + 1)
-                assert found["events"].decode()[0]["seq"] == step["end"] + 1, own.id
+@pytest.mark.sweep
+@pytest.mark.parametrize("name", lessons.ORDER)
+def test_every_library_prediction_has_an_outcome(served: LessonLibrary, name: str) -> None:
+    for step in lesson_data(served, name)["steps"]:
+        if step["predict"]:
+            found = served.outcome(name, step["index"] + 1)
+            assert found["events"].decode()[0]["seq"] == step["end"] + 1
 
 
 @pytest.mark.parametrize("step", [0, 1, 99])

@@ -114,7 +114,7 @@ def play_until_rest(harness):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
-@pytest.mark.parametrize("seed", campaign(range(20), fast=3))
+@pytest.mark.parametrize("seed", campaign(range(20)))
 def test_every_moment_stays_for_its_reading_time(protocol, seed):
     harness = sandbox(protocol=protocol, nodes=5, seed=seed)
     harness.request(NARRATED)

@@ -15,6 +15,7 @@ from raftviz.server.content.practice_polls import fresh_poll, practice_poll
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.classroom import Classroom
 from raftviz.server.wire.requests import Ask
+from tests.campaigns import sweep
 from tests.server.process import Client, Server
 from tests.tables import for_each
 
@@ -134,14 +135,15 @@ def test_room_reopens_with_its_practice_poll(join: Join, tmp_path: Path) -> None
 
 
 @pytest.mark.slow
-def test_half_of_the_election_rule_does_not_answer_a_poll() -> None:
+@pytest.mark.parametrize("polls", sweep(80, 400))
+def test_half_of_the_election_rule_does_not_answer_a_poll(polls: int) -> None:
     shortcuts = {"length": len, "last term": lambda log: log[-1:], "always yes": lambda log: 0}
     right = dict.fromkeys(shortcuts, 0)
-    for seed in range(400):
+    for seed in range(polls):
         question = KINDS["election"].generate(seed, 2)
         poll = practice_poll(question, "en")
         asked = next(row for row in question.rows if row.node in poll["text"])
         for name, measure in shortcuts.items():
             votes = sum(measure(row.log) <= measure(asked.log) for row in question.rows)
             right[name] += (votes >= 3) == (poll["right"] == 0)
-    assert all(0.35 <= count / 400 <= 0.65 for count in right.values()), right
+    assert all(0.35 <= count / polls <= 0.65 for count in right.values()), right
