@@ -219,3 +219,8 @@ class Finder:
     def exec_module(self, module: ModuleType) -> None:
         """Replace the placeholder `module` with the real one."""
         forward(module.__name__)
+
+    def get_data(self, path: str) -> bytes:
+        """Read a package's data file for `pkgutil.get_data`."""
+        with open(path, "rb") as file:
+            return file.read()

@@ -91,6 +91,16 @@ assert callable(drawing.card)
 
 
 @pytest.mark.slow
+def test_former_name_works_as_an_attribute_and_for_data_files() -> None:
+    run("""
+import pkgutil
+import raftviz.raft
+assert raftviz.protocols.node is raftviz.engine.interface.node
+assert b"id: partition" in pkgutil.get_data("raftviz.lessons", "library/partition.yaml")
+""")
+
+
+@pytest.mark.slow
 def test_raftviz_names_no_moved_module_in_a_string() -> None:
     run("""
 import sys
