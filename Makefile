@@ -61,7 +61,8 @@ test: ## Run the short default suite (ARGS="-k name" for pytest, JOBS=4 workers)
 # Each worker would collect the tests again, which takes longer than running a few of them.
 test-py: ## Run only the Python tests that you name (ARGS=tests/paxos)
 	@scripts/environment.sh test
-	@$(BIN)/python -m pytest -n $(if $(filter file,$(origin JOBS)),$(if $(ARGS),0,auto),$(JOBS)) $(ARGS)
+	@$(BIN)/python -m pytest -n $(if $(filter file,$(origin JOBS)),$(if $(ARGS),0,auto),$(JOBS)) $(ARGS) || { status=$$?; \
+	[ $$status -ne 5 ] || echo "No default Python test matches. Name a file to run its other tests too."; exit $$status; }
 
 # Some of these tests get their rooms from a Python process.
 test-js: ## Run only the JavaScript tests that you name (ARGS=tests/js/store)
