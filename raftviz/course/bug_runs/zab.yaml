@@ -201,3 +201,23 @@ ignore-client-zxid:
   then:
     - read: {key: x, to: node3, client: ann, mode: local}
     - check: linearizability
+
+# node3 misses a write. A Ping reaches it while it rejoins, and then Bob reads from it.
+broadcast-before-sync:
+  cluster: {nodes: 3, timing: {latency: [10, 10]}}
+  setup:
+    - timeout: node1
+    - settle: true
+    - crash: node3
+    - write: {key: x, value: 1, to: node1, client: ann}
+    - settle: true
+    - restart: node3
+    - timeout: node3
+    - advance: 20
+    - delay: {messages: {type: FollowerInfo}, by: 50}
+    - heartbeat: node1
+  matters: {kind: role_changed, node: node3, to: follower}
+  then:
+    - advance: 10
+    - read: {key: x, to: node3, client: bob, mode: local}
+    - check: linearizability

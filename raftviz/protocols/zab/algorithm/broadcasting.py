@@ -204,8 +204,12 @@ def receive_commit(
 def _follow_leader_commit(node: Core, leader: NodeId, committed: Index) -> None:
     """Enter the broadcast phase as a follower or observer, and commit up to the leader's commit index.
 
-    The commit index never passes the end of the node's own history.
+    The commit index never passes the end of the node's own history. A joining node first waits for
+    every committed transaction, which ZooKeeper's FIFO channels deliver before UPTODATE.
     """
+    is_joining = node.phase is not Phase.BROADCAST
+    if is_joining and committed > node.history.last_index and not node.skips_sync:
+        return
     node.become(Role.OBSERVER if node.is_observer else Role.FOLLOWER, "synchronised", None)
     node.enter_phase(Phase.BROADCAST, "up_to_date")
     node.set_leader(leader)
@@ -231,7 +235,9 @@ def receive_ping(node: Core, source: NodeId, message: Ping) -> None:
         node.send(source, node.build_ack(pong, epoch))
         client_sync.resend(node, source)
     elif epoch >= persistent.accepted_epoch and not node.awaits_sync(source, epoch):
-        if node.phase is not Phase.ELECTION and not node.is_following(source):
+        # A node stops serving even if the new epoch has the same leader.
+        must_stop = node.phase is Phase.BROADCAST and not node.skips_sync
+        if must_stop or (node.phase is not Phase.ELECTION and not node.is_following(source)):
             node.return_to_election("newer_epoch")
         vote = Vote(source, persistent.current_epoch, history.last_zxid, history.last_index)
         node.follow(source, vote, node.state.search.round)

@@ -20,6 +20,7 @@ FORGET_LOG_TAIL: Final = "forget-log-tail"
 STALE_LOCAL_READ: Final = "stale-local-read"
 RESYNC_ON_EVERY_PING: Final = "resync-on-every-ping"
 IGNORE_CLIENT_ZXID: Final = "ignore-client-zxid"
+BROADCAST_BEFORE_SYNC: Final = "broadcast-before-sync"
 
 BUGS: Final[BugTable] = {
     SHARE_EPOCH: (
@@ -68,8 +69,13 @@ BUGS: Final[BugTable] = {
         "A node serves a client that has seen a later zxid, so that client's reads can go back in "
         "time.",
     ),
+    BROADCAST_BEFORE_SYNC: (
+        "Linearizability",
+        "A node that returns in the same epoch enters the broadcast phase before it has "
+        "synchronized, so it serves reads without the writes that it missed.",
+    ),
 }
 """Mapping from bug name to (the property it violates, a description of the bug)."""
 
-FIXED_BUGS: Final = (RESYNC_ON_EVERY_PING, IGNORE_CLIENT_ZXID)
+FIXED_BUGS: Final = (RESYNC_ON_EVERY_PING, IGNORE_CLIENT_ZXID, BROADCAST_BEFORE_SYNC)
 """Bugs that earlier versions had unintentionally. Their saved sessions replay with these enabled."""

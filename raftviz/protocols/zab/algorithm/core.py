@@ -118,12 +118,21 @@ class Core(Replica[NodeState, Transaction]):
         """Whether the node has the bug that repeats a synchronization on every Ping."""
         return bugs.RESYNC_ON_EVERY_PING in self.options.bugs
 
+    @property
+    def skips_sync(self) -> bool:
+        """Whether a bug lets the node enter the broadcast phase without its leader's history."""
+        return bugs.BROADCAST_BEFORE_SYNC in self.options.bugs or bugs.STORE_TOO_EARLY in self.bugs
+
     def awaits_sync(self, leader: NodeId, epoch: Epoch) -> bool:
         """Return whether the node has asked `leader` for the history of `epoch` and ignores its Pings.
 
         If a message of that exchange is lost, the election timer expires and the node asks again.
         """
-        if self.resyncs_on_ping or not self.is_following(leader) or self.is_in_epoch(epoch):
+        if (
+            self.resyncs_on_ping
+            or not self.is_following(leader)
+            or self.is_synced_with(leader, epoch)
+        ):
             return False
         return self.phase is Phase.DISCOVERY or self.state.persistent.accepted_epoch == epoch
 
@@ -135,8 +144,14 @@ class Core(Replica[NodeState, Transaction]):
         return persistent.accepted_epoch == persistent.current_epoch == epoch
 
     def is_synced_with(self, leader: NodeId, epoch: Epoch) -> bool:
-        """Return whether the node follows `leader` and is synchronized with its `epoch`."""
-        return self.is_following(leader) and self.is_in_epoch(epoch)
+        """Return whether the node follows `leader` and is synchronized with its `epoch`.
+
+        Being in that epoch is not enough, because a returning node may have missed transactions.
+        ZooKeeper synchronizes on every connection too (`Learner.syncWithLeader`).
+        """
+        search = self.state.search
+        has_history = search.phase is Phase.BROADCAST or search.has_history or self.skips_sync
+        return has_history and self.is_following(leader) and self.is_in_epoch(epoch)
 
     @property
     def own_vote(self) -> Vote:
@@ -260,7 +275,9 @@ class Core(Replica[NodeState, Transaction]):
         search = self.state.search
         if phase is search.phase:
             return
-        state = replace(self.state, search=replace(search, phase=phase, agreed=agreed))
+        state = replace(
+            self.state, search=replace(search, phase=phase, agreed=agreed, has_history=False)
+        )
         if leadership is not None:
             state = replace(state, leadership=leadership)
         data: ev.PhaseChanged = {

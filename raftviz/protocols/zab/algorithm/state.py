@@ -84,6 +84,8 @@ class ElectionState(Immutable):
     """The leader whose epoch the node accepted last."""
     observed: NodeId | None = None
     """The leader that an observer joined last. An observer never has a `vote`."""
+    has_history: bool = False
+    """Whether the node has stored its leader's NewLeader since it entered the current phase."""
 
     @property
     def leader(self) -> NodeId | None:

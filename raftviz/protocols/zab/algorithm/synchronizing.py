@@ -131,6 +131,13 @@ def _append_missing(node: Core, message: NewLeader) -> None:
 
 
 def _acknowledge(node: Core, leader: NodeId, epoch: Epoch) -> None:
+    """Acknowledge NewLeader, and record that the node has the history that it asked for.
+
+    A NewLeader that arrives during discovery answers an earlier attempt, so it may be out of date.
+    A node that starts over on every Ping must rely on it anyway, or it might never finish.
+    """
+    if node.phase is Phase.SYNCHRONIZATION or node.resyncs_on_ping:
+        node.state = replace(node.state, search=replace(node.state.search, has_history=True))
     node.send(leader, node.build_ack(HistoryStored, epoch))
     node.restart_election_timer()
 
