@@ -196,7 +196,8 @@ _CLAIMS: dict[str, Claim] = {
     "timer": lambda s: is_time(s["ms"], s.facts.due(s["node"], "election")),
     "retry": all_of(
         _nothing_in_flight,
-        lambda s: _votes_for(s, s["leader"]) and s.node["term"] < _leader(s)["term"],
+        lambda s: _votes_for(s, s["leader"]) and s.node["phase"] != "broadcast",
+        lambda s: not s.facts.state(s["node"]).search.has_history,
     ),
     "votes": all_of(_phase("election"), _counted, lambda s: _votes_for(s, s["vote"])),
     "votes.self": all_of(_phase("election"), _counted, lambda s: _votes_for(s, s["node"])),

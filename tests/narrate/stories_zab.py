@@ -19,6 +19,9 @@ CUT_OFF = [{"isolate": "node1"}, MORE, {"write": {"key": "k", "value": 3}}, SETT
 DELIVER = {"deliver": "all"}
 SYNC = {"sync": "node3"}
 HIGHEST: dict[str, Any] = {**ZAB, "options": {"tie_break": "highest_id"}}
+STEADY: dict[str, Any] = {**ZAB, "timing": {"latency": [10, 10]}}
+#: node2 misses a write, and is in discovery again when these commands end.
+REJOIN = [*ELECT, {"crash": "node2"}, *WRITE, {"restart": "node2"}, {"timeout": "node2"}, {"advance": 35}]  # fmt: skip
 
 
 def looking(*numbers: int) -> list[Command]:
@@ -55,6 +58,14 @@ STORIES: dict[str, Story] = {
     "zab: a node ignores what its client has seen": (
         {**ZAB, "options": {"bugs": ["ignore-client-zxid"]}}, [*ELECT, {"isolate": "node2"}, *WRITE, LOCAL],
     ),
+    "zab: a returning node lacks a committed transaction": (
+        STEADY, [*REJOIN, {"advance": 15}, MORE, {"drop": {"type": "Proposal", "to": "node2"}},
+                 {"delay": {"messages": {"type": "NewLeader"}, "by": 10}}, SETTLE],
+    ),
+    "zab: a returning node serves before it has synchronized": (
+        {**STEADY, "options": {"bugs": ["broadcast-before-sync"]}}, [*REJOIN, *BEAT],
+    ),
+    "zab: a proposal reaches a node that is looking": (ZAB, [*ELECT, MORE, {"timeout": "node2"}, SETTLE]),
     "zab: nobody leads": (
         ZAB, [{"write": {"key": "k", "value": 1, "to": "node2"}}, LOCAL],
     ),

@@ -71,6 +71,22 @@ def assert_survives_faults(seed: int, steps: int) -> None:
     assert all(sim.state(name)["stateMachine"] == {"x": 0} for name in names)
     assert {name for name in names if sim.state(name)["state"] == "observer"} == set(observers)
     _assert_observers_and_syncs_follow_commits(sim, observers)
+    assert not early_joins(sim)
+
+
+def early_joins(sim: Simulation) -> list[int]:
+    """Return the events in which a node entered the broadcast phase without a recent NewLeader."""
+    has_history: dict[str | None, bool] = {}
+    early = []
+    for event in sim.events:
+        data = event.data
+        if event.kind == "message_delivered" and data["type"] == "NewLeader" and not data["reply"]:
+            has_history[event.node] = True
+        elif event.kind == "phase_changed":
+            if data["why"] == "up_to_date" and not has_history.get(event.node):
+                early.append(event.seq)
+            has_history[event.node] = False
+    return early
 
 
 def _random_commands(rng: random.Random, names: list[str], steps: int) -> Iterator[Command]:

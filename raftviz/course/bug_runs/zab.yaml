@@ -213,8 +213,7 @@ broadcast-before-sync:
     - settle: true
     - restart: node3
     - timeout: node3
-    - advance: 20
-    - delay: {messages: {type: FollowerInfo}, by: 50}
+    - advance: 35
     - heartbeat: node1
   matters: {kind: role_changed, node: node3, to: follower}
   then:

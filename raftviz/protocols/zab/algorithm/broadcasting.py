@@ -6,6 +6,7 @@ from collections.abc import Iterable
 
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.base import NodeId
+from raftviz.engine.interface.bugs import can_violate_invariants
 from raftviz.engine.interface.wire_fields import shared
 from raftviz.protocols.zab.algorithm import bugs, client_sync
 from raftviz.protocols.zab.algorithm.core import Core
@@ -201,14 +202,23 @@ def receive_commit(
         _follow_leader_commit(node, source, message.commit_index)
 
 
+def _must_catch_up(node: Core, committed: Index) -> bool:
+    """Return whether a joining node must wait for committed transactions that it still lacks.
+
+    ZooKeeper's FIFO channels deliver them before UPTODATE. Here, a later Ping brings them.
+    """
+    if node.phase is Phase.BROADCAST or committed <= node.history.last_index:
+        return False
+    # After an unsafe bug, the leader may lack them too.
+    return not (node.skips_sync or can_violate_invariants(node.bugs))
+
+
 def _follow_leader_commit(node: Core, leader: NodeId, committed: Index) -> None:
     """Enter the broadcast phase as a follower or observer, and commit up to the leader's commit index.
 
-    The commit index never passes the end of the node's own history. A joining node first waits for
-    every committed transaction, which ZooKeeper's FIFO channels deliver before UPTODATE.
+    The commit index never passes the end of the node's own history.
     """
-    is_joining = node.phase is not Phase.BROADCAST
-    if is_joining and committed > node.history.last_index and not node.skips_sync:
+    if _must_catch_up(node, committed):
         return
     node.become(Role.OBSERVER if node.is_observer else Role.FOLLOWER, "synchronised", None)
     node.enter_phase(Phase.BROADCAST, "up_to_date")
@@ -235,9 +245,7 @@ def receive_ping(node: Core, source: NodeId, message: Ping) -> None:
         node.send(source, node.build_ack(pong, epoch))
         client_sync.resend(node, source)
     elif epoch >= persistent.accepted_epoch and not node.awaits_sync(source, epoch):
-        # A node stops serving even if the new epoch has the same leader.
-        must_stop = node.phase is Phase.BROADCAST and not node.skips_sync
-        if must_stop or (node.phase is not Phase.ELECTION and not node.is_following(source)):
+        if node.phase is not Phase.ELECTION and not node.is_following(source):
             node.return_to_election("newer_epoch")
         vote = Vote(source, persistent.current_epoch, history.last_zxid, history.last_index)
         node.follow(source, vote, node.state.search.round)

@@ -23,7 +23,7 @@ def begin(node: Core, client: str, serial: int) -> None:
     state, leader = node.state, node.state.search.leader
     if state.role is Role.LEADER:
         _complete(node, client, serial)
-    elif state.role is Role.LOOKING or leader is None:
+    elif not node.is_serving or leader is None:
         node.reply(client, serial, "failed", why="looking")
     else:
         others = (each for each in state.waiting if each.client != client)

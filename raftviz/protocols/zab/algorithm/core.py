@@ -123,6 +123,15 @@ class Core(Replica[NodeState, Transaction]):
         """Whether a bug lets the node enter the broadcast phase without its leader's history."""
         return bugs.BROADCAST_BEFORE_SYNC in self.options.bugs or bugs.STORE_TOO_EARLY in self.bugs
 
+    @property
+    def is_serving(self) -> bool:
+        """Whether the node serves clients, which it does only in the broadcast phase.
+
+        A follower keeps its role while it joins a later epoch of the same leader.
+        """
+        is_ready = self.phase is Phase.BROADCAST or self.skips_sync
+        return is_ready and self.state.role is not Role.LOOKING
+
     def awaits_sync(self, leader: NodeId, epoch: Epoch) -> bool:
         """Return whether the node has asked `leader` for the history of `epoch` and ignores its Pings.
 

@@ -133,7 +133,7 @@ class ZabNode(Core):
         """Handle a client request: a leader broadcasts it, and others reject it with a leader hint.
 
         A linearizable read is a no-op transaction: once it commits, so have all earlier ones. Any
-        node that has a leader serves a sync and a local read, unless it is behind that client.
+        synchronized node serves a sync and a local read, unless it is behind that client.
         """
         operation = request.operation
         client, serial = request.client, request.serial
@@ -143,7 +143,7 @@ class ZabNode(Core):
         elif operation["op"] == "sync":
             client_sync.begin(self, client, serial)
         elif is_read and operation.get("mode") == "local":
-            if self.state.role is Role.LOOKING:
+            if not self.is_serving:
                 self.reply(client, serial, "failed", why="looking")
             else:
                 self.reply_to_read(client, serial, operation["key"], "local")
@@ -165,8 +165,8 @@ class ZabNode(Core):
         ZooKeeper refuses such a client's connection (`ZooKeeperServer.processConnectRequest`).
         Requests that need a quorum are not checked: a node that is behind cannot commit them.
         """
-        operation, role = request.operation, self.state.role
-        if role is Role.LOOKING or bugs.IGNORE_CLIENT_ZXID in self.options.bugs:
+        operation = request.operation
+        if not self.is_serving or bugs.IGNORE_CLIENT_ZXID in self.options.bugs:
             return False
         is_local = operation["op"] == "read" and operation.get("mode") == "local"
         return (is_local or operation["op"] == "sync") and request.seen > self.applied_zxid

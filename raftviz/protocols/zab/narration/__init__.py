@@ -94,7 +94,8 @@ def phase_changed(event: Event, data: ev.PhaseChanged, lookup: Lookup) -> Senten
         return sentence(f"phase_changed.majority{short_quorum_suffix(data)}", **params)
     if why != "looks":
         if why == "up_to_date":
-            why += ".early" if _is_early(event, data, lookup) else ""
+            is_early = _is_early(event, data, lookup) or _skipped_sync(event, lookup)
+            why += ".early" if is_early else ""
         params["to"] = clip(data["leader"])
         return sentence(f"phase_changed.{why}", **params)
     if _is_observer(event.node, lookup):
@@ -147,6 +148,8 @@ def _role_changed(event: Event, data: ev.RoleChanged, lookup: Lookup) -> Sentenc
     key = f"{why}.{data['from']}" if why == "newer_epoch" else why
     if why != "newer_epoch" and _is_observer(event.node, lookup):
         key += ".observer"
+    if why == "synchronised" and _skipped_sync(event, lookup):
+        key = "synchronised.early"
     other = bugs.other_epoch_leader(event, data, lookup) if why == "elected" else None
     if other:
         key = "elected.shared"
@@ -186,6 +189,15 @@ def _is_early(event: Event, data: ev.NodeEvent, lookup: Lookup) -> bool:
     message = triggering_input(event, lookup).data_if(ev.MESSAGE_DELIVERED)
     epoch = message["term"] if message else 0
     return held is not None and held["term"] < max(held.get("acceptedEpoch", 0), epoch)
+
+
+def _skipped_sync(event: Event, lookup: Lookup) -> bool:
+    """Return whether the bug `broadcast-before-sync` made a node start serving before NewLeader."""
+    cause = triggering_input(event, lookup)
+    message = cause.data_if(ev.MESSAGE_DELIVERED)
+    if message is None or not redundant.lacks_history(cause, message, lookup):
+        return False
+    return bugs.has_fixed_bug(event, lookup, "broadcast-before-sync")
 
 
 def _log_truncated(event: Event, data: ev.LogTruncated, lookup: Lookup) -> Sentence:

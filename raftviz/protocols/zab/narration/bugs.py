@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
 from raftviz.explain.narrate.bugs import has_bug
@@ -17,6 +19,17 @@ from raftviz.explain.narrate.context import (
 def ignores_client_zxid(lookup: Lookup) -> bool:
     """Return whether the run began with the bug ignore-client-zxid, as older saved runs do."""
     return "ignore-client-zxid" in start_of(lookup).get("options", {}).get("bugs", ())
+
+
+def has_fixed_bug(event: Event, lookup: Lookup, name: str) -> bool:
+    """Return whether `event.node` has one of the fixed bugs, which its events do not list."""
+    names: Any = start_of(lookup).get("options", {}).get("bugs", ())
+    for earlier in preceding_events(event, lookup):
+        option = earlier.data_if(ev.OPTION_CHANGED)
+        if option and option["name"] == "bugs" and earlier.node in (None, event.node):
+            names = option["value"]
+            break
+    return name in names
 
 
 def other_epoch_leader(event: Event, data: ev.RoleChanged, lookup: Lookup) -> str | None:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
 from raftviz.explain.narrate.context import Lookup, disk_state, field_value, preceding_events
+from raftviz.protocols.zab.narration.bugs import has_fixed_bug
 
 _FROM_LEADER = ("LeaderInfo", "NewLeader", "UpToDate", "Proposal", "Commit", "Inform", "Sync")
 
@@ -99,6 +100,32 @@ def _has_acknowledged(event: Event, data: ev.Message, lookup: Lookup) -> bool:
     return False
 
 
+def _is_joining(event: Event, lookup: Lookup) -> bool:
+    """Return whether `event.node` has chosen a leader, and must synchronize before it serves."""
+    is_between = _phase(event, lookup) in ("discovery", "synchronization")
+    return is_between and not has_fixed_bug(event, lookup, "broadcast-before-sync")
+
+
+def _is_too_early(event: Event, lookup: Lookup) -> bool:
+    """Return whether `event.node` is in discovery, where no NewLeader can have synchronized it."""
+    is_discovering = _phase(event, lookup) == "discovery"
+    return is_discovering and not has_fixed_bug(event, lookup, "resync-on-every-ping")
+
+
+def lacks_history(event: Event, data: ev.Message, lookup: Lookup) -> bool:
+    """Return whether a node has acknowledged no NewLeader from a message's sender in its phase."""
+    history = ("NewLeader", data["from"], data["term"])
+    for earlier in preceding_events(event, lookup):
+        if earlier.node != event.node:
+            continue
+        if earlier.kind == ev.PHASE_CHANGED:
+            return True
+        sent = earlier.data_if(ev.MESSAGE_SENT)
+        if sent and (sent["type"], sent["to"], sent["term"]) == history:
+            break
+    return False
+
+
 def _follower_reason(event: Event, data: ev.Message, lookup: Lookup) -> str | None:
     # An observer has no vote.
     if _own_vote(event, lookup) not in (data["from"], None):
@@ -111,10 +138,15 @@ def _follower_reason(event: Event, data: ev.Message, lookup: Lookup) -> str | No
         return "history.again" if epoch == data["term"] else None
     if epoch not in (data["term"], None):
         return "unsynchronized"
+    is_joining = _is_joining(event, lookup)
+    if is_joining and (_is_too_early(event, lookup) or lacks_history(event, data, lookup)):
+        return "unsynchronized"
     if data["type"] == "Proposal":
         return None
     is_known = data["commitIndex"] <= field_value(event, lookup, "commitIndex", default=0)
     if is_known or data["type"] == "Inform":
         return "commit.known" if is_known else None
     held = disk_state(event, lookup)
-    return "commit.lacking" if held and held["lastIndex"] < data["commitIndex"] else None
+    if held and held["lastIndex"] < data["commitIndex"]:
+        return "commit.awaited" if is_joining else "commit.lacking"
+    return None
