@@ -199,6 +199,8 @@ def test_catch_up_is_told_once_and_after_its_election(protocol: str) -> None:
     away = next(each for each in sim.node_ids if each != sim.leader)
     story = after(sim, {"isolate": away}, BURST[0], 400, {"heal": True}, 700)
     told = [key.partition(".")[0] for moment in story for key in claims(moment)]
+    if protocol == "zab":
+        assert told.pop() == "rejoin", "a ZAB node follows only once it has synchronized"
     assert told[-2:] == ["received", "received"], "the entries, and that all logs match"
     assert told.count("received") == 2
 

@@ -117,6 +117,14 @@ def test_node_recovers_from_a_lost_message(kind, is_reply, observers):
     assert not early_joins(sim)
 
 
+def test_why_says_that_a_lost_history_needs_another_attempt():
+    sim = run(*ELECT, write(1), SETTLE, {"crash": "node3"}, {"restart": "node3"}, PING)
+    step_until_sent(sim, type="NewLeader")
+    do(sim, {"drop": {"type": "NewLeader"}}, *BEAT)
+    said = {each.key for answer in sim.waiting() for each in answer.reason.said}
+    assert {"zab.waits.follower.synchronization", "zab.waits.retry"} <= said
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", campaign(range(40), fast=2))
 def test_returning_nodes_synchronize_first_under_faults(seed):
