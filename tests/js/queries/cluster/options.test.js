@@ -86,7 +86,7 @@ test('reports legacy rules separately from injected bugs', () => {
 });
 
 test('tells the bugs of an earlier version from the same bugs injected later', () => {
-  const { zab } = PROTOCOLS;
+  const zab = { fixedBugs: ['resync-on-every-ping', 'ignore-client-zxid'] };
   const [resync, zxid] = zab.fixedBugs;
   const corrected = [resync, zxid, 'request-queue'];
   const reopened = (...bugs) => earlierBugs(zab, { options: { bugs }, corrected });
