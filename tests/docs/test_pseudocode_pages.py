@@ -41,3 +41,14 @@ def test_manual_dims_exactly_the_asides() -> None:
     for block, handler in zip(blocks, PAGES["paxos"].handlers, strict=True):
         dimmed = ["manual-aside" in row for row in block.splitlines()]
         assert dimmed == [line.aside for line in handler.lines], handler.id
+
+
+def test_paxos_without_asides_abandons_its_ballot_whenever_it_promises_a_higher_one() -> None:
+    """A proposer that kept its ballot would accept its own proposal below its promise."""
+    kept = {
+        handler.id: [line.id for line in handler.lines if not line.aside]
+        for handler in PAGES["paxos"].handlers
+    }
+    for handler in ("prepare", "accept"):
+        assert kept[handler][:3] == ["fresh", "newer", "abandon"]
+    assert kept["rejection"] == kept["learn"] == []

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import partial
 
 from raftviz.engine.interface.pseudocode import Handler, Page, Text, build_line
@@ -13,9 +14,9 @@ _aside = partial(build_line, aside=True)
 INTRO = (
     Text("A value is chosen once a majority of the acceptors have accepted it in the same ballot. The nodes "
          "find out later. A node handles one input at a time, and a failed check ends the handler. "
-         "Lines with † are raftviz's own choices: skip them on a first reading.",
+         "Lines with † are raftviz's own choices. Paxos is safe without them, so skip them on a first reading.",
          "多数派接受者在同一个提案编号下接受了某个值，该值即被选定，各节点随后才会得知。"
-         "节点一次处理一个输入，检查不通过则处理结束。带 † 的行是 raftviz 自己的做法，初读时可以跳过。"),
+         "节点一次处理一个输入，检查不通过则处理结束。带 † 的行是 raftviz 自己的做法，全部去掉也不影响安全性，初读时可以跳过。"),
 )
 
 STATE = (
@@ -39,8 +40,9 @@ _PERSIST_PROMISE = ("persist promised", "持久化 promised")
 _PERSIST_VALUE = ("persist acceptedBallot and acceptedValue", "持久化 acceptedBallot 和 acceptedValue")
 _FINISH = ("phase = 0; stop the retry timer; answer the clients", "phase = 0；停止重试定时器；答复客户端")
 
-_ABANDON = _aside("abandon", "if", "phase = 0; reset the retry timer", "phase = 0；重置重试定时器",
-                  test="phase > 0", depth=1)
+# Safety depends on this line, because phase 2a accepts the node's own proposal without checking `promised`.
+_ABANDON = _line("abandon", "if", "phase = 0; reset the retry timer", "phase = 0；重置重试定时器",
+                 test="phase > 0", depth=1)
 
 _ADMIT_BALLOT = (
     _line("fresh", "check", "reply Reject(promised)", "回复 Reject(promised)", test="ballot >= promised"),
@@ -51,7 +53,7 @@ _ADMIT_BALLOT = (
 
 _NOTE_BALLOT = (
     _aside("newer", "if", *_RAISE, test="isAcceptor and ballot > promised"),
-    _ABANDON,
+    replace(_ABANDON, aside=True),
     _aside("persist_promise", "persist", *_PERSIST_PROMISE, depth=1),
 )
 
@@ -147,13 +149,14 @@ CLOSING = (
      Text("In “Paxos Made Simple” (§2.2), an acceptor promises only a strictly higher ballot. Ours repeats its "
           "promise for an equal one. Rejections are optional there; ours travel as a negative Promise or Accepted. "
           "By default, a node has all three roles, and counts itself without a message. That is safe because it "
-          "abandons its ballot when it promises a higher one. If it is the only acceptor, it finishes both "
-          "phases at once. A proposer that is not an acceptor persists the same state, but never counts itself. "
+          "abandons its ballot (phase = 0) when it promises a higher one. If it is the only acceptor, it finishes "
+          "both phases at once. A proposer that is not an acceptor persists the same state, but never counts itself. "
           "Reads, assigned ballots and other quorum sizes are not covered.",
           "在《Paxos Made Simple》（§2.2）中，接受者只对严格更大的编号作出承诺；这里对相等的编号会再次承诺。"
           "论文中拒绝消息是可选的；这里用否定的 Promise 或 Accepted 表示。"
           "默认每个节点兼任三种角色，不发消息就把自己计入。"
-          "这样做是安全的，因为它一旦承诺更大的编号，就会放弃自己的提案。若它是唯一的接受者，则立即完成两个阶段。"
+          "这样做是安全的，因为它一旦承诺更大的编号，就会放弃自己的提案（phase = 0）。"
+          "若它是唯一的接受者，则立即完成两个阶段。"
           "不是接受者的提议者也持久化同样的状态，但从不把自己计入。本页不涉及读取、指定的编号和其他法定人数。")),
     (Text("What Multi-Paxos changes", "Multi-Paxos 的变化"),
      Text("Multi-Paxos (§3) chooses a value for each slot of a log. An acceptor keeps one promised, but an accepted "
