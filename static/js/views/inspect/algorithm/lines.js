@@ -31,13 +31,20 @@ function formatResult(result) {
 /** @param {string} text @param {number|null} [color] */
 const valueChip = (text, color) => html('span', { class: 'code-value', 'data-term': color, text });
 
-/** Renders an expression, with each name's value after it. @param {ShownRow} row @param {Protocol} protocol */
+/**
+ * Renders an expression, with each name's value after it. A negated name has the value of the negation, because
+ * "not counted False" would seem to contradict a condition that holds.
+ * @param {ShownRow} row
+ * @param {Protocol} protocol
+ */
 function renderExpression({ line, values = {} }, protocol) {
-  return line.test.split(/(\w+)/).map((name) => {
-    if (!Object.hasOwn(values, name) || name === line.test) return name;
-    const value = values[name];
+  return line.test.split(/((?:not )?\w+)/).map((operand) => {
+    const name = operand.replace(/^not /, '');
+    // The line's result already gives the value of a lone operand.
+    if (!Object.hasOwn(values, name) || operand === line.test) return operand;
+    const [label, value] = operand === name ? [name, values[name]] : [`(${operand})`, !values[name]];
     const color = COLORED_NAME.test(name) && typeof value === 'number' ? termColor(value, protocol) : null;
-    return html('span', { class: 'code-name' }, [name, ' ', valueChip(formatValue(value), color)]);
+    return html('span', { class: 'code-name' }, [label, ' ', valueChip(formatValue(value), color)]);
   });
 }
 
