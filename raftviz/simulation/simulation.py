@@ -18,7 +18,14 @@ from raftviz.checks import (
 from raftviz.engine.actions.leader import resolve_aliases
 from raftviz.engine.core import gc, rng, settings
 from raftviz.engine.core.clock import from_ms
-from raftviz.engine.core.cluster import NEVER, OPTION_SWITCH, REQUEST_QUEUE, Cluster, Observer
+from raftviz.engine.core.cluster import (
+    DUEL_ORDER,
+    NEVER,
+    OPTION_SWITCH,
+    REQUEST_QUEUE,
+    Cluster,
+    Observer,
+)
 from raftviz.engine.core.commands import ValidCommand, validate
 from raftviz.engine.core.events import CheckFields, CheckResult, Event
 from raftviz.engine.core.network import Network
@@ -225,7 +232,8 @@ class Simulation(SimulationQueries):
     @property
     def unchecked(self) -> tuple[str, ...]:
         """The checks that are left out, because the run was saved before they were added."""
-        return tuple(fix for fix in self.without_fixes if fix not in (REQUEST_QUEUE, OPTION_SWITCH))
+        engine_fixes = (REQUEST_QUEUE, OPTION_SWITCH, DUEL_ORDER)
+        return tuple(fix for fix in self.without_fixes if fix not in engine_fixes)
 
     @property
     def warnings(self) -> tuple[Error, ...]:

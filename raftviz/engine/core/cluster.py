@@ -44,6 +44,8 @@ REQUEST_QUEUE = "request-queue"
 """The fix that delivers a queued client request only once, and only to a node that is not blocked."""
 OPTION_SWITCH = "option-switch"
 """The fix that adapts a node's timers, volatile state and disk when its options change."""
+DUEL_ORDER = "duel-order"
+"""The fix that lets a proposer's Accepts lose to its rival's ballot before `duel` makes it retry."""
 
 
 class StopReached(Exception):

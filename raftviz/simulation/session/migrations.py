@@ -3,9 +3,9 @@
 Loading a session replays it, and its commands refer to messages by id, so a protocol rule that was
 fixed after the save would produce a different run. Format 2 therefore lists the fixes it includes
 in `cluster.corrected`; format 1 includes none. For each missing fix, the old behavior is restored
-through the `bugs` option. The exceptions are `REQUEST_QUEUE`, `OPTION_SWITCH`, `LEGAL_VARIATIONS` and
-`NEGATIVE_NEXT_INDEX`, which fixed the simulator itself. A violation is a numbered event, so the list
-also names the checks that were added or corrected later.
+through the `bugs` option. The exceptions are `REQUEST_QUEUE`, `OPTION_SWITCH`, `DUEL_ORDER`,
+`LEGAL_VARIATIONS` and `NEGATIVE_NEXT_INDEX`, which fixed the simulator itself. A violation is a
+numbered event, so the list also names the checks that were added or corrected later.
 A run that does not list a check replays without it.
 
 Format 3 adds recordings and traces (see `raftviz.simulation.session.recordings`) and changes nothing else, so
@@ -16,7 +16,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 
-from raftviz.engine.core.cluster import OPTION_SWITCH, REQUEST_QUEUE
+from raftviz.engine.core.cluster import DUEL_ORDER, OPTION_SWITCH, REQUEST_QUEUE
 from raftviz.engine.interface.command_types import Command
 from raftviz.simulation import CORRECTED, PROTOCOLS, Simulation
 from raftviz.simulation.inputs import ClusterConfig
@@ -35,6 +35,7 @@ RESTORED_ENTRIES = "restored-entries"
 
 SCOPES = {
     OPTION_SWITCH: {"option"},
+    DUEL_ORDER: {"duel"},
     CLIENT_ZXID: {"read", "sync"},
     NEGATIVE_INDEX: {"rules"},
     RESTORED_ENTRIES: {"bugs", "rules", "option"},
@@ -58,7 +59,9 @@ LISTED_IN_0_5 = {"corrected": OPTION_SWITCH, "checks_zxid": CLIENT_ZXID}
 
 def all_fixes(protocol: str) -> list[str]:
     """Return the names of all fixes that apply to a built-in protocol."""
-    return [*CORRECTED[protocol], REQUEST_QUEUE, OPTION_SWITCH, *PROTOCOLS[protocol].added_checks]
+    description = PROTOCOLS[protocol]
+    duel = [DUEL_ORDER] if description.has_acceptors else []
+    return [*CORRECTED[protocol], REQUEST_QUEUE, OPTION_SWITCH, *duel, *description.added_checks]
 
 
 def listed_bugs(protocol: str) -> list[str]:

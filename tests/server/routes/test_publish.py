@@ -62,7 +62,8 @@ def test_published_source_has_no_notes() -> None:
         "title": "The first vote",
         "challenge": False,
         "source": f"{SAMPLE}# raftviz-version: {VERSION}\n"
-        "# raftviz-fixes: option-switch, restored-entries, stop-at-negative-index, ignore-client-zxid\n",
+        "# raftviz-fixes: option-switch, restored-entries, stop-at-negative-index, duel-order, "
+        "ignore-client-zxid, broadcast-before-sync\n",
     }
 
 
