@@ -16,7 +16,8 @@ INTRO = (
          "find out later. A node handles one input at a time, and a failed check ends the handler. "
          "Lines with † are raftviz's own choices. Paxos is safe without them, so skip them on a first reading.",
          "多数派接受者在同一个提案编号下接受了某个值，该值即被选定，各节点随后才会得知。"
-         "节点一次处理一个输入，检查不通过则处理结束。带 † 的行是 raftviz 自己的做法，全部去掉也不影响安全性，初读时可以跳过。"),
+         "节点一次处理一个输入，检查不通过则处理结束。"
+         "带 † 的行是 raftviz 自己的做法，全部去掉也不影响安全性，初读时可以跳过。"),
 )
 
 STATE = (

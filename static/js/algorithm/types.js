@@ -113,7 +113,7 @@
  * @property {{index: number, own: number, sent: number}} [conflict] The first conflict's terms.
  * @property {Report[]} [reports] The reports from which the line picks a value.
  * @property {Entry} [picked] The entry that the line picked.
- * @property {boolean} [isRoutine] Whether the line's test has the same result in every step, and so explains none.
+ * @property {boolean} [isRoutine] Whether the line's test is incidental to the step, and so does not explain it.
  */
 
 export {};

@@ -12,9 +12,11 @@ function readBallot(evidence) {
   const [abandoned] = ['higher_ballot', 'unpromised'].flatMap((why) => claim('role_changed', { why }));
   const resets = claim('timer_set', ELECTION);
   const bugs = { 'accept-without-promise': message.type === 'Accept' && !message.reply && !raised };
+  // Phases 1b and 2b are about the promise, so the node's own ballot is never their outcome.
+  const details = { isRoutine: !message.reply && message.type !== 'Learn' };
   return {
     newer: { ...shownBy(raised), bugs },
-    abandon: { ...shownBy(abandoned), bugs: { ...bugs, 'use-closed-ballot': phase === 1 } },
+    abandon: { ...shownBy(abandoned), bugs: { ...bugs, 'use-closed-ballot': phase === 1 }, details },
     // Abandoning a ballot resets the timer too.
     defer: shownBy(resets[abandoned ? 1 : 0]),
     persist_promise: readPersistState(evidence, { raised }),
