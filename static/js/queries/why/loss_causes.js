@@ -3,11 +3,10 @@
  * chain of causes has none of them, because it only follows the message that repaired the log.
  */
 
-import { entryLabel } from '../words/format.js';
 import { entryAt, isDecided, snapshotIndex } from '../cluster/log.js';
 import { kindOf } from '../cluster/protocol.js';
 import { causesOf, changesField } from '../run/causes.js';
-import { commandBehind, faultBehind, latestEvent } from './run_facts.js';
+import { commandBehind, faultBehind, isCopy, latestEvent } from './run_facts.js';
 
 /** @import { Entry, Model, StoryMoment, WireEvent } from '../../types.js' */
 /** @typedef {Pick<Model, 'event'|'events'|'first'|'viewAt'|'protocol'>} Run Its `events` end with the loss. */
@@ -17,17 +16,6 @@ const STORES = ['log_appended', 'accepted'];
 
 /** The reasons for storing an entry that mean that the node created it. */
 const CREATED = ['client', 'noop', 'gap', 'read', 'configuration'];
-
-/**
- * Returns whether two entries are copies. In Paxos, a value stays the same when a later ballot proposes it again.
- * @param {Run} run
- * @param {Entry} entry
- * @param {Entry|null} other
- */
-function isCopy({ protocol }, entry, other) {
-  if (other?.index !== entry.index || entryLabel(other) !== entryLabel(entry)) return false;
-  return protocol.agreement === 'promises' || other.term === entry.term;
-}
 
 /** Finds the event that created an entry, unless several could have. @param {Run} run @param {Entry} entry */
 function findCreation(run, entry) {

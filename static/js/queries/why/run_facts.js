@@ -1,8 +1,9 @@
 /** Looks up the facts about a run that the answers to "why?" share. */
 
+import { entryLabel } from '../words/format.js';
 import { isVoter } from '../cluster/quorums.js';
 
-/** @import { View, WireEvent } from '../../types.js' */
+/** @import { Entry, View, WireEvent } from '../../types.js' */
 /** @import { Run } from './answers.js' */
 
 const FAULTS = new Set(['crashed', 'paused', 'link_changed']);
@@ -20,6 +21,17 @@ export const isSilenced = ({ nodes, links }, from, to) =>
  */
 export const electorateOf = ({ protocol }, { nodes, options }, id, members = nodes[id].members ?? Object.keys(nodes)) =>
   members.filter((each) => isVoter(protocol, options, each));
+
+/**
+ * Returns whether two entries are copies. In Paxos, a value stays the same when a later ballot proposes it again.
+ * @param {Run} run
+ * @param {Entry} entry
+ * @param {Entry|null} other
+ */
+export function isCopy({ protocol }, entry, other) {
+  if (other?.index !== entry.index || entryLabel(other) !== entryLabel(entry)) return false;
+  return protocol.agreement === 'promises' || other.term === entry.term;
+}
 
 /**
  * Finds the latest stored event that matches, up to the event `seq` and later than the event `after`.

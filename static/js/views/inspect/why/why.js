@@ -9,6 +9,7 @@ import { t } from '../../../lib/i18n.js';
 import { hasLog } from '../../../queries/cluster/protocol.js';
 import { findStep } from '../../../queries/run/steps.js';
 import { createAlgorithmSection } from '../algorithm/section.js';
+import { adoptionCauses } from '../../../queries/why/adoption_causes.js';
 import { answerFor, effectsOf, faultsAround, summarizeWait } from '../../../queries/why/answers.js';
 import { causesOf, inOrder } from '../../../queries/run/causes.js';
 import { lossCauses } from '../../../queries/why/loss_causes.js';
@@ -41,13 +42,18 @@ function diagnosisFor(model, { seq, kind }) {
 
 /**
  * Returns the causes to show before they are unfolded. A single decision's events all go back to the same request, so
- * only the two before the one in question stay, which leaves room for the handler.
+ * only the two before the one in question stay, which leaves room for the handler. An adopted value's origin replaces
+ * the other causes.
  * @param {Model} model
  * @param {Question} question
  * @param {WireEvent[]} steps
+ * @param {WireEvent[]} adoption The causes of the adoption in question, if it is one.
  */
-const foldCauses = ({ protocol }, { kind }, steps) =>
-  protocol.oneDecision && protocol.hasPseudocode && kind === 'event' && steps.length > 2 ? steps.slice(-3, -1) : steps;
+function foldCauses({ protocol }, { kind }, steps, adoption) {
+  const needsRoom = protocol.oneDecision && protocol.hasPseudocode && kind === 'event';
+  if (adoption.length > 0) return needsRoom ? adoption : [...adoption, ...steps.slice(-1)];
+  return needsRoom && steps.length > 2 ? steps.slice(-3, -1) : steps;
+}
 
 /** Returns the moments that an answer may tell, wherever its links have moved the cursor. @param {Model} model */
 const revealedMoments = (model) => momentsAt({ ...model, seq: revealLimit(model) });
@@ -241,9 +247,10 @@ export function createWhy(root, dispatch) {
    */
   function history(model, question, origin, steps, faults, { heading, summary }) {
     const causes = causesOf(model, origin);
-    const all = inOrder(withRuleUses(model, [...causes, ...steps]));
+    const adoption = adoptionCauses(model, origin);
+    const all = inOrder(withRuleUses(model, [...causes, ...steps, ...adoption.keys()]));
     const isRoot = isFromOutside(origin, steps);
-    const folded = foldCauses(model, question, steps);
+    const folded = foldCauses(model, question, steps, [...adoption.keys()]);
     const shown = isRoot ? effectsOf(model, origin, revealLimit(model)) : expanded === question ? all : folded;
     const chain = inOrder([...faults, ...shown]);
     const isTruncated = (causes.at(-1)?.cause ?? model.first) < model.first && chain[0] === all[0];
@@ -252,7 +259,8 @@ export function createWhy(root, dispatch) {
     const sources = citing.map((event) => model.explain(event)?.sources ?? []).findLast(({ length }) => length > 0);
     const isByRule = chain.some(({ kind, data }) => kind === 'rule_used' || data.reason === 'rule');
     const items = chain.map((event, index) => {
-      const item = chainItem(model, event);
+      const retold = expanded !== question && adoption.get(event);
+      const item = chainItem(model, event, { sentence: retold ? t(...retold) : undefined });
       const hasOutput = program || event.kind === 'program_failed';
       item.append((hasOutput && programOutput(model, event, chain.slice(index + 1).reverse())) || '');
       return item;
@@ -286,7 +294,7 @@ export function createWhy(root, dispatch) {
     const moments = causes.map((event) => momentOfStep(model, event));
     const items = moments.flatMap((moment, index) => {
       const isRepeat = moment && moment === moments[index - 1];
-      return isRepeat ? [] : chainItem(model, causes[index], moment);
+      return isRepeat ? [] : chainItem(model, causes[index], { moment });
     });
     return [heading, html('ol', { class: 'why-chain' }, items), expandButton(model, question, all.length)];
   }
@@ -300,10 +308,14 @@ export function createWhy(root, dispatch) {
     return createButton(t('why.expand', { count }), expand, { class: 'quiet why-expand' });
   }
 
-  /** @param {Model} model @param {WireEvent} event @param {StoryMoment} [moment] The moment to tell in its place. */
-  function chainItem(model, event, moment) {
+  /**
+   * @param {Model} model
+   * @param {WireEvent} event
+   * @param {{moment?: StoryMoment, sentence?: string}} [options] What to tell instead of the event's narration.
+   */
+  function chainItem(model, event, { moment, sentence } = {}) {
     const target = (moment ?? event).seq;
-    const sentence = moment ? momentText(model, moment.say) : model.explain(event)?.text;
+    sentence ??= moment ? momentText(model, moment.say) : model.explain(event)?.text;
     const topic = whyTopic('event', moment?.about ?? event.seq);
     const current = target === seq ? 'true' : null;
     const item = html('li', { class: 'why-link', 'data-ask': topic, 'aria-current': current }, [
