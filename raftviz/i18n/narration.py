@@ -46,7 +46,11 @@ class Phrase(TypedDict):
     once_per: NotRequired[str]
     """A parameter of a notable sentence. The story tells one such sentence for each of its values."""
     brief: NotRequired[str]
-    """The story's claim for a reply, once the aside in this sentence has been told."""
+    """The story's short claim for this sentence, once its explanation has been given."""
+    is_summary: NotRequired[bool]
+    """Whether a sentence of the story stands for a whole series. It names no term or ballot."""
+    is_cause: NotRequired[bool]
+    """Whether a sentence of the story gives an election's cause, and can be read on its own."""
     relies_on: NotRequired[list[str]]
     otherwise: NotRequired[str]
     """The key to use instead, if one of Raft's rules in `relies_on` is changed."""

@@ -19,9 +19,10 @@ from tests.story.oracle_clauses import CHECKS, Clause, named, split
 from tests.story.oracle_decree import decree_omissions, play_decree
 from tests.story.oracle_entries import COMMITS, open_entries, told_commits
 from tests.story.oracle_facts import Entry, Step, leaders, record, write_label
-from tests.story.oracle_heartbeats import summed_up_leader
+from tests.story.oracle_heartbeats import is_told_twice, keeps_winning, summed_up_leader
 from tests.story.oracle_messages import Traffic, wrong_messages
 from tests.story.oracle_runs import play
+from tests.story.oracle_series import repetitions
 
 
 @dataclass(frozen=True)
@@ -75,12 +76,17 @@ def check_story(
         elif (
             step.after is not step.before or moment or step.lost or step.find("invariant_violated")
         ):
-            omissions = (*_omissions(step, clauses, loss), *missing_causes(step, clauses, told))
+            omissions = (
+                *_omissions(step, clauses, loss, told),
+                *missing_causes(step, clauses, told),
+            )
             for kind, truth in omissions:
                 yield Finding(kind, step.seq, moment.text if moment else "", truth)
             _count_commits(step, clauses, untold)
     for step, truth in untold_catch_ups(steps, told) if has_log else ():
         yield Finding("untold catch-up", step.seq, "", truth)
+    for seq, truth in repetitions(moments, steps):
+        yield Finding("repetition", seq, "", truth)
     for moment in by_seq.values():
         yield Finding("moment inside a step", moment.seq, moment.text, "")
     for step, node, entry in untold.values():
@@ -121,7 +127,9 @@ def _narration(step: Step, events: Iterable) -> list[Sentence | None]:
     return [describe_event(event, lambda seq: log[seq - 1]) for event in events]
 
 
-def _omissions(step: Step, clauses: list[Clause], loss: list[Clause]) -> Iterator[tuple[str, str]]:
+def _omissions(
+    step: Step, clauses: list[Clause], loss: list[Clause], told: list[Clause]
+) -> Iterator[tuple[str, str]]:
     """Yield each new leader, step-down, violation and lost entry that the moment leaves out."""
 
     def is_told(event, stem: str) -> bool:
@@ -133,18 +141,21 @@ def _omissions(step: Step, clauses: list[Clause], loss: list[Clause]) -> Iterato
         )
 
     for event in step.find("role_changed", to="leader"):
-        if not is_told(event, "elected") and event.node != summed_up_leader(step):
+        if not is_told(event, "elected") and not keeps_winning(step, event.node):
             yield "untold leader", event.node
     for event in step.find("role_changed", from_="leader"):
-        if not is_told(event, "step_down") and not summed_up_leader(step):
+        is_repeat = summed_up_leader(step) or is_told_twice(
+            step, told, "step_down", node=event.node
+        )
+        if not is_told(event, "step_down") and not is_repeat:
             yield "untold step-down", event.node
     violations = step.find("invariant_violated")
     if violations and not any(is_told(event, "violation") for event in violations):
         yield "untold violation", violations[0].data["message"]
-    told = named(loss[0].entries, step.lost_outright) if loss else []
+    covered = named(loss[0].entries, step.lost_outright) if loss else []
     discarded = {each.entry for each in clauses if each.name.startswith("discarded")}
-    told += [entry for entry in step.discarded if write_label(entry) in discarded]
-    if missing := [entry for entry in step.lost if entry not in told]:
+    covered += [entry for entry in step.discarded if write_label(entry) in discarded]
+    if missing := [entry for entry in step.lost if entry not in covered]:
         yield "untold loss", str(missing)
 
 

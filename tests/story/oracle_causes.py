@@ -9,7 +9,12 @@ from raftviz.i18n.narration import Sentence
 from tests.story.oracle_clauses import Clause, listed, named
 from tests.story.oracle_entries import open_entries, told_commits, unknown_commits
 from tests.story.oracle_facts import TIME_COMMANDS, Entry, Step, leaders
-from tests.story.oracle_heartbeats import summed_up_leader, told_since_change, untold_heartbeats
+from tests.story.oracle_heartbeats import (
+    is_told_twice,
+    summed_up_leader,
+    told_since_change,
+    untold_heartbeats,
+)
 from tests.story.oracle_nodes import campaigns, tally
 
 LOOK_BACK = 3000
@@ -144,6 +149,7 @@ def _winners(step: Step, clauses: list[Clause], told: list[Clause]) -> Omissions
             wins = (s.number for s in step.earlier() if s.find("role_changed", node, to="leader"))
             last_win = next(wins, 0)
             is_told = any(c.name.startswith("outranks") and c.step.number > last_win for c in own)
+            is_told = is_told or is_told_twice(step, told, "agreed", node=node)
             if not is_told and not step.find("phase_changed", node, why="majority"):
                 yield "untold reason for a winner", node
         elif names.isdisjoint(("elected.changing", "elected.again")) and not campaigns(step, node):
@@ -164,6 +170,8 @@ def _retries(step: Step, clauses: list[Clause], told: list[Clause]) -> Omissions
         if any(each.name == "cause.removed" and each.node == clause.node for each in told):
             continue
         if any(each.name == "cause.latency" for each in told_since_change(step, told)):
+            continue
+        if is_told_twice(step, told, "retry.", candidate=clause.node):
             continue
         for earlier in _recent(step):
             news = [

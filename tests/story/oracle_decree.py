@@ -12,6 +12,7 @@ from raftviz.engine.core.events import Event
 from raftviz.errors import CommandError
 from tests.story.oracle_clauses import Clause, checks
 from tests.story.oracle_facts import Entry, Step, log, write_label
+from tests.story.oracle_heartbeats import is_told_twice
 
 _DUEL_BALLOTS = 4
 _SEPARATE_ROLES = {"proposers": ["node1", "node2"], "acceptors": ["node3", "node4", "node5"]}
@@ -218,6 +219,12 @@ def decree_omissions(
     is_summarized = has_duel and ballots > _DUEL_BALLOTS
     if is_summarized and not step.find("command") and not _choice(step):
         del expected["ballot"]  # The duel's summary stands for its later ballots.
+    # A proposer's third retry, or its third proposal, may be left to a summary.
+    if any(is_told_twice(step, told, "decree.retry", node=each.node) for each in _starts(step)):
+        expected.pop("ballot", None)
+    for each in _proposals(step):
+        if is_told_twice(step, told, "decree.promises", node=each.node):
+            expected.pop("proposal", None)
     for name, (stems, count) in expected.items():
         if sum(each.name.startswith(stems) for each in clauses) != count:
             yield f"untold {name}", f"the step has {count}"
@@ -225,5 +232,6 @@ def decree_omissions(
         times = sum(
             each.name == "decree.rejected" and each.term == request["term"] for each in told
         )
-        if times > 1 or not (times or is_summarized):
+        is_repeat = is_told_twice(step, told, "decree.rejected", proposer=request["from"])
+        if times > 1 or not (times or is_summarized or is_repeat):
             yield "untold rejection", f"ballot {request['term']} is told {times} times"

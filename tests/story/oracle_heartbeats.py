@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import takewhile
 from typing import Any
 
@@ -73,19 +73,34 @@ def since_action(step: Step) -> list[Step]:
     return found
 
 
+def is_told_twice(step: Step, told: Sequence[Clause], stem: str, **facts: object) -> bool:
+    """Return whether two sentences with these facts have been told since the user's last action."""
+    numbers = {each.number for each in since_action(step)}
+    similar = (each for each in told if each.name.startswith(stem) and each.step.number in numbers)
+    return sum(all(c.recall(name) == fact for name, fact in facts.items()) for c in similar) >= 2
+
+
 def told_since_change(step: Step, told: list[Clause]) -> list[Clause]:
-    """Return the clauses since the user's last action other than a read or a write."""
-    neutral = {*TIME_COMMANDS, "read", "write"}
-    change = next(e for e in step.so_far("command") if neutral.isdisjoint(e.data["command"]))
+    """Return the clauses since the user's last change of the latency, the loss or the timing."""
+    changes = {"start", "network", "link", "delay", "clock", "option"}
+    change = next(e for e in step.so_far("command") if changes.intersection(e.data["command"]))
     return [each for each in told if each.step.seq >= change.seq]
 
 
 def summed_up_leader(step: Step) -> str | None:
     """Return the last winner if three have won since an action, so that a summary stands for more."""
-    winners = [
-        e.node for each in since_action(step) for e in each.find("role_changed", to="leader")
-    ]
+    winners = _winners(step)
     return winners[0] if len(winners) >= 3 else None
+
+
+def keeps_winning(step: Step, node: str) -> bool:
+    """Return whether a node has won the last three elections, so that it is not a new leader."""
+    return _winners(step)[:3] == [node] * 3
+
+
+def _winners(step: Step) -> list[str]:
+    """Return the winners since the last action and before a step, the latest first."""
+    return [e.node for each in since_action(step) for e in each.find("role_changed", to="leader")]
 
 
 def _since_election(step: Step) -> list[Step]:

@@ -272,7 +272,7 @@ def tally(step: Step, node: str) -> int | None:
     return counts[-1].data[fields[counts[-1].kind]] if counts else None
 
 
-@checks("elected", "elected.counted", "elected.plain", "elected.changing", "elected.again")
+@checks("elected", "elected.counted", "elected.plain", "elected.changing")
 def elected(c):
     yield (
         c.step.find("role_changed", c.node, to="leader", term=c.term),
@@ -302,6 +302,7 @@ def has_votes(c):
 @checks("elected.changing", "elected.again")
 def keeps_changing(c):
     winners = [each.node for each in c.step.so_far("role_changed", to="leader")]
+    yield c.step.find("role_changed", c.node, to="leader"), "it does not win"
     yield len(winners) >= 3, "there were fewer than three leaders"
     is_same = len(set(winners[:3])) == 1
     yield is_same == (c.name == "elected.again"), f"the last winners are {winners[:3]}"

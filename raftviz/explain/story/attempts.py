@@ -11,8 +11,8 @@ from raftviz.explain.story.kinds import FAULTS, FRESH_STARTS
 from raftviz.explain.story.scene import Scene
 from raftviz.explain.story.topics import Action
 
-_REMINDER_US = 1_000_000
-"""While elections keep failing, one campaign is told in each period of this length."""
+_CONDITIONS = ("network", "link", "delay", "clock", "option")
+"""The commands that can give elections a new cause. After one, a known cause is told again."""
 
 Stance = Literal["open", "rival", "joined", "hopeless", "pre_vote"]
 """A campaign's position in its election.
@@ -61,8 +61,8 @@ def has_blamed_heartbeats(scene: Scene) -> bool:
 
 
 def _attempts_since_change(scene: Scene) -> list[Attempt]:
-    """Return the attempts since the user's last action other than a read or a write."""
-    changes = (each.seq for each in scene.topics(Action, ()) if each.name not in ("read", "write"))
+    """Return the attempts since the user last changed the latency, the loss or the timing."""
+    changes = (each.seq for each in scene.topics(Action, ()) if each.name in _CONDITIONS)
     start = next(changes, 0)
     return [each for each in scene.topics(Attempt, ()) if each.seq > start]
 
@@ -126,12 +126,6 @@ def find_occasion(scene: Scene, attempt: Attempt) -> Occasion | None:
     return _occasion_in_contest(scene, attempt)
 
 
-def is_known_failing(scene: Scene, attempt: Attempt) -> bool:
-    """Return whether an earlier campaign of the same election has told that nobody wins."""
-    contest = reversed(earlier_attempts(scene, attempt, "open", "rival"))
-    return any(find_occasion(scene, each) == "failing" for each in contest)
-
-
 def _occasion_in_contest(scene: Scene, attempt: Attempt) -> Occasion | None:
     """Return the occasion for a campaign that could win, but is not the first of its election."""
     contest = earlier_attempts(scene, attempt, "open", "rival")
@@ -139,20 +133,27 @@ def _occasion_in_contest(scene: Scene, attempt: Attempt) -> Occasion | None:
     if attempt.leader and own_tries:
         # For example, one follower cannot hear a leader that the others still follow.
         return "stuck" if own_tries == 1 else None
+    if any(_shows_failure(each, contest[n + 1 :]) for n, each in enumerate(contest)):
+        return None  # The summary stands for the rest of the election.
+    if _shows_failure(attempt, contest):
+        return "failing"
 
     rounds = sum(each.stance == "open" for each in contest)
-    is_leaderless = not attempt.leader and sum(not each.leader for each in contest) >= 2
     if attempt.stance == "rival":
-        if not own_tries or _is_first_retry(attempt, contest):
-            return "news"
-    elif rounds == 1:
+        return "news" if not own_tries or _is_first_retry(attempt, contest) else None
+    if rounds == 1:
         # ZAB nodes share their rounds, so a second one usually just completes the first election.
         return None if scene.protocol.shared_rounds else "news"
-    elif rounds == 2:
-        return "failing" if is_leaderless else "news"
+    return "news" if rounds == 2 else None
 
-    is_reminder_due = contest[0].time // _REMINDER_US < attempt.time // _REMINDER_US
-    return "failing" if is_reminder_due and is_leaderless and own_tries else None
+
+def _shows_failure(attempt: Attempt, contest: list[Attempt]) -> bool:
+    """Return whether a campaign is a third round, or its node's third try, without a leader."""
+    if attempt.leader or sum(not each.leader for each in contest) < 2:
+        return False
+    rounds = sum(each.stance == "open" for each in contest)
+    own_tries = sum(each.node == attempt.node for each in contest)
+    return own_tries >= 2 or (attempt.stance == "open" and rounds >= 2)
 
 
 def _is_first_retry(attempt: Attempt, earlier: list[Attempt]) -> bool:

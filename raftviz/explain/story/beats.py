@@ -9,6 +9,7 @@ from raftviz.engine.core.events import Event, Handler, on
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.description import leading_roles
 from raftviz.explain.story import campaigns, clients, decree, elections, faults, settings, writes
+from raftviz.explain.story.backtracking import backed_up
 from raftviz.explain.story.catch_ups import gains
 from raftviz.explain.story.kinds import KINDS
 from raftviz.explain.story.labels import find_labels
@@ -18,7 +19,7 @@ from raftviz.explain.story.messages import find_messages
 from raftviz.explain.story.moment import Beat, StoryMoment
 from raftviz.explain.story.notable import MINOR, headline, is_direction, narrate
 from raftviz.explain.story.pace import find_timing
-from raftviz.explain.story.repetition import omit_if_known
+from raftviz.explain.story.repetition import omit_if_known, shorten_if_explained
 from raftviz.explain.story.scene import PREFIX, Scene
 from raftviz.explain.story.topics import Fact
 from raftviz.i18n.narration import Sentence, catalog, chained
@@ -63,6 +64,11 @@ def _step_down(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat | None:
     return narrate(event, scene.lookup) if data["from"] in leading_roles() else None
 
 
+def _index_changed(scene: Scene, event: Event, data: ev.IndexChanged) -> Beat | None:
+    find_beat = backed_up if data["what"] == "nextIndex" else writes.index_changed
+    return find_beat(scene, event, data)
+
+
 def _narration(scene: Scene, event: Event, _: object) -> Beat:
     return narrate(event, scene.lookup)
 
@@ -101,7 +107,7 @@ _WITH_STORY: Handlers = dict(
         on(ev.LOG_APPENDED, writes.appended),
         on(ev.ACCEPTED, writes.appended),
         on(ev.PROPOSED, writes.appended),
-        on(ev.INDEX_CHANGED, writes.index_changed),
+        on(ev.INDEX_CHANGED, _index_changed),
         on(ev.SNAPSHOT_TAKEN, writes.snapshot_taken),
         on(ev.SNAPSHOT_INSTALLED, writes.snapshot_installed),
         on(ev.CONFIGURATION_CHANGED, writes.configuration_changed),
@@ -163,6 +169,8 @@ def find_beats(scene: Scene) -> list[Beat]:
         rest = [event for event in rest if event.kind not in MINOR]
     if beat := headline(rest, scene.lookup):
         beats.append(omit_if_known(scene, beat))
+    for beat in beats:
+        shorten_if_explained(scene, beat)
     return sorted(beats, key=lambda beat: _order(beat, beats))
 
 

@@ -13,7 +13,6 @@ from raftviz.explain.story.attempts import (
     Stance,
     find_occasion,
     has_blamed_heartbeats,
-    is_known_failing,
     untold_cause,
 )
 from raftviz.explain.story.causes import find_cause
@@ -169,9 +168,11 @@ def _sentences(
         return [_keeps_trying(scene, node, attempt), *cause, *reason]
     if attempt.stance == "rival" and occasion == "news" and not own:
         return [scene.say("campaign.also", node=node, term=attempt.term), *cause]
-    starts_failing = occasion == "failing" and not is_known_failing(scene, attempt)
-    said = [scene.say("campaign.failing")] if starts_failing else []
-    said += [*reason, _asks(scene, event, attempt, bool(own)), *cause]
+    if occasion == "failing":
+        # A summary stays on the screen, so it leaves out a reason that names a term.
+        lasting = [each for each in reason if "term" not in each.params]
+        return [scene.say("campaign.failing"), *lasting]
+    said = [*reason, _asks(scene, event, attempt, bool(own)), *cause]
     if rivals and not scene.protocol.shared_rounds and not attempt.is_due_to("latency"):
         said.append(scene.say("campaign.rival", nodes=rivals))
     return said

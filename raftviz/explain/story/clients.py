@@ -6,15 +6,13 @@ from collections.abc import Iterator
 
 from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
-from raftviz.explain.narrate import describe_event
 from raftviz.explain.narrate.context import triggering_input
 from raftviz.explain.narrate.formatting import format_requested_write, format_stored_value
-from raftviz.explain.story.kinds import BeatKind
 from raftviz.explain.story.moment import Beat
 from raftviz.explain.story.notable import narrate
 from raftviz.explain.story.scene import MAX_NAMED_ENTRIES, Scene
 from raftviz.explain.story.topics import Fact, Request
-from raftviz.i18n.narration import Sentence, catalog
+from raftviz.i18n.narration import Sentence
 
 
 def requests_of(scene: Scene, request: Request) -> Iterator[Event]:
@@ -79,7 +77,7 @@ def replied(scene: Scene, event: Event, data: ev.ClientReply) -> Beat:
     node = str(event.node)
     request = request_of(scene, event) if data["outcome"] == "ok" else None
     if request and request["op"] == "read":
-        beat = _narrate_reply(scene, event, "read")
+        beat = narrate(event, scene.lookup, "read")
         beat.holds = True
         is_confirmed = data["why"] in ("read_index", "log") and scene.needs_majority(node)
         if is_confirmed and len(scene.voters(node)) > 1:
@@ -88,7 +86,7 @@ def replied(scene: Scene, event: Event, data: ev.ClientReply) -> Beat:
         elif data["why"] == "local":
             beat.said += _tell_stale(scene, node, request["key"], data["value"])
         return beat
-    beat = _narrate_reply(scene, event, "redirect" if data["why"] == "not_leader" else "event")
+    beat = narrate(event, scene.lookup, "redirect" if data["why"] == "not_leader" else "event")
     is_immediate = triggering_input(event, scene.lookup).kind == ev.CLIENT_REQUEST
     if request and request["op"] != "sync" and is_immediate and not scene.find(ev.APPLIED, node):
         # Only a client's session lets a node answer a write that it does not apply.
@@ -109,15 +107,3 @@ def _tell_stale(scene: Scene, node: str, key: str, value: object) -> tuple[Sente
             said = scene.say("read.stale", node=node, entry=scene.label(entry))
             return (said,) if scene.is_safe and entry["set"][key] != value else ()
     return ()
-
-
-def _narrate_reply(scene: Scene, event: Event, kind: BeatKind) -> Beat:
-    """Narrate a reply, without its aside if an earlier reply had the same one."""
-    beat = narrate(event, scene.lookup, kind)
-    (said,) = beat.said
-    if claim := catalog()[said.key].get("brief"):
-        replies = (scene.lookup(each.about) for each in scene.earlier(kind, ()))
-        earlier = (describe_event(each, scene.lookup) for each in replies)
-        if any(each and each.key == said.key for each in earlier):
-            beat.said = (scene.say(claim, **said.params),)
-    return beat

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from itertools import islice, takewhile
+from itertools import takewhile
 
 from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
@@ -25,11 +25,9 @@ from raftviz.explain.story.leftovers import inherited
 from raftviz.explain.story.moment import Beat
 from raftviz.explain.story.recovery import discovered
 from raftviz.explain.story.scene import Scene
+from raftviz.explain.story.series import MAX_TELLINGS
 from raftviz.explain.story.topics import Fact, Rejoin
 from raftviz.i18n.narration import Sentence
-
-_NAMED = ("news", "failing")
-"""The occasions on which a campaign is told with its term."""
 
 
 def role_changed(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat | None:
@@ -137,7 +135,7 @@ def _elected(scene: Scene, event: Event, term: int) -> Beat:
     tallies += [d["promises"] for _, d in scene.find(ev.PROMISE_COUNTED, node)]
     tallies += [d["answers"] for _, d in scene.find(ev.ANSWER_COUNTED, node)]
     if is_summed_up(scene):
-        said = [scene.say("elected.plain", node=node, term=term)]
+        said = _later_election(scene, node, term)
     elif keeps_changing(scene, event.seq):
         said = _repeated_election(scene, event, term)
     else:
@@ -148,26 +146,40 @@ def _elected(scene: Scene, event: Event, term: int) -> Beat:
             said.append(scene.say(claim, node=node, term=term, count=tallies[-1], size=size))
         else:
             said.append(scene.say("elected.plain", node=node, term=term))
-    said += inherited(scene, node, term)
+    if left := inherited(scene, node, term):
+        # These sentences refer to the leader as "it".
+        said = [*(said or [scene.say("elected.plain", node=node, term=term)]), *left]
     stale = [other for other in scene.leaders if scene.nodes[other]["term"] < term]
-    if is_summed_up(scene):
-        is_same_leader = next(scene.earlier("elected")).nodes[0] == node
-        if is_same_leader and len(said) == 1:
-            said = []
-    elif stale:
+    if stale and not is_summed_up(scene):
         said.append(scene.say("stale", nodes=stale))
     return Beat("elected", event.seq, (node, *stale), tuple(said))
 
 
 def _repeated_election(scene: Scene, event: Event, term: int) -> list[Sentence]:
     """Tell one of a series of elections, and any untold timeout between heartbeats behind it."""
-    node, previous = str(event.node), islice(scene.earlier("elected", before=event.seq), 2)
-    is_same = all(each.nodes[0] == node for each in previous)
-    said = [scene.say("elected.again" if is_same else "elected.changing", node=node, term=term)]
+    node = str(event.node)
+    if _previous_wins(scene, node) == MAX_TELLINGS:
+        said = [scene.say("elected.again", node=node)]
+    else:
+        said = [scene.say("elected.changing", node=node, term=term)]
     early = first_early_timeout(scene, event.seq)
     if early and not has_blamed_heartbeats(scene):
         said.append(recall_timeout(scene, early))
     return said
+
+
+def _later_election(scene: Scene, node: str, term: int) -> list[Sentence]:
+    """Tell a winner briefly. If the same node keeps winning, say that once instead."""
+    wins = _previous_wins(scene, node)
+    if wins < MAX_TELLINGS:
+        return [scene.say("elected.plain", node=node, term=term)]
+    return [scene.say("elected.again", node=node)] if wins == MAX_TELLINGS else []
+
+
+def _previous_wins(scene: Scene, node: str) -> int:
+    """Return how many of the latest elections in a row a node has won since the last action."""
+    winners = (each.nodes[0] for each in scene.earlier("elected"))
+    return len([*takewhile(lambda each: each == node, winners)])
 
 
 def _untold_campaign(scene: Scene, node: str, term: int) -> list[Sentence]:
@@ -176,7 +188,7 @@ def _untold_campaign(scene: Scene, node: str, term: int) -> list[Sentence]:
     if scene.protocol.shared_rounds or any(each.kind == "campaign" for each in scene.found):
         return []
     latest = next((each for each in scene.topics(Attempt, ()) if each.node == node), None)
-    if not latest or find_occasion(scene, latest) in _NAMED:
+    if not latest or find_occasion(scene, latest) == "news":
         return []
     return [scene.say("campaign.untold", node=node, term=term)]
 

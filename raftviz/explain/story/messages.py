@@ -12,6 +12,7 @@ from raftviz.explain.story.clients import requests_of
 from raftviz.explain.story.kinds import KINDS, BeatKind
 from raftviz.explain.story.moment import Beat
 from raftviz.explain.story.scene import Scene
+from raftviz.explain.story.series import is_summary
 
 _ENDS = (ev.MESSAGE_DELIVERED, ev.MESSAGE_DROPPED)
 _TALLIES = (ev.VOTE_COUNTED, ev.PROMISE_COUNTED, ev.ANSWER_COUNTED, ev.VOTE_SEEN)
@@ -24,7 +25,9 @@ def find_messages(scene: Scene, told: Sequence[Beat]) -> tuple[int, ...]:
     finders = _DECREE_FINDERS if scene.protocol.single_decree else _FINDERS
     found: list[Event] = []
     for beat in told:
-        if not KINDS[beat.kind].is_fault:
+        # The labels of a summary's messages would show a term that soon goes out of date.
+        stands_for_series = any(is_summary(said.key) for said in beat.said)
+        if not KINDS[beat.kind].is_fault and not stands_for_series:
             event, find = scene.lookup(beat.about), finders.get(beat.kind)
             found += [*(find(scene, beat, event) if find else ())] or _trigger(scene, event)
     return tuple(sorted({event.data["message"] for event in found}))

@@ -10,6 +10,7 @@ from raftviz.explain.story import decree, repetition
 from raftviz.explain.story.kinds import KINDS
 from raftviz.explain.story.moment import Beat, Pace
 from raftviz.explain.story.scene import Scene
+from raftviz.explain.story.series import is_summary
 from raftviz.i18n.narration import Sentence, text
 
 SLOW_MOTION = Pace(rate=1 / 100, seconds=4.0)
@@ -30,7 +31,8 @@ def find_timing(
         return None, None
     find_novelty = decree.find_novelty if scene.protocol.single_decree else repetition.find_novelty
     novelties = [find_novelty(scene, beat) for beat in told]
-    if all(each == "repeat" for each in novelties):
+    has_summary = any(is_summary(said.key) for beat in told for said in beat.said)
+    if all(each == "repeat" for each in novelties) and not has_summary:
         return None, None
     new = [beat for beat, novelty in zip(told, novelties, strict=True) if novelty == "new"]
     # Measure the English text, so that a class has the same pace in every language.

@@ -4,16 +4,17 @@ from __future__ import annotations
 
 from typing import Literal
 
+from raftviz.explain.narrate import describe_event
 from raftviz.explain.story.attempts import (
     Attempt,
     earlier_attempts,
     find_occasion,
-    is_known_failing,
 )
 from raftviz.explain.story.kinds import FAULTS, KINDS
 from raftviz.explain.story.moment import Beat
 from raftviz.explain.story.scene import Scene
 from raftviz.explain.story.topics import Append, Commit, Fact, Gain, Rejoin
+from raftviz.i18n.narration import catalog
 
 Novelty = Literal["new", "series", "repeat"]
 """A new beat sets the pace. One of a series is read, but not slowed. A repeat gets no time at all."""
@@ -47,6 +48,17 @@ def omit_if_known(scene: Scene, beat: Beat) -> Beat:
     return beat
 
 
+def shorten_if_explained(scene: Scene, beat: Beat) -> None:
+    """Replace an event's narration with its short form if an earlier one gave the explanation."""
+    if not beat.said or not (claim := catalog()[beat.said[0].key].get("brief")):
+        return
+    narration, *rest = beat.said
+    events = (scene.lookup(each.about) for each in scene.earlier(beat.kind, ()))
+    earlier = (describe_event(each, scene.lookup) for each in events)
+    if any(each and each.key == narration.key for each in earlier):
+        beat.said = (scene.say(claim, **narration.params), *rest)
+
+
 def previous_overlaps(scene: Scene, leader: str) -> int:
     """Return how many pending writes a leader's previous write overlapped, since the last fault."""
     return next((each.overlaps for each in scene.topics(Append, FAULTS) if each.node == leader), 0)
@@ -54,7 +66,7 @@ def previous_overlaps(scene: Scene, leader: str) -> int:
 
 def _campaign_novelty(scene: Scene, attempt: Attempt) -> Novelty:
     if find_occasion(scene, attempt) == "failing":
-        return "repeat" if is_known_failing(scene, attempt) else "series"
+        return "series"
     if attempt.stance == "rival":
         return "series"
     # The second open campaign is new too, because it is the retry after a split vote.

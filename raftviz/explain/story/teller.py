@@ -18,6 +18,7 @@ from raftviz.explain.story.losses import ended_entries
 from raftviz.explain.story.moment import Beat, StoryMoment
 from raftviz.explain.story.notable import is_action
 from raftviz.explain.story.scene import Scene
+from raftviz.explain.story.series import MEMORY, SeriesLimit
 from raftviz.explain.story.steps import steps
 from raftviz.explain.story.topics import Action
 from raftviz.utils.yielding import yield_point
@@ -54,11 +55,14 @@ class Teller:
         self._protocol = log.cluster.protocol
         self.seq = start
         """The event up to which the moments have been returned."""
+        # The remembered sentences must be exact too, and each depends on the beats before it.
+        earliest = start - WINDOW - (MEMORY if self._protocol.has_story else 0)
         # Start at a keyframe, because it lies between two steps and its view needs no replay.
-        keyframe = log.journal.until(start - WINDOW)[-1].seq
-        self._read = keyframe if keyframe <= start - WINDOW else 0
+        keyframe = log.journal.until(earliest)[-1].seq
+        self._read = keyframe if keyframe <= earliest else 0
         self._view = view_at(self._read) if self._protocol.has_story else empty_view()
         self._beats: deque[Beat] = deque()
+        self._limit = SeriesLimit()
         self._watch_until = 0
         """The event up to which a delivered or dropped message may hold an entry's last copy."""
 
@@ -73,6 +77,7 @@ class Teller:
         teller._log, teller._view_at, teller._committed = log, view_at, committed
         # A beat does not change after its step, so both tellers can hold it.
         teller._view, teller._beats = copy_view(self._view), self._beats.copy()
+        teller._limit = self._limit.copy()
         return teller
 
     def read(self, end: int) -> list[StoryMoment]:
@@ -121,6 +126,8 @@ class Teller:
             horizon,
         )
         found = find_beats(scene)
+        if self._protocol.has_story:
+            self._limit.apply(scene, found)
         moment = to_moment(scene, found) if step[-1].seq > self.seq else None
         beats.extend(found)
         if any(beat.kind == "carried" for beat in found):

@@ -1,0 +1,134 @@
+"""Nothing is told forever, an explanation is given once, and a log's repair is told once."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from raftviz import Simulation
+from raftviz.explain.story import series, teller
+from tests.story.fault_scripts import PROTOCOLS, scripted_run
+from tests.story.oracle import check_story
+from tests.story.oracle_facts import record
+from tests.story.oracle_series import outdated_ending, repetitions
+from tests.story.runs import after, claims, elected, write
+
+ENDLESS = {
+    "latency": {"network": {"latency": [150, 250]}},
+    "loss": {"network": {"loss": 0.6}},
+    "three sides": {"partition": [["node1", "node2"], ["node3", "node4"], ["node5"]]},
+    "slow heartbeats": {"option": {"heartbeat_interval": 400}},
+}
+"""Faults under which the cluster keeps trying."""
+
+
+def endless_run(protocol: str, fault: str, seed: int, ms: int = 4000) -> Simulation:
+    sim = Simulation(5, seed, protocol, timers="auto")
+    sim.do({"advance": 500})
+    sim.do(ENDLESS[fault])
+    if protocol == "paxos":
+        write(sim, "x", 1, 0, to="node1")
+    sim.do({"advance": ms})
+    return sim
+
+
+def test_proposer_without_a_quorum_is_summarized_once() -> None:
+    story = endless_run("paxos", "three sides", 1, 10_000).story()
+    ballots = [each for each in story if each.kind == "campaign"]
+    assert [next(iter(claims(each))) for each in ballots] == [
+        "decree.prepare",
+        "decree.retry",
+        "decree.retry",
+        "stuck.paxos",
+    ]
+    assert ballots[-1].reading
+    assert ballots[-1].messages == ()
+
+
+def test_an_action_makes_a_sentence_news_again() -> None:
+    sim = endless_run("paxos", "three sides", 1)
+    assert after(sim, 2000) == []
+    assert "decree.retry" in claims(*after(sim, {"crash": "node5"}, 400))
+
+
+def test_writes_of_different_entries_are_not_repeats() -> None:
+    sim = elected(nodes=3)
+    sim.do({"pause": "leader"})
+    for client in "abcd":
+        write(sim, "x", 1, 0, client=client)
+    moments = after(sim, {"resume": "leader"}, 100)
+    assert "series.write" not in claims(*moments)
+    assert any(each.kind == "commit" for each in moments)
+
+
+def test_failing_elections_end_with_a_summary_that_names_no_term() -> None:
+    last = endless_run("raft", "latency", 1, 2500).story()[-1]
+    assert "campaign.failing" in claims(last)
+    assert not re.search(r"term \d", last.text)
+    assert last.messages == ()
+
+
+def test_a_later_leaders_lease_gets_the_short_form() -> None:
+    options = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
+    sim = elected(nodes=3, **options)
+    assert "lease_changed.acknowledged" in claims(*sim.story())
+    later = claims(*after(sim, {"crash": "leader"}, 1000))
+    assert "lease" in later
+    assert "lease_changed.acknowledged" not in later
+
+
+def test_backing_up_is_told_once_per_repair() -> None:
+    logs = {"node1": [1, 3, 3, 3], "node2": [1, 2, 2, 2], "node3": [1, 3, 3, 3]}
+    given = {node: {"term": 3, "log": log} for node, log in logs.items()}
+    sim = Simulation(3, given=given)
+    moments = after(sim, {"timeout": "node1"}, {"settle": True})
+    changes = (each.data for each in sim.event_log if each.kind == "index_changed")
+    assert sum(each["why"] == "refused" for each in changes) == 3
+    assert [each.nodes for each in moments if each.kind == "backtrack"] == [("node1", "node2")]
+
+
+def test_oracle_notices_a_third_telling(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(series, "MAX_TELLINGS", 99)
+    sim, steps = record(lambda: endless_run("paxos", "three sides", 1, 1500))
+    assert any(repetitions(sim.story(), steps))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_series_do_not_depend_on_where_a_teller_starts(
+    protocol: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(teller, "WINDOW", 150)
+    for module in (series, teller):
+        monkeypatch.setattr(module, "MEMORY", 100)
+    sim = endless_run(protocol, "loss", 1, 6000)
+    story = sim.story()
+    for moment in story[-8:]:
+        assert sim.teller(moment.seq - 1).read(moment.seq) == [moment]
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("seed", range(5))
+@pytest.mark.parametrize(
+    ("protocol", "fault"),
+    [
+        (protocol, fault)
+        for protocol in PROTOCOLS
+        for fault in ENDLESS
+        if (protocol, fault) != ("paxos", "slow heartbeats")
+    ],
+)
+def test_endless_faults_are_not_told_forever(protocol: str, fault: str, seed: int) -> None:
+    sim, steps = record(lambda: endless_run(protocol, fault, seed))
+    story = sim.story()
+    assert list(check_story(story, steps)) == []
+    assert outdated_ending(story, steps) is None
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("seed", range(10))
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_scripted_faults_are_not_told_forever(protocol: str, seed: int) -> None:
+    sim, steps = record(lambda: scripted_run(protocol, seed))
+    assert list(repetitions(sim.story(), steps)) == []
