@@ -220,7 +220,7 @@ def decree_omissions(
     if is_summarized and not step.find("command") and not _choice(step):
         del expected["ballot"]  # The duel's summary stands for its later ballots.
     # A proposer's third retry, or its third proposal, may be left to a summary.
-    if any(is_told_twice(step, told, "decree.retry", node=each.node) for each in _starts(step)):
+    if any(is_told_twice(step, told, "decree.retry", node=node) for node, _ in _starts(step)):
         expected.pop("ballot", None)
     for each in _proposals(step):
         if is_told_twice(step, told, "decree.promises", node=each.node):

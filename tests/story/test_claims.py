@@ -172,13 +172,12 @@ def test_failing_node_is_named_while_the_leader_works(protocol: str, options: di
 
 
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos"])
-def test_endless_duel_is_told_in_every_second_but_not_at_every_attempt(protocol: str) -> None:
+def test_endless_duel_ends_with_one_summary(protocol: str) -> None:
     sim = elected(protocol)
     story = after(sim, {"network": {"latency": [400, 500]}}, {"crash": "leader"}, 3000)
-    later = [moment for moment in story if moment.time >= 2_000_000]
     assert sim.leader is None
-    assert [moment.time // 1_000_000 for moment in later] == [2, 3]
-    assert sum("campaign.failing" in claims(moment) for moment in story) == 1
+    summaries = [each for each in story if next(iter(claims(each))).startswith("campaign.failing")]
+    assert summaries == story[-1:]
 
 
 def test_most_important_sentence_can_come_first() -> None:

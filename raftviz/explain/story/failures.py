@@ -104,7 +104,7 @@ def _splitters(scene: Scene, failed: Attempt, before: float = inf) -> list[str]:
 
 def _has_told_split(scene: Scene, failed: Attempt) -> bool:
     """Return whether an earlier campaign for the next term has told a split vote."""
-    for retry in scene.topics(Attempt, FAULTS):
+    for retry in scene.topics(Attempt, ()):
         if not _follows_term(scene, retry, failed.term):
             continue
         splitters = _splitters(scene, failed, retry.seq)
