@@ -9,7 +9,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.course import lessons
 from raftviz.engine.core.events import Event
-from raftviz.explain.story import teller
+from raftviz.explain.story import series, teller
 from raftviz.i18n.catalogs import PLACEHOLDER
 from tests.lessons.cached_runs import played
 from tests.narrate.buggy_runs import all_buggy_runs
@@ -35,6 +35,8 @@ def test_any_start_and_slicing_give_the_same_moments(
     protocol: str, window: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(teller, "WINDOW", window)
+    for module in (series, teller):
+        monkeypatch.setattr(module, "MEMORY", min(window, series.MEMORY))
     sim = partition(protocol)
     for command in ({"isolate": "node4"}, {"advance": 4000}, {"heal": True}, {"advance": 500}):
         sim.do(command)

@@ -211,6 +211,7 @@ def test_only_recent_events_are_simulated_when_a_room_reopens(
     monkeypatch.setattr(loader, "EVENTS_PER_SECOND", 100)
     # The real window would span most of this short run.
     monkeypatch.setattr("raftviz.explain.story.teller.WINDOW", 100)
+    monkeypatch.setattr("raftviz.explain.story.teller.MEMORY", 0)
     waking = loader.RoomLoader(after.rooms, after.served, Limits(), *[None] * 3)
     assert waking.estimate_seconds(room.id) == 0 < after.disk.events(room.id) // 100
     for branch in after.load(room.id).branches:
