@@ -10,8 +10,9 @@ from pathlib import Path
 from raftviz.cli.exit_codes import FAILED, OK, USAGE
 from raftviz.cli.language import diagnostic_language
 from raftviz.course import challenges, lessons
-from raftviz.course.challenges.authoring import as_written
+from raftviz.course.challenges.authoring import as_written, with_fallback
 from raftviz.course.challenges.catalog import builtin_ids
+from raftviz.course.lessons.execution.legacy_rules import bugs_to_declare
 from raftviz.course.lessons.loader import with_other_errors
 from raftviz.errors import Error, LessonError, Part
 from raftviz.i18n.console import console_text
@@ -64,13 +65,15 @@ def _check_file(file: str, lang: str) -> int:
     """Run one lesson, print the result and return the exit code. Raise LessonError if it is invalid."""
     code = OK
     lesson = challenges.builtin()[file] if _is_challenge_id(file) else lessons.load(file)
-    run, error = lessons.run_until_error(lesson)
+    run, error = lessons.run_until_error(with_fallback(lesson))
+    lesson = run.lesson
     problems = challenges.check(lesson) if lesson.challenge and not error else []
     if problems:
         print(*run.failures, *(problem.localize(lang) for problem in problems), sep="\n")
-        options = as_written(lesson).cluster.get("options", {})
-        if options != lesson.cluster.get("options", {}):  # No option restores an earlier check.
-            _print_legacy_hint(options["bugs"], file, lang)
+        earlier = as_written(lesson)
+        # No option restores an earlier check.
+        if earlier.cluster.get("options", {}) != lesson.cluster.get("options", {}):
+            _print_legacy_hint(bugs_to_declare(earlier), file, lang)
         code = FAILED
     elif run.ok and not error:
         _print_success(run, file, lang)

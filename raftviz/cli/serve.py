@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import os
 import sys
+from contextlib import suppress
 from pathlib import Path
 
 from raftviz.cli.exit_codes import USAGE
@@ -68,6 +69,8 @@ def check_lessons(arguments: argparse.Namespace) -> list[str]:
     """Load the `--lesson` files and folders to report errors early, and return the files' names."""
     from raftviz.cli.check import lesson_files
     from raftviz.course import lessons
+    from raftviz.course.challenges.authoring import with_fallback
+    from raftviz.course.lessons.execution.legacy_rules import fallback_version
 
     files: list[str] = []
     for name in arguments.lesson:
@@ -75,7 +78,11 @@ def check_lessons(arguments: argparse.Namespace) -> list[str]:
     for file in files:
         if file == text_files.STDIO:
             raise LessonError(kind="serve.input")
-        for warning in lessons.load(file).warnings:
+        lesson = with_fallback(lessons.load(file))
+        if fallback_version(lesson):  # Only a run shows whether it needs the earlier rules.
+            with suppress(LessonError):
+                lesson = lessons.run(lesson).lesson
+        for warning in lesson.warnings:
             print(f"raftviz: {warning.localize(diagnostic_language(arguments))}", file=sys.stderr)
     # Built-in lessons are always served.
     return [file for file in files if not lessons.is_builtin(file)]

@@ -52,9 +52,9 @@ def test_old_run_continues_with_the_rules_of_its_version():
     old, recent = load_sample("0.2.0 zab"), load_sample("0.3.0 zab")
     assert (old.legacy_queue, old.options["bugs"]) == (
         True,
-        ["resync-on-every-ping", "ignore-client-zxid"],
+        ["resync-on-every-ping", "ignore-client-zxid", "broadcast-before-sync"],
     )
-    assert (recent.legacy_queue, recent.options["bugs"]) == (False, [])
+    assert (recent.legacy_queue, recent.options["bugs"]) == (False, ["broadcast-before-sync"])
 
 
 def test_pickle_of_a_newer_format_is_rejected():

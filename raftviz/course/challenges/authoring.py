@@ -9,7 +9,11 @@ from raftviz.course.challenges.rules import challenge_of, prepare
 from raftviz.course.challenges.solutions import Solution
 from raftviz.course.lessons import Lesson
 from raftviz.course.lessons.challenge_reader import ROOT, injects_bug
-from raftviz.course.lessons.execution.legacy_rules import earlier_versions, relevant_fixes
+from raftviz.course.lessons.execution.legacy_rules import (
+    earlier_versions,
+    fallback_version,
+    relevant_fixes,
+)
 from raftviz.engine.interface.command_types import Command
 from raftviz.engine.interface.quorums import SIZE_OPTIONS
 from raftviz.errors import Error, LessonError
@@ -45,6 +49,12 @@ def as_written(lesson: Lesson) -> Lesson:
     if not (lesson.challenge and (earlier := list(earlier_versions(lesson)))):
         return lesson
     return next((each for each in (lesson, *earlier) if not check(each)), lesson)
+
+
+def with_fallback(lesson: Lesson) -> Lesson:
+    """Return a challenge's `fallback_version` if only that is sound, and otherwise the lesson."""
+    earlier = fallback_version(lesson) if lesson.challenge else None
+    return earlier if earlier and check(lesson) and not check(earlier) else lesson
 
 
 def without_bugs(lesson: Lesson) -> Lesson:

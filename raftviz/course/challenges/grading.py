@@ -16,7 +16,7 @@ from raftviz.course.lessons import Lesson
 from raftviz.errors import Error, LessonError, format_user_value
 from raftviz.simulation import session
 from raftviz.simulation.session.migrations import cluster_with_bugs, listed_bugs
-from raftviz.simulation.session.schema import SessionDocument
+from raftviz.simulation.session.schema import SavedCluster, SessionDocument
 from raftviz.utils.spreadsheet import to_csv
 
 COLUMNS = (
@@ -170,8 +170,14 @@ def _was_saved_from(run: SessionDocument, lesson: Lesson) -> bool:
     simulation.release()
     # A room that an earlier version stored has some of these, whichever commands it allows.
     bugs = listed_bugs(lesson.protocol)
-    starts = (cluster_with_bugs(cluster, bugs[first:]) for first in range(len(bugs) + 1))
-    return any({**each, "corrected": []} == {**run["cluster"], "corrected": []} for each in starts)
+
+    def comparable(saved: SavedCluster) -> SavedCluster:
+        options = cluster_with_bugs(saved, bugs)["options"]
+        if isinstance(enabled := options.get("bugs"), list):
+            options = {**options, "bugs": [bug for bug in enabled if bug not in bugs]}
+        return {**saved, "options": options, "corrected": []}
+
+    return comparable(cluster) == comparable(run["cluster"])
 
 
 def grades_to_csv(grades: Sequence[Grade], lang: str) -> str:

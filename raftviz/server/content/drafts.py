@@ -8,18 +8,20 @@ from __future__ import annotations
 
 import weakref
 from collections import deque
-from collections.abc import Callable, Collection, Generator, Iterator
+from collections.abc import Callable, Collection, Generator, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Literal, TypedDict, TypeVar
 
 from raftviz.course import challenges, lessons
+from raftviz.course.challenges.authoring import with_fallback
 from raftviz.course.lessons import Lesson, Run
 from raftviz.course.lessons.diagnostics.error_list import MAX_ERRORS
 from raftviz.course.lessons.execution.legacy_rules import (
     disabled_fixes,
     earlier_versions,
+    fallback_version,
     relevant_fixes,
     without_fixes,
 )
@@ -115,9 +117,12 @@ def run_draft(
 ) -> Generator[None, None, Run]:
     """Parse and run the lesson in `text`, yielding regularly, and return the finished run.
 
+    If nothing names its fixes, it falls back to earlier rules as `lessons.run` does.
     Raises LessonError, with the line number, or RequestError.
     """
-    return (yield from _running(_load(text, limits, missing), limits))
+    lesson = _load(text, limits, missing)
+    earlier = None if missing or recorded_fixes(text) else fallback_version(lesson)
+    return (yield from _running_first_to_pass(lesson, [earlier] if earlier else [], limits))
 
 
 def run_published(text: str, limits: Limits) -> Generator[None, None, Run]:
@@ -126,13 +131,20 @@ def run_published(text: str, limits: Limits) -> Generator[None, None, Run]:
     The author of a published lesson cannot update the links to it.
     """
     lesson = _load(text, limits)
-    if recorded_fixes(text) in (None, _UNKNOWN) and (earlier := list(earlier_versions(lesson))):
-        for each in (lesson, *earlier):
-            with suppress(LessonError):
-                run = yield from _running(each, limits)
-                if run.ok:
-                    return run
-                run.simulation.release()
+    earlier = list(earlier_versions(lesson)) if recorded_fixes(text) in (None, _UNKNOWN) else []
+    return (yield from _running_first_to_pass(lesson, earlier, limits))
+
+
+def _running_first_to_pass(
+    lesson: Lesson, earlier: Sequence[Lesson], limits: Limits
+) -> Generator[None, None, Run]:
+    """Return the run of a lesson, or of the first of its `earlier` versions to pass if it fails."""
+    for each in (lesson, *earlier) if earlier else ():
+        with suppress(LessonError):
+            run = yield from _running(each, limits)
+            if run.ok:
+                return run
+            run.simulation.release()
     return (yield from _running(lesson, limits))
 
 
@@ -199,15 +211,18 @@ def _scripts(lesson: Lesson) -> Iterator[tuple[tuple[Command, ...], Path]]:
 def _checking_challenge(
     lesson: Lesson,
 ) -> Generator[None, None, tuple[DraftChallenge, list[LessonError]]]:
-    """Play a challenge's solution, and return the verdict and the problems found."""
+    """Play a challenge's solution, and return the verdict with the problems and new warnings."""
     yield
+    known = len(lesson.warnings)
+    if not recorded_fixes(lesson.tree.text):
+        lesson = with_fallback(lesson)
     problems = challenges.check(lesson)
     moves = (
         0
         if problems
         else challenges.verify(lesson, challenges.best_solution(lesson).commands).moves
     )
-    return {"ok": not problems, "moves": moves}, problems
+    return {"ok": not problems, "moves": moves}, [*problems, *lesson.warnings[known:]]
 
 
 def draft_error_response(error: Error) -> DraftErrorResponse:

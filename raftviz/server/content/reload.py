@@ -42,6 +42,8 @@ class LessonFiles:
                 _log.warning("%s. Keeping the previous version of the lesson.", one_line(error))
                 continue
             _log.info("reloaded %s", one_line(file))
+            for warning in run.lesson.warnings:
+                _log.warning("%s", one_line(warning))
             self.lessons[file] = run.lesson
             yield old_id, run
 

@@ -45,7 +45,10 @@ def _has_steps_of(room: Room, start: RoomStart) -> bool:
     if set(run.without_fixes) != set(listed_run.without_fixes):
         # Under earlier protocol rules, the same steps can have other events.
         return list(map(question_shape, own)) == list(map(question_shape, listed))
-    return steps_digest(own) == steps_digest(listed) and digest(run) == digest(listed_run)
+    if steps_digest(own) != steps_digest(listed):
+        return False
+    bugs = run.description.fixed_bugs  # An older room has these even if they change no event.
+    return digest(run, bugs) == digest(listed_run, bugs)
 
 
 def translated_steps(room: Room, library: LessonLibrary, language: str) -> list[StepTexts] | None:

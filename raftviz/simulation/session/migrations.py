@@ -28,6 +28,8 @@ NEGATIVE_NEXT_INDEX = "negative-next-index"
 """The fix that lets a program report a negative nextIndex."""
 CLIENT_ZXID = "ignore-client-zxid"
 """The fixed ZAB bug that served a client from a state older than it had seen."""
+BROADCAST_BEFORE_SYNC = "broadcast-before-sync"
+"""The fixed ZAB bug that let a returning node serve clients before it was synchronized."""
 NEGATIVE_INDEX = "stop-at-negative-index"
 """The fixed Raft bug that stopped a node whose changed rule gave a negative index."""
 RESTORED_ENTRIES = "restored-entries"
@@ -116,7 +118,9 @@ def with_harmless_fixes(saved: SessionDocument) -> SessionDocument:
     entries = (entry for branch in saved["branches"] for entry in branch["log"])
     commands = {name for entry in entries for name in entry.get("command", ())}
     harmless = [fix for fix in SCOPES if not can_affect(fix, cluster["options"], commands)]
-    if "corrected" not in cluster or set(unfixed_bugs(cluster)).difference(harmless):
+    # Every older ZAB session has this bug, which must not cost it the fixes that it used to gain.
+    bugs = set(unfixed_bugs(cluster)).difference(harmless, [BROADCAST_BEFORE_SYNC])
+    if "corrected" not in cluster or bugs:
         return saved  # It keeps all the rules of its version.
     return {**saved, "cluster": {**cluster, "corrected": [*cluster["corrected"], *harmless]}}
 

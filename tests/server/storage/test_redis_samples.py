@@ -32,7 +32,11 @@ def events_digest(sim: Simulation) -> str:
     [
         ("ordinary", [], False),
         ("unreachable", [], True),
-        ("zab-return", ["resync-on-every-ping", "ignore-client-zxid"], False),
+        (
+            "zab-return",
+            ["resync-on-every-ping", "ignore-client-zxid", "broadcast-before-sync"],
+            False,
+        ),
     ],
 )
 def test_room_loads_unchanged(

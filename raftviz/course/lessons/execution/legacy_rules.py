@@ -3,21 +3,30 @@
 from __future__ import annotations
 
 import copy
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from itertools import chain
 
-from raftviz.course.lessons.execution.runner import run_until_error
-from raftviz.course.lessons.model import Lesson
-from raftviz.errors import LessonError
+from raftviz.course.lessons.execution import runner
+from raftviz.course.lessons.model import Lesson, Run, StepResult
+from raftviz.engine.core.cluster import DUEL_ORDER
+from raftviz.errors import Error, LessonError
 from raftviz.simulation import CORRECTED
 from raftviz.simulation.session.migrations import (
+    BROADCAST_BEFORE_SYNC,
     RESTORED_ENTRIES,
     applicable,
     can_affect,
     enable_bugs,
     listed_fixes,
 )
+
+_FALLBACK_WARNINGS = {
+    DUEL_ORDER: "lesson.earlier.duel",
+    BROADCAST_BEFORE_SYNC: "lesson.earlier.zab",
+}
+"""The fixes that even a plain lesson file runs without if it must, and the warning for each."""
 
 
 def relevant_fixes(lesson: Lesson) -> list[str]:
@@ -58,9 +67,57 @@ def without_fixes(lesson: Lesson, fixes: Collection[str]) -> Lesson:
     return lesson
 
 
+def fallback_version(lesson: Lesson) -> Lesson | None:
+    """Return a lesson with a warning and without the fix that it may predate, or None if it has none.
+
+    Only the fixes of the duel and of ZAB's synchronization count. No protocol has both.
+    """
+    for fix in relevant_fixes(lesson):
+        if fix in _FALLBACK_WARNINGS and fix not in disabled_fixes(lesson):
+            warning = lesson.error(Error(kind=_FALLBACK_WARNINGS[fix]), ("cluster",))
+            return replace(without_fixes(lesson, [fix]), warnings=(*lesson.warnings, warning))
+    return None
+
+
+def run(lesson: Lesson, on_step: Callable[[StepResult], object] | None = None) -> Run:
+    """Run all steps of `lesson`, calling `on_step` with the result of each.
+
+    Raise LessonError, with the line, if a command cannot be executed. A failed expectation does not
+    raise: it is recorded as a Failure in the step's result.
+
+    A ZAB lesson or a duel that passes only as version 0.11.0 ran it is run that way, and
+    `run.lesson.warnings` says so.
+    """
+    if fallback_version(lesson) is None:
+        return runner.run(lesson, on_step)
+    result, error = run_until_error(lesson)
+    for step in result.steps:  # Until the end, it is not known which run counts.
+        if on_step is not None and step.whole:
+            on_step(step)
+    if error:
+        raise error
+    return result
+
+
+def run_until_error(lesson: Lesson) -> tuple[Run, LessonError | None]:
+    """Run `lesson` as `run` does until it ends or a step raises. Return the run and the error, if any.
+
+    After an error, the last step result has `whole` set to false and no explanatory text. Raise
+    LessonError only if the lesson cannot start.
+    """
+    result, error = runner.run_until_error(lesson)
+    if (error or not result.ok) and (earlier := fallback_version(lesson)):
+        with suppress(LessonError):
+            if (earlier_result := runner.run(earlier)).ok:
+                return earlier_result, None
+    return result, error
+
+
 def earlier_versions(lesson: Lesson) -> Iterator[Lesson]:
-    """Yield a lesson with the fixed bugs, and then also the check, that it may be written for."""
+    """Yield a lesson with the fixed bugs, and then the duel or check, that it may be written for."""
     yield from _with_earlier_bugs(lesson)
+    if DUEL_ORDER in relevant_fixes(lesson):
+        yield without_fixes(lesson, [DUEL_ORDER])
     # Trying a version is slow, and only `truncate-always` and the rule `truncate` reach the check.
     if RESTORED_ENTRIES in relevant_fixes(lesson) and "truncate" in lesson.tree.text.lower():
         earlier = without_fixes(lesson, [RESTORED_ENTRIES])
@@ -81,10 +138,18 @@ def required_legacy_bugs(lesson: Lesson) -> Sequence[str]:
     every_bug = applicable(CORRECTED[lesson.protocol], lesson.cluster.get("options", {}))
     for legacy in (*_with_earlier_bugs(lesson), with_bugs(lesson, every_bug)):
         try:
-            run, error = run_until_error(legacy)
+            result, error = runner.run_until_error(legacy)
         except LessonError:  # The oldest bugs cannot be combined with changed rules.
             continue
-        if run.ok and error is None:
-            bugs: Sequence[str] = legacy.cluster["options"]["bugs"]
-            return bugs
+        if result.ok and error is None:
+            return bugs_to_declare(legacy)
     return ()
+
+
+def bugs_to_declare(lesson: Lesson) -> Sequence[str]:
+    """Return the `bugs` option that a file needs to pass as `lesson` does.
+
+    A bug that `fallback_version` restores is left out, unless it is the only one.
+    """
+    bugs: Sequence[str] = lesson.cluster["options"]["bugs"]
+    return [bug for bug in bugs if bug not in _FALLBACK_WARNINGS] or bugs
