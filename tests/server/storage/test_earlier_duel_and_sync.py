@@ -12,6 +12,7 @@ import json
 import pickle
 import sqlite3
 import zlib
+from argparse import Namespace
 from contextlib import closing
 from pathlib import Path
 
@@ -19,7 +20,8 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.cli import main
-from raftviz.course import lessons
+from raftviz.cli.serve import check_lessons
+from raftviz.course import challenges, lessons
 from raftviz.course.challenges.grading import grade
 from raftviz.course.challenges.submissions import Submission
 from raftviz.course.lessons.execution.legacy_rules import disabled_fixes
@@ -207,3 +209,21 @@ def test_run_command_warns_and_saves_the_earlier_events(name, capsys):
     output = capsys.readouterr()
     assert "0.11.0" in output.err
     assert has_earlier_events(name, session.loads(output.out).line().simulation)
+
+
+@pytest.mark.slow
+def test_unnamed_run_with_only_an_older_bug_is_graded(tmp_path):
+    challenge = challenges.builtin()["zab-elect-node3"]
+    sim = lessons.with_bugs(challenge, ["ignore-client-zxid"]).start()
+    for command in (*challenge.challenge.setup, *challenge.challenge.solution):
+        sim.do(command)
+    file = tmp_path / "ann.json"
+    file.write_text(session.dumps(session.Session.of(sim, challenge.title)), "utf-8")
+    (result,) = grade(Submission(file.name, file))
+    assert (result.challenge, result.result) == (challenge.id, "solved")
+
+
+@each_sample
+def test_serve_command_warns_at_startup(name, capsys):
+    check_lessons(Namespace(lesson=[str(SAMPLES / name / "lesson.yaml")], lang="en"))
+    assert "0.11.0" in capsys.readouterr().err
