@@ -52,14 +52,21 @@ def test_an_action_makes_a_sentence_news_again() -> None:
     assert "decree.retry" in claims(*after(sim, {"crash": "node5"}, 400))
 
 
-def test_writes_of_different_entries_are_not_repeats() -> None:
+def test_equal_requests_of_different_clients_are_not_repeats() -> None:
     sim = elected(nodes=3)
+    write(sim, "x", 1)
     sim.do({"pause": "leader"})
     for client in "abcd":
-        write(sim, "x", 1, 0, client=client)
+        sim.do({"read": {"key": "x", "client": client}})
     moments = after(sim, {"resume": "leader"}, 100)
-    assert "series.write" not in claims(*moments)
-    assert any(each.kind == "commit" for each in moments)
+    assert sum("read.asked" in claims(each) for each in moments) == 4
+
+
+def test_a_slow_series_is_summarized_only_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    sim = endless_run("paxos", "three sides", 1)
+    first, second = (each.seq for each in sim.story() if "decree.retry" in claims(each))
+    monkeypatch.setattr(series, "MEMORY", (second - first) * 5 // 2)
+    assert sum("stuck.paxos" in claims(each) for each in sim.story()) <= 1
 
 
 def test_failing_elections_end_with_a_summary_that_names_no_term() -> None:
@@ -99,13 +106,11 @@ def test_oracle_notices_a_third_telling(monkeypatch: pytest.MonkeyPatch) -> None
 def test_series_do_not_depend_on_where_a_teller_starts(
     protocol: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(teller, "WINDOW", 150)
-    for module in (series, teller):
-        monkeypatch.setattr(module, "MEMORY", 100)
-    sim = endless_run(protocol, "loss", 1, 6000)
-    story = sim.story()
-    for moment in story[-8:]:
-        assert sim.teller(moment.seq - 1).read(moment.seq) == [moment]
+    monkeypatch.setattr(teller, "WINDOW", 10)
+    sim = endless_run(protocol, "three sides", 1, 15_000 if protocol == "paxos" else 4000)
+    story, last = sim.story(), len(sim.event_log)
+    for start in (last // 2, last * 3 // 4):
+        assert sim.teller(start).read(last) == [each for each in story if each.seq > start]
 
 
 @pytest.mark.sweep

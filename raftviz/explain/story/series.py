@@ -131,7 +131,9 @@ def _drafts_of(scene: Scene, beat: Beat) -> Iterator[_Draft]:
         if name in said.params
     }
     # Two entries or requests can have the same label.
-    position = data.get("index"), data.get("serial"), data.get("what") and data.get("to")
+    position = [data.get(name) for name in ("index", "client", "serial")]
+    if data.get("what") == "commitIndex":
+        position.append(data["to"])
     main = beat.said[_main_position(beat)]
     for said in beat.said:
         subject = f"{_without_numbers(said)} {position} {sorted(entries) if said is main else ''}"
