@@ -44,7 +44,14 @@ PREVIOUS_RELEASE = "273aed32"
 RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "0.7.0": "25d3bfde"}
 """The commits of the releases that some checks need, whatever the baseline is."""
 
-INTENDED: dict[str, str] = {}
+INTENDED: dict[str, str] = {
+    r"(zab|four-phases)\]\[events\]\[0\]\[(data\].*\[bugs|changes\]\[1\]\[1)\] had 0 items, and has 1$": (
+        "An older ZAB run starts with the fixed bug broadcast-before-sync."
+    ),
+    r"lesson-schema\.json\].*\[bugs\]\[(maxItems\] was 47|items\]\[enum\](\[\d+\] was| had 47))": (
+        "The new bug broadcast-before-sync moves the later ones in the schema's list."
+    ),
+}
 """Patterns of differences that break nothing, with the reason. Empty this after a release."""
 
 PROSE = {
