@@ -13,12 +13,13 @@ from functools import partial
 from raftviz.explain.narrate import describe_command, describe_event
 from raftviz.explain.story import StoryMoment
 from raftviz.i18n.narration import Sentence, text
-from tests.story import oracle_nodes, oracle_recovery, oracle_settings  # noqa: F401 (They register their checks.)
+from tests.story import oracle_futures, oracle_nodes, oracle_recovery, oracle_settings  # noqa: F401 (They register their checks.)
 from tests.story.oracle_causes import missing_causes, untold_catch_ups
 from tests.story.oracle_clauses import CHECKS, Clause, named, split
 from tests.story.oracle_decree import decree_omissions, play_decree
 from tests.story.oracle_entries import COMMITS, open_entries, told_commits
 from tests.story.oracle_facts import Entry, Step, leaders, record, write_label
+from tests.story.oracle_faults import untold_consequences
 from tests.story.oracle_heartbeats import is_told_twice, keeps_winning, summed_up_leader
 from tests.story.oracle_messages import Traffic, wrong_messages
 from tests.story.oracle_runs import play
@@ -70,6 +71,8 @@ def check_story(
         for clause in clauses + loss:
             yield from _check_claim(clause)
         told += clauses
+        for truth in untold_consequences(step, clauses):
+            yield Finding("untold consequence", step.seq, moment.text if moment else "", truth)
         if not has_log:
             for kind, truth in decree_omissions(step, clauses, told):
                 yield Finding(kind, step.seq, moment.text if moment else "", truth)

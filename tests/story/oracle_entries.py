@@ -151,6 +151,7 @@ def append_burst(c):
 
 
 @checks("append", "append.plain", "append.second", "append.minority", "append.alone")
+@checks("append.relayed")
 def append(c):
     step = c.step
     entries = named(c.entry, _added(step, c.node))
@@ -166,8 +167,8 @@ def append(c):
             e for each in step.find("message_sent", c.node) for e in each.data.get("entries", ())
         ]
         yield entries[0]["index"] in {each["index"] for each in sent}, "it sends it to no node"
-    elif c.name in ("append.minority", "append.alone"):
-        peers = set(listed(c.peers)) if c.name == "append.minority" else set()
+    elif c.name in ("append.minority", "append.alone", "append.relayed"):
+        peers = set(listed(c.peers)) if c.name != "append.alone" else set()
         known = {*step.node(c.node).get("members", step.after["nodes"])}
         receivers = step.receivers(c.node) - {c.node}
         yield receivers & known <= peers <= receivers, f"its messages reach {receivers}"
@@ -337,16 +338,22 @@ def revived(c):
     yield all(map(c.step.was_lost, entries)), "they were not lost"
 
 
-@checks("stranded")
+@checks("stranded", "stranded.slots")
 def stranded(c):
-    step = c.step
-    leader = max(leaders(step.after), key=lambda node: step.node(node)["term"])
     for node in c.nodes:
-        tail = [each for each in open_entries(step, node) if each["index"] >= c.index]
-        starts = (named(c.entries, tail[: end + 1]) for end in range(len(tail)))
-        entries = next(filter(None, starts), None)
-        yield entries and entries[0]["index"] == c.index, f"{node} has {tail}"
-    yield not step.entry(leader, c.index), "the leader has an entry there"
+        entries = stranded_entries(c, node)
+        yield entries, f"{node} has {open_entries(c.step, node)}"
+        yield c.name == "stranded.slots" or entries[0]["index"] == c.index, "wrong index"
+
+
+def stranded_entries(c, node: str) -> list[Entry]:
+    """Return the entries that a sentence names in a node's log, beyond the latest leader's."""
+    step = c.step
+    leader = step.node(max(leaders(step.after), key=lambda each: step.node(each)["term"]))
+    end = snapshot_index(leader) + len(leader["log"])
+    tail = [each for each in open_entries(step, node) if each["index"] > end]
+    starts = (named(c.recall("entries"), tail[: count + 1]) for count in range(len(tail)))
+    return next(filter(None, starts), [])
 
 
 @checks("inherited.safe", "inherited.unaware")

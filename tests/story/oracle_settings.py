@@ -56,7 +56,8 @@ def was_removed(c):
     commits = (entry for step in c.step.earlier() for _, entry in step.commits)
     changes = {each["index"]: each["configuration"] for each in commits if "configuration" in each}
     yield changes and c.node not in changes[max(changes)]["members"], "it is a member"
-    yield c.node in c.step.node(c.node)["members"], "it knows"
+    own = c.step.node(c.node)
+    yield c.node in (*own["members"], *(own["oldMembers"] or ())), "it knows"
 
 
 @checks("step_down.lost")

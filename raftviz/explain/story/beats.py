@@ -11,6 +11,7 @@ from raftviz.engine.interface.description import leading_roles
 from raftviz.explain.story import campaigns, clients, decree, elections, faults, settings, writes
 from raftviz.explain.story.backtracking import backed_up
 from raftviz.explain.story.catch_ups import gains
+from raftviz.explain.story.consequences import add_consequence
 from raftviz.explain.story.kinds import KINDS
 from raftviz.explain.story.labels import find_labels
 from raftviz.explain.story.leftovers import stranded
@@ -171,7 +172,12 @@ def find_beats(scene: Scene) -> list[Beat]:
         beats.append(omit_if_known(scene, beat))
     for beat in beats:
         shorten_if_explained(scene, beat)
-    return sorted(beats, key=lambda beat: _order(beat, beats))
+    if has_story and (beat := faults.crossed_cut(scene)):
+        beats.append(beat)
+    ordered = sorted(beats, key=lambda beat: _order(beat, beats))
+    if has_story:
+        add_consequence(scene, ordered)
+    return ordered
 
 
 def _order(beat: Beat, beats: Sequence[Beat]) -> tuple[int, int]:

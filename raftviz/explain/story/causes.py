@@ -45,7 +45,9 @@ def _cause(scene: Scene, kind: CauseKind, **facts: Value) -> Cause:
 
 def _has_missed_removal(scene: Scene, node: str) -> bool:
     """Return whether a node's log ends before a committed configuration that leaves it out."""
-    if node not in scene.nodes[node].get("members", ()) or not scene.is_safe:
+    own = scene.nodes[node]
+    # In joint consensus, a node that is leaving still belongs to the old configuration.
+    if node not in (*own.get("members", ()), *(own.get("oldMembers") or ())) or not scene.is_safe:
         return False
     witness = max(scene.nodes, key=lambda each: scene.nodes[each]["commitIndex"])
     state = scene.nodes[witness]

@@ -58,7 +58,9 @@ def _find_cause(scene: Scene, failed: Attempt) -> list[Sentence] | None:
         if splitters := _splitters(scene, failed):
             split = scene.say("retry.split", nodes=splitters, term=failed.term)
             return [] if _has_told_split(scene, failed) else [split]
-        if refusers and len(linked.difference(refusers)) < needed:
+        # A refusal is to blame only if the candidate had the links to win when it asked.
+        asked = linked & failed.side
+        if len(asked.difference(refusers)) < needed <= len(asked):
             return [scene.say("retry.refused", nodes=refusers, candidate=candidate)]
         if len(linked) < needed and not failed.is_hopeless:
             return [scene.say("retry.unlinked", candidate=candidate)]

@@ -8,11 +8,15 @@ from raftviz.engine.interface.description import LEADER
 from raftviz.explain.story.clients import unknown_outcomes
 from raftviz.explain.story.moment import Beat
 from raftviz.explain.story.notable import narrate
+from raftviz.explain.story.repetition import omit_if_known
 from raftviz.explain.story.scene import Scene
+from raftviz.explain.story.topics import Fact
 from raftviz.i18n.narration import Sentence, chained
 
 _CAUSES = (ev.DISK_RESTORED, ev.CLUSTER_FORCED)
 """The events that are told instead of the crash and restart that they involve."""
+_VISIBLE_EFFECTS = (ev.LOG_APPENDED, ev.ACCEPTED, ev.LEARNED, ev.LEADER_KNOWN)
+"""The events that change a node's card, although they may have no moment of their own."""
 
 
 def crashed(scene: Scene, event: Event, data: ev.Crashed) -> Beat:
@@ -81,6 +85,23 @@ def link_changed(scene: Scene, event: Event, _: ev.LinkChanged) -> Beat | None:
     return Beat("cut", about, groups[0], (cut, *_leader_reach(scene)))
 
 
+def crossed_cut(scene: Scene) -> Beat | None:
+    """Tell that a message was sent before its link was cut, if its arrival has a visible effect."""
+    arrival = scene.step[0]
+    message = arrival.data_if(ev.MESSAGE_DELIVERED)
+    if not message or not scene.is_cut(message["from"], message["to"]):
+        return None
+    sender, receiver = message["from"], message["to"]
+    said = scene.say("sent_before_cut", sender=sender, receiver=receiver)
+    topic = Fact(("sent_before_cut", sender)) if scene.has(*_VISIBLE_EFFECTS) else None
+    beat = Beat("event", arrival.seq, (receiver,), (said,), topic)
+    keys = {each.key for other in scene.found for each in other.said}
+    if scene.key("replied_before_cut") in keys or not (keys or topic):
+        beat.said = ()
+    # By itself, the sentence is told only for the first of a sender's messages.
+    return beat if keys else omit_if_known(scene, beat)
+
+
 def _toggles(event: Event) -> bool:
     """Return whether an event cuts or heals a link, rather than only changing its settings."""
     links = ((old, new) for path, old, new in event.changes if path[0] == "links")
@@ -92,8 +113,8 @@ def _is_cut(link: object) -> bool:
 
 
 def _leader_reach(scene: Scene) -> tuple[Sentence, ...]:
-    """Tell whether the leader reaches a majority, if there is one leader and the answer is clear."""
-    reaches = scene.reaches_majority(scene.leaders[0]) if len(scene.leaders) == 1 else None
+    """Tell whether the latest leader reaches a majority, if the answer is clear."""
+    reaches = scene.reaches_majority(scene.leaders[0]) if scene.leaders else None
     if reaches is None:
         return ()
     return (scene.say("majority" if reaches else "minority", node=scene.leaders[0]),)

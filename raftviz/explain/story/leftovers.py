@@ -61,10 +61,30 @@ def stranded(scene: Scene) -> Beat | None:
             continue  # The old leader's step-down will tell it.
         if _will_truncate(scene, node, leader):
             continue
-        names = scene.labels(entries)
-        said = scene.say("stranded", nodes=holders, entries=names, index=first["index"])
-        return Beat("event", event.seq, (node,), (said,), Fact(first))
+        said = _tell_stranded(scene, holders, entries)
+        return Beat("event", event.seq, (node,), tuple(said), Fact(first))
     return None
+
+
+def _tell_stranded(scene: Scene, holders: list[str], entries: list[ev.Entry]) -> list[Sentence]:
+    """Tell how long entries stay. Raft deletes a whole tail, but each Paxos slot has its own fate."""
+    is_per_slot = scene.protocol.has_acceptors and len(entries) > 1
+    claim = "stranded.slots" if is_per_slot else "stranded"
+    names = scene.labels(entries)
+    said = [scene.say(claim, nodes=holders, entries=names, index=entries[0]["index"])]
+    if scene.protocol.has_acceptors and _can_be_chosen(scene, holders, entries):
+        said.append(scene.say("stranded.open", count=len(entries)))
+    return said
+
+
+def _can_be_chosen(scene: Scene, holders: list[str], entries: list[ev.Entry]) -> bool:
+    """Return whether an acceptor could report these values, and no higher ballot has a rival one."""
+    acceptors = scene.voters(holders[0])
+    for entry in entries:
+        others = filter(None, (scene.entry(node, entry["index"]) for node in scene.nodes))
+        if any(each["term"] > entry["term"] for each in others):
+            return False
+    return any(node in acceptors for node in holders) and scene.has_guarantees
 
 
 def _meets_leader(event: Event) -> bool:

@@ -188,8 +188,12 @@ def _fellow_losers(scene: Scene, removal: Removal, losers: list[str]) -> list[st
     def replacements(node: str) -> list[ev.Entry | None]:
         return [scene.entry(node, entry["index"]) for entry in removal.entries]
 
-    earlier = (each for each in scene.topics(Removal) if removal.entries[-1] in each.entries)
-    candidates = {*losers, *(each.node for each in earlier)}
+    candidates = set(losers)
+    for beat in scene.earlier(("lost", "replaced")):
+        if isinstance(beat.topic, Removal) and removal.entries[-1] in beat.topic.entries:
+            if beat.said:
+                break  # That beat has named its own node, and those before it.
+            candidates.add(beat.topic.node)
     return [
         node
         for node in scene.nodes

@@ -18,6 +18,9 @@ from raftviz.engine.event_log import EventLog
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.description import LEADER, Description
 from raftviz.engine.interface.quorums import has_custom_sizes, majority
+from raftviz.engine.past import cluster_at
+from raftviz.explain.diagnosis.situation import situation
+from raftviz.explain.diagnosis.summary import Summary, summarize
 from raftviz.explain.narrate.context import Lookup
 from raftviz.explain.narrate.formatting import clip_nested, format_write, name_bare_entry
 from raftviz.explain.story.copies import find_copies, find_retried
@@ -86,9 +89,13 @@ class Scene:
 
     def say(self, claim: str, /, **facts: Value) -> Sentence:
         """Return the sentence for a claim, in the protocol's own terms if it has a version of it."""
-        own = f"{PREFIX}{claim}.{self.protocol.story}"
         clipped = {name: clip_nested(fact) for name, fact in facts.items()}
-        return sentence(own if own in catalog() else PREFIX + claim, **clipped)
+        return sentence(self.key(claim), **clipped)
+
+    def key(self, claim: str) -> str:
+        """Return the catalog key of a claim's sentence."""
+        own = f"{PREFIX}{claim}.{self.protocol.story}"
+        return own if own in catalog() else PREFIX + claim
 
     def label(self, entry: ev.Entry) -> Value:
         """Name a log entry, as in "x=1" or "the retry of x=1"."""
@@ -193,6 +200,18 @@ class Scene:
         return [*self.step, *(self.lookup(beat.about) for beat in self.earlier("append", ()))]
 
     # The cluster.
+
+    @cached_property
+    def view_before(self) -> View:
+        """The whole view before the step. It takes a replay, so use it only for rare events."""
+        return self._view_at(self.step[0].seq - 1)
+
+    def summary_at(self, seq: int) -> Summary | None:
+        """Return the summary that *Now* shows after an event. This takes a replay too."""
+        if self.protocol.program is not None or not self.protocol.explains_waits:
+            return None
+        cluster, then = cluster_at(self.journal, seq)
+        return summarize(cluster.rules, situation(cluster, self.committed(seq), then))
 
     @cached_property
     def is_faithful(self) -> bool:
@@ -357,7 +376,7 @@ class Scene:
 
     def timer(self, node: str, name: str) -> Mapping[str, Any] | None:
         """Return a node's timer before the step. It is looked up, because the teller omits timers."""
-        timers: Mapping[str, Any] = self._view_at(self.step[0].seq - 1)["nodes"][node]["timers"]
+        timers: Mapping[str, Any] = self.view_before["nodes"][node]["timers"]
         return timers.get(name)
 
     def uncommitted(self, node: str) -> list[ev.Entry]:

@@ -38,6 +38,8 @@ def appended(scene: Scene, event: Event, data: ev.LogAppended | ev.Accepted) -> 
     if scene.reaches_majority(node) is False:
         peers = scene.peers(node)
         claim = "append.minority" if peers else "append.alone"
+        if _may_spread(scene, node):
+            claim = "append.relayed"
         beat.said = (scene.say(claim, node=node, entry=entry, peers=peers),)
     elif overlaps and not scene.other_copies(data["entry"]):
         beat.topic = topic._replace(overlaps=overlaps)
@@ -53,6 +55,12 @@ def appended(scene: Scene, event: Event, data: ev.LogAppended | ev.Accepted) -> 
         beat.said = (scene.say(claim, node=node, entry=entry),)
     beat.said = with_retry(scene, topic, beat.said)
     return beat
+
+
+def _may_spread(scene: Scene, leader: str) -> bool:
+    """Return whether a leader's peers have other links, over which its entries could travel on."""
+    side = {leader, *scene.peers(leader)}
+    return not all(side.issuperset(scene.peers(node)) for node in side)
 
 
 def _is_own_write(scene: Scene, node: str, index: int) -> bool:
