@@ -48,6 +48,9 @@ INTENDED: dict[str, str] = {
     r"(zab|four-phases)\]\[events\]\[0\]\[(data\].*\[bugs|changes\]\[1\]\[1)\] had 0 items, and has 1$": (
         "An older ZAB run starts with the fixed bug broadcast-before-sync."
     ),
+    r"breaking-zab\]\[events\]\[\d+\].*\[(bugs|value|changes\]\[\d\]\[[12])\] had (0 .* 1|1 .* 2)$": (
+        "Its commands that set `bugs` leave broadcast-before-sync enabled."
+    ),
     r"lesson-schema\.json\].*\[bugs\]\[(maxItems\] was 47|items\]\[enum\](\[\d+\] was| had 47))": (
         "The new bug broadcast-before-sync moves the later ones in the schema's list."
     ),
