@@ -163,7 +163,7 @@ PREDICTIONS = {
     **dict.fromkeys(("blocked.winner", "blocked.held"), _commits_nothing_new),
     **dict.fromkeys(("stranded", "stranded.slots"), _stays_until_replaced),
     **dict.fromkeys(("lost", "lost.several", "revived"), _never_takes_effect),
-    "stranded.open": _can_be_chosen,
+    "choosable": _can_be_chosen,
     "inherited": _commits_only_with_own_entry,
     "inherited.safe": _stays_committed,
     "decree.blocked": _no_new_ballot_succeeds,
@@ -172,8 +172,8 @@ PREDICTIONS = {
 """The function that looks for a counterexample to each sentence that predicts something."""
 
 
-@checks("stranded.open")
+@checks("choosable")
 def is_still_open(c):
     entries = stranded_entries(c, c.recall("nodes")[0])
-    yield c.count == len(entries), f"it keeps {entries}"
+    yield entries, "it keeps no such values"
     yield not any(map(c.step.is_superseded, entries)), "another value is chosen"

@@ -73,7 +73,7 @@ def _tell_stranded(scene: Scene, holders: list[str], entries: list[ev.Entry]) ->
     names = scene.labels(entries)
     said = [scene.say(claim, nodes=holders, entries=names, index=entries[0]["index"])]
     if scene.protocol.has_acceptors and _can_be_chosen(scene, holders, entries):
-        said.append(scene.say("stranded.open", count=len(entries)))
+        said.append(scene.say("choosable", entries=names))
     return said
 
 
