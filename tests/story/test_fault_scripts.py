@@ -6,6 +6,7 @@ from dataclasses import replace
 
 import pytest
 
+from raftviz import Simulation
 from raftviz.i18n.narration import sentence
 from tests.story.fault_scripts import PROTOCOLS, scripted_run
 from tests.story.oracle import check_story
@@ -63,3 +64,23 @@ def test_removal_by_joint_consensus_explains_a_disruption():
     sim = elected(membership="joint")
     follower = next(node for node in sim.node_ids if node != sim.leader)
     assert claims(*after(sim, {"remove_node": follower}, 1000))["cause.removed"]["node"] == follower
+
+
+@pytest.mark.slow
+def test_refusal_is_not_blamed_for_a_campaign_that_a_partition_doomed():
+    sim = Simulation(4, 27, timers="auto")
+    after(sim, 500, {"split": [2, 2]}, {"write": {"key": "x", "value": 1, "to": "node1"}}, 600)
+    moments = after(sim, {"heal": True}, 350)
+    retry = next(each for each in map(claims, moments) if "campaign.retry" in each)
+    assert "retry.refused" not in retry
+
+
+@pytest.mark.slow
+def test_replacement_names_each_node_once_after_a_second_partition():
+    sim, split_network = Simulation(5, 6, timers="auto"), {"split": [2, 3]}
+    after(sim, 500, split_network)
+    write(sim, "x", 1, 600)
+    write(sim, "y", 2, 200)
+    told = map(claims, after(sim, split_network, 800, {"heal": True}, 500))
+    nodes = [node for each in told if "replace" in each for node in each["replace"]["nodes"]]
+    assert len(nodes) == len(set(nodes)) == 2
