@@ -8,6 +8,7 @@ from raftviz import Simulation
 from tests.story.oracle import check_story
 from tests.story.oracle_clauses import split
 from tests.story.oracle_facts import record
+from tests.story.runs import claims, elected
 
 SETTLE = {"settle": True}
 STRANDED = {"write": {"key": "x", "value": 1, "to": "node1", "client": "ann"}}
@@ -47,3 +48,8 @@ def test_synchronization_is_named_before_its_effect(commands, expected):
         names[n : n + 2] for n, name in enumerate(names) if name.startswith("sync.")
     ] == expected
     assert not list(check_story(story, steps))
+
+
+def test_a_run_from_before_the_synchronization_fix_keeps_its_explanations() -> None:
+    sim = elected("zab", bugs=["broadcast-before-sync"])
+    assert "elected.zab" in claims(*sim.story())

@@ -55,11 +55,10 @@ def test_an_action_makes_a_sentence_news_again() -> None:
 def test_equal_requests_of_different_clients_are_not_repeats() -> None:
     sim = elected(nodes=3)
     write(sim, "x", 1)
-    sim.do({"pause": "leader"})
+    sim.do({"network": {"latency": [60, 60]}})
     for client in "abcd":
-        sim.do({"read": {"key": "x", "client": client}})
-    moments = after(sim, {"resume": "leader"}, 100)
-    assert sum("read.asked" in claims(each) for each in moments) == 4
+        after(sim, 20, {"read": {"key": "x", "client": client}})
+    assert sum("read" in claims(each) for each in after(sim, 200)) == 4
 
 
 def test_a_slow_series_is_summarized_only_once(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -17,6 +17,9 @@ PROGRESS_ONLY = frozenset({"stop-at-older-term"})
 INVARIANT_SAFE = PROGRESS_ONLY | {"stale-local-read", "retry-twice", "deduplicate-on-arrival"}
 """Bugs that only corrupt client replies or stop progress. Node invariants still hold under them."""
 
+KEEPS_STORY_TRUE = frozenset({"broadcast-before-sync"})
+"""Bugs under which the story's usual explanations hold. Every ZAB run of 0.11.0 has this one."""
+
 OMITS_WRITES = frozenset({"forget-vote", "forget-log-tail", "forget-promise", "forget-acceptance"})
 """Bugs that leave part of a node's persistent state out of its disk writes."""
 

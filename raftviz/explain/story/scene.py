@@ -16,6 +16,7 @@ from raftviz.engine.changes import View
 from raftviz.engine.core.events import Event
 from raftviz.engine.event_log import EventLog
 from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.bugs import KEEPS_STORY_TRUE
 from raftviz.engine.interface.description import LEADER, Description
 from raftviz.engine.interface.quorums import has_custom_sizes, majority
 from raftviz.engine.past import cluster_at
@@ -217,7 +218,8 @@ class Scene:
     def is_faithful(self) -> bool:
         """Whether all nodes follow the protocol's own rules, so that the usual explanations hold."""
         options = (self.view["options"], *(n.get("options", {}) for n in self.nodes.values()))
-        return not self.step[-1].mistaken and not any(each.get("bugs") for each in options)
+        bugs = {name for each in options for name in each.get("bugs", ())}
+        return not self.step[-1].mistaken and bugs <= KEEPS_STORY_TRUE
 
     @cached_property
     def bug_properties(self) -> set[str]:
