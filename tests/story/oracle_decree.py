@@ -222,6 +222,9 @@ def decree_omissions(
     # A proposer's third retry, or its third proposal, may be left to a summary.
     if any(is_told_twice(step, told, "decree.retry", node=node) for node, _ in _starts(step)):
         expected.pop("ballot", None)
+    stuck = {each.node for each in told if each.name == "stuck"}
+    if any(node in stuck for node, _ in _starts(step)) and step.find("timer_fired"):
+        expected.pop("ballot", None)
     for each in _proposals(step):
         if is_told_twice(step, told, "decree.promises", node=each.node):
             expected.pop("proposal", None)

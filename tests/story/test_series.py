@@ -17,6 +17,7 @@ from tests.story.runs import after, claims, elected, write
 ENDLESS = {
     "latency": {"network": {"latency": [150, 250]}},
     "loss": {"network": {"loss": 0.6}},
+    "total loss": {"network": {"loss": 1}},
     "three sides": {"partition": [["node1", "node2"], ["node3", "node4"], ["node5"]]},
     "slow heartbeats": {"option": {"heartbeat_interval": 400}},
 }
@@ -36,18 +37,24 @@ def endless_run(protocol: str, fault: str, seed: int, ms: int = 4000) -> Simulat
 def test_proposer_without_a_quorum_is_summarized_once() -> None:
     story = endless_run("paxos", "three sides", 1, 10_000).story()
     ballots = [each for each in story if each.kind == "campaign"]
-    assert [next(iter(claims(each))) for each in ballots] == [
-        "decree.prepare",
-        "decree.retry",
-        "decree.retry",
-        "stuck.paxos",
+    assert [list(claims(each)) for each in ballots] == [
+        ["decree.prepare", "decree.minority"],
+        ["stuck.paxos", "decree.minority"],
     ]
+    assert ballots[-1].messages == ()
+
+
+def test_a_third_retry_is_replaced_by_a_summary() -> None:
+    story = endless_run("paxos", "total loss", 1).story()
+    ballots = [each for each in story if each.kind == "campaign"]
+    told = [next(iter(claims(each))) for each in ballots]
+    assert told == ["decree.prepare", "decree.retry", "decree.retry", "stuck.paxos"]
     assert ballots[-1].reading
     assert ballots[-1].messages == ()
 
 
 def test_an_action_makes_a_sentence_news_again() -> None:
-    sim = endless_run("paxos", "three sides", 1)
+    sim = endless_run("paxos", "total loss", 1)
     assert after(sim, 2000) == []
     assert "decree.retry" in claims(*after(sim, {"crash": "node5"}, 400))
 
@@ -62,7 +69,7 @@ def test_equal_requests_of_different_clients_are_not_repeats() -> None:
 
 
 def test_a_slow_series_is_summarized_only_once(monkeypatch: pytest.MonkeyPatch) -> None:
-    sim = endless_run("paxos", "three sides", 1)
+    sim = endless_run("paxos", "total loss", 1)
     first, second = (each.seq for each in sim.story() if "decree.retry" in claims(each))
     monkeypatch.setattr(series, "MEMORY", (second - first) * 5 // 2)
     assert sum("stuck.paxos" in claims(each) for each in sim.story()) <= 1
@@ -96,7 +103,7 @@ def test_backing_up_is_told_once_per_repair() -> None:
 
 def test_oracle_notices_a_third_telling(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(series, "MAX_TELLINGS", 99)
-    sim, steps = record(lambda: endless_run("paxos", "three sides", 1, 1500))
+    sim, steps = record(lambda: endless_run("paxos", "total loss", 1, 1500))
     assert any(repetitions(sim.story(), steps))
 
 

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 
 from raftviz.engine.changes import View
 from raftviz.engine.interface import event_data as ev
+from raftviz.engine.interface.quorums import majority
 from raftviz.engine.interface.roles import Roles
 from raftviz.explain.diagnosis.summary import Summary
 from raftviz.explain.story.moment import Beat
@@ -40,17 +41,25 @@ def add_consequence(scene: Scene, beats: Sequence[Beat]) -> None:
 def _tell_outlook(scene: Scene, said: Sequence[Sentence]) -> list[Sentence]:
     """Tell what the summary's change of outlook means, so that the story and *Now* agree."""
     after = scene.summary_at(scene.step[-1].seq)
-    if not after or after.outlook not in ("electing", "blocked"):
+    if not after or after.outlook == "commits":
         return []
     before = scene.summary_at(scene.step[0].seq - 1)
     if not before or before.outlook == after.outlook:
         return []
     consequence = []
-    if before.outlook == "commits" and before.leader:
-        consequence += _tell_lost_leader(scene, before.leader, said)
+    leader = before.leader if before.outlook == "commits" else None
+    if leader and (after.outlook != "unsure" or _lacks_links(scene, leader)):
+        consequence += _tell_lost_leader(scene, leader, said)
     if after.outlook == "blocked":
         consequence += _tell_obstacle(scene, after)
     return consequence
+
+
+def _lacks_links(scene: Scene, leader: str) -> bool:
+    """Return whether a running leader has two-way links to less than the majority that it needs."""
+    if scene.nodes[leader]["crashed"] or not scene.needs_majority(leader):
+        return False
+    return len(scene.reachable_voters(leader)) < majority(len(scene.voters(leader)))
 
 
 def _tell_lost_leader(scene: Scene, leader: str, said: Sequence[Sentence]) -> list[Sentence]:

@@ -63,13 +63,22 @@ def started(scene: Scene, event: Event, data: ev.Promised) -> Beat | None:
         said = [scene.say("decree.prepare.plain", node=node, term=term)]
     count, needed = len(scene.reachable_voters(node)), _roles(scene).election_quorum
     if count < needed and scene.is_faithful:
+        is_timeout = trigger.kind == ev.TIMER_FIRED
+        doomed = _count_doomed_ballots(scene, node) if is_timeout else 0
+        said = [scene.say("stuck", node=node)] if doomed else said
         said.append(scene.say("decree.minority", count=count, needed=needed))
+        said = said if doomed <= 1 else []
     ballot = Ballot(node, term, count >= needed)
     if rivals := _new_duel(scene, ballot):
         said.append(scene.say("decree.duel", nodes=rivals))
     elif _is_summarized(scene):
         said = []
     return Beat("campaign", event.seq, (node,), tuple(said), ballot, holds=bool(rivals))
+
+
+def _count_doomed_ballots(scene: Scene, node: str) -> int:
+    """Count a proposer's ballots without a quorum since the last action. The second is summarized."""
+    return sum(each.node == node and not each.is_contender for each in scene.topics(Ballot))
 
 
 def _is_start(event: Event) -> bool:
@@ -238,9 +247,15 @@ def _explain_adoption(scene: Scene, event: Event, reports: dict[str, ev.Entry]) 
     has_rival = any(not scene.is_same(each, entry) for each in reports.values())
     claim = "decree.reported.highest" if has_rival else "decree.reported"
     report = scene.say(claim, nodes=senders, entry=value, old=highest)
-    if wanted and wanted != value:
+    if wanted and wanted != value and not _has_adopted(scene, node, entry):
         return [report, scene.say("decree.adopted.instead", node=node, entry=value, own=wanted)]
     return [report, scene.say("decree.adopted", node=node, entry=value)]
+
+
+def _has_adopted(scene: Scene, node: str, entry: ev.Entry) -> bool:
+    """Return whether a node has adopted the same value before, since the user's last action."""
+    own = (scene.lookup(each.about).data for each in scene.earlier("append") if node in each.nodes)
+    return any(each["why"] == "reported" and scene.is_same(each["entry"], entry) for each in own)
 
 
 def persisted(scene: Scene, event: Event, _: object) -> Beat | None:

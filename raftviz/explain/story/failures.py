@@ -85,6 +85,9 @@ def _splitters(scene: Scene, failed: Attempt, before: float = inf) -> list[str]:
         vote = event.data_if(ev.VOTED)
         if vote and vote["granted"] and vote["term"] == failed.term:
             choices[str(event.node)] = vote["for"]
+    # A node that had left the term behind took no part in this election, whatever it once voted.
+    for voter in _refusers(scene, failed, before, why="refused_stale_term"):
+        choices.pop(voter, None)
     tallies = Counter(choices.values())
     voters, linked = scene.voters(failed.node), scene.reachable_voters(failed.node)
     needed = majority(len(voters))
@@ -125,12 +128,13 @@ def _follows_term(scene: Scene, retry: Attempt, term: int) -> bool:
     return retry.term == term and not next(own, retry).is_pre_vote
 
 
-def _refusers(scene: Scene, failed: Attempt, before: float = inf) -> list[str]:
-    """Return the nodes that have denied an attempt their votes."""
+def _refusers(scene: Scene, failed: Attempt, before: float = inf, why: str = "") -> list[str]:
+    """Return the nodes that have denied an attempt their votes, for any reason or only for `why`."""
     found = set()
     for beat in scene.earlier(("vote", "refused"), (), before):
         event = scene.lookup(beat.about)
         vote = event.data_if(ev.PRE_VOTED if failed.is_pre_vote else ev.VOTED)
         if vote and not vote["granted"] and vote["for"] == failed.node and event.seq > failed.seq:
-            found.add(event.node)
-    return [node for node in scene.nodes if node in found]
+            found.add((event.node, vote["why"]))
+    refusers = {node for node, reason in found if why in ("", reason)}
+    return [node for node in scene.nodes if node in refusers]

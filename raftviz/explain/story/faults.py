@@ -10,6 +10,7 @@ from raftviz.explain.story.moment import Beat
 from raftviz.explain.story.notable import narrate
 from raftviz.explain.story.repetition import omit_if_known
 from raftviz.explain.story.scene import Scene
+from raftviz.explain.story.series import MAX_TELLINGS
 from raftviz.explain.story.topics import Fact
 from raftviz.i18n.narration import Sentence, chained
 
@@ -116,5 +117,9 @@ def _leader_reach(scene: Scene) -> tuple[Sentence, ...]:
     """Tell whether the latest leader reaches a majority, if the answer is clear."""
     reaches = scene.reaches_majority(scene.leaders[0]) if scene.leaders else None
     if reaches is None:
+        return ()
+    # A command that crashes several nodes is a series of actions at one instant.
+    times = (scene.lookup(each.about).time for each in scene.earlier("crash", ()))
+    if reaches and sum(time == scene.step[0].time for time in times) >= MAX_TELLINGS:
         return ()
     return (scene.say("majority" if reaches else "minority", node=scene.leaders[0]),)

@@ -217,7 +217,8 @@ class Scene:
     @cached_property
     def is_faithful(self) -> bool:
         """Whether all nodes follow the protocol's own rules, so that the usual explanations hold."""
-        options = (self.view["options"], *(n.get("options", {}) for n in self.nodes.values()))
+        options: list[Mapping[str, Any]] = [self.view["options"]]
+        options += (state.get("options", {}) for state in self.nodes.values())
         bugs = {name for each in options for name in each.get("bugs", ())}
         return not self.step[-1].mistaken and bugs <= KEEPS_STORY_TRUE
 

@@ -147,7 +147,9 @@ def test_library_matches_a_room_only_if_no_more_than_words_changed(steps, matche
 
 def test_runs_are_compared_once_for_each_session_and_edition(monkeypatch):
     hashed = []
-    monkeypatch.setattr("raftviz.server.sockets.lesson_match.digest", hashed.append)
+    monkeypatch.setattr(
+        "raftviz.server.sockets.lesson_match.digest", lambda run, _bugs: hashed.append(run)
+    )
     room, same, other = room_in(ELECT, LEADER), library_of(ELECT, LEADER), library_of(ELECT, NODES)
     assert matches_library(room, same) and matches_library(room, same)
     assert len(hashed) == 2
