@@ -149,6 +149,9 @@ def _winners(step: Step, clauses: list[Clause], told: list[Clause]) -> Omissions
             wins = (s.number for s in step.earlier() if s.find("role_changed", node, to="leader"))
             last_win = next(wins, 0)
             is_told = any(c.name.startswith("outranks") and c.step.number > last_win for c in own)
+            is_told = is_told or any(
+                c.name == "agreed.outdated" and c.step.number > last_win for c in own
+            )
             is_told = is_told or is_told_twice(step, told, "agreed", node=node)
             if not is_told and not step.find("phase_changed", node, why="majority"):
                 yield "untold reason for a winner", node

@@ -235,6 +235,14 @@ def agreed(c):
         yield 2 * (tally.data["votes"] if tally else 1) > size, "it counted no majority"
 
 
+@checks("agreed", "agreed.outdated")
+def is_still_backed(c):
+    own, states = c.step.node(c.node)["vote"], c.step.after["nodes"].items()
+    backers = {node for node, state in states if state["vote"] == own}
+    yield c.step.find("phase_changed", c.node, to="discovery", leader=c.node), "it wins no vote"
+    yield c.step.is_majority(c.node, backers) == (c.name == "agreed"), f"{backers} vote for it now"
+
+
 @checks("agreed.next")
 def has_yet_to_lead(c):
     yield c.recall("node") not in leaders(c.step.after), "it leads already"

@@ -44,3 +44,14 @@ def test_a_node_that_has_left_a_term_does_not_split_its_votes() -> None:
     moments = after(sim, {"heal": True}, {"restart": "node3"}, 600)
     splits = [claims(each)["retry.split"] for each in moments if "retry.split" in claims(each)]
     assert [(list(each["nodes"]), each["term"]) for each in splits] == [(["node2", "node5"], 3)]
+
+
+def test_a_resumed_zab_node_with_an_old_tally_is_not_said_to_have_a_majority() -> None:
+    sim = Simulation(5, 570, "zab", timers="auto")
+    after(sim, UNTIL_LEADER, 200, {"isolate": "node1"})
+    after(sim, {"write": {"key": "x", "to": "node1", "value": 1}}, 250)
+    during = claims(*after(sim, {"pause": "node2"}, 1300))
+    assert "campaign.failing.zab" not in during, "only the isolated node keeps failing"
+    told = claims(*after(sim, {"resume": "node2"}, 100))
+    assert told["agreed.outdated"] == {"node": "node2"}
+    assert "agreed" not in told

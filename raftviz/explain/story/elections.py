@@ -7,6 +7,7 @@ from itertools import takewhile
 from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.description import LEADER
+from raftviz.engine.interface.quorums import majority
 from raftviz.explain.narrate.context import triggering_input
 from raftviz.explain.story.attempts import (
     Attempt,
@@ -48,6 +49,8 @@ def phase_changed(scene: Scene, event: Event, data: ev.PhaseChanged) -> Beat | N
     node = str(event.node)
     if data["why"] != "majority" or node in scene.leaders:
         return None
+    if scene.needs_majority(node) and not _has_backers(scene, node):
+        return Beat("agreed", event.seq, (node,), (scene.say("agreed.outdated", node=node),))
     said = [scene.say("agreed" if scene.needs_majority(node) else "agreed.plain", node=node)]
     said += _outranks(scene, node)
     if scene.needs_majority(node) and not any(scene.earlier("agreed", ())):
@@ -58,6 +61,12 @@ def phase_changed(scene: Scene, event: Event, data: ev.PhaseChanged) -> Beat | N
     elif is_summed_up(scene):
         said = []
     return Beat("agreed", event.seq, (node,), tuple(said), Fact(node, FRESH_STARTS))
+
+
+def _has_backers(scene: Scene, node: str) -> bool:
+    """Return whether a majority still votes for a ZAB node. Its own tally can be out of date."""
+    voters, own = scene.voters(node), scene.nodes[node]["vote"]
+    return sum(scene.nodes[each]["vote"] == own for each in voters) >= majority(len(voters))
 
 
 def _outranks(scene: Scene, node: str) -> list[Sentence]:

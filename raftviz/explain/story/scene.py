@@ -291,12 +291,13 @@ class Scene:
         """Return whether a node reaches a majority, or None if that is unclear or does not matter."""
         if (
             not self.needs_majority(node)
-            or any(map(self.is_blocked, self.nodes))
             or any(link["loss"] >= 1 for link in self.view["links"].values())
             or any(self.is_cut(node, other) != self.is_cut(other, node) for other in self.nodes)
         ):
             return None
-        return len(self.reachable_voters(node)) >= majority(len(self.voters(node)))
+        if len(self.reachable_voters(node)) < majority(len(self.voters(node))):
+            return False
+        return None if any(map(self.is_blocked, self.nodes)) else True
 
     @cached_property
     def leaders(self) -> list[str]:
