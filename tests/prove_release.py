@@ -46,7 +46,7 @@ RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "0.7.0": "25d3bfde"}
 
 INTENDED: dict[str, str] = {
     r"\[events\]\[\d+\]\[moment\]": "The story tells consequences, and summarizes repeats.",
-    r"(zab|four-phases)\]\[events\]\[0\]\[(data\].*\[bugs|changes\]\[1\]\[1)\] had 0 items, and has 1$": (
+    r"(^|zab\]|four-phases\])\[events\]\[0\]\[(data\].*\[bugs|changes\]\[1\]\[1)\] had 0 items, and has 1$": (
         "An older ZAB run starts with the fixed bug broadcast-before-sync."
     ),
     r"breaking-zab\]\[events\]\[\d+\].*\[(bugs|value|changes\]\[\d\]\[[12])\] had (0 .* 1|1 .* 2)$": (

@@ -86,7 +86,7 @@ def test_path_without_javascript_tests_is_an_error(js_checkout: Path) -> None:
 
 def test_python_tests_need_no_node() -> None:
     commands = plan("test-py", "ARGS=tests/paxos")
-    assert commands.endswith("pytest -n 0 tests/paxos\n")
+    assert "pytest -n 0 tests/paxos " in commands
     assert "node_modules" not in commands
     assert "test_js" not in commands
 

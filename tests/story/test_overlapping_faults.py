@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from raftviz import Simulation
 from tests.story.runs import after, claims, elected
 
@@ -55,3 +57,13 @@ def test_a_resumed_zab_node_with_an_old_tally_is_not_said_to_have_a_majority() -
     told = claims(*after(sim, {"resume": "node2"}, 100))
     assert told["agreed.outdated"] == {"node": "node2"}
     assert "agreed" not in told
+
+
+@pytest.mark.slow
+def test_refusals_of_an_earlier_terms_requests_are_not_blamed() -> None:
+    sim = Simulation(7, 7157, timers="auto")
+    after(sim, UNTIL_LEADER, {"write": {"key": "x", "value": 145}}, 150)
+    after(sim, {"network": {"latency": [200, 380]}}, {"write": {"key": "y", "value": 146}}, 1400)
+    told = claims(*after(sim, {"network": {"latency": "usual"}}, 60))
+    assert "campaign.retry" in told
+    assert "retry.refused" not in told

@@ -39,6 +39,7 @@ def test_proposer_without_a_quorum_is_summarized_once() -> None:
     ballots = [each for each in story if each.kind == "campaign"]
     assert [list(claims(each)) for each in ballots] == [
         ["decree.prepare", "decree.minority"],
+        ["decree.retry"],
         ["stuck.paxos", "decree.minority"],
     ]
     assert ballots[-1].messages == ()

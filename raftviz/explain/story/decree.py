@@ -16,6 +16,7 @@ from raftviz.explain.story.moment import Beat
 from raftviz.explain.story.notable import is_notable, narrate
 from raftviz.explain.story.repetition import Novelty
 from raftviz.explain.story.scene import Scene
+from raftviz.explain.story.series import MAX_TELLINGS
 from raftviz.explain.story.topics import Ballot, Fact, Learning, Request
 from raftviz.i18n.narration import Sentence
 
@@ -65,9 +66,11 @@ def started(scene: Scene, event: Event, data: ev.Promised) -> Beat | None:
     if count < needed and scene.is_faithful:
         is_timeout = trigger.kind == ev.TIMER_FIRED
         doomed = _count_doomed_ballots(scene, node) if is_timeout else 0
-        said = [scene.say("stuck", node=node)] if doomed else said
-        said.append(scene.say("decree.minority", count=count, needed=needed))
-        said = said if doomed <= 1 else []
+        reason = scene.say("decree.minority", count=count, needed=needed)
+        if doomed == 0:
+            said.append(reason)
+        elif doomed >= MAX_TELLINGS:
+            said = [scene.say("stuck", node=node), reason] if doomed == MAX_TELLINGS else []
     ballot = Ballot(node, term, count >= needed)
     if rivals := _new_duel(scene, ballot):
         said.append(scene.say("decree.duel", nodes=rivals))
@@ -77,7 +80,7 @@ def started(scene: Scene, event: Event, data: ev.Promised) -> Beat | None:
 
 
 def _count_doomed_ballots(scene: Scene, node: str) -> int:
-    """Count a proposer's ballots without a quorum since the last action. The second is summarized."""
+    """Count a proposer's ballots without a quorum since the last action. The third is summarized."""
     return sum(each.node == node and not each.is_contender for each in scene.topics(Ballot))
 
 

@@ -5,9 +5,12 @@ from __future__ import annotations
 from collections import Counter
 from math import inf
 
+from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.quorums import majority
+from raftviz.explain.narrate.context import triggering_input
 from raftviz.explain.story.attempts import Attempt, find_occasion
+from raftviz.explain.story.heartbeats import sent_at
 from raftviz.explain.story.kinds import FAULTS
 from raftviz.explain.story.scene import Scene
 from raftviz.i18n.narration import Sentence
@@ -134,7 +137,17 @@ def _refusers(scene: Scene, failed: Attempt, before: float = inf, why: str = "")
     for beat in scene.earlier(("vote", "refused"), (), before):
         event = scene.lookup(beat.about)
         vote = event.data_if(ev.PRE_VOTED if failed.is_pre_vote else ev.VOTED)
-        if vote and not vote["granted"] and vote["for"] == failed.node and event.seq > failed.seq:
+        is_refusal = vote and not vote["granted"] and vote["for"] == failed.node
+        if vote and is_refusal and _answers(scene, event, failed):
             found.add((event.node, vote["why"]))
     refusers = {node for node, reason in found if why in ("", reason)}
     return [node for node in scene.nodes if node in refusers]
+
+
+def _answers(scene: Scene, vote: Event, attempt: Attempt) -> bool:
+    """Return whether a vote answers an attempt's own request, and not a late one from before it."""
+    arrival = triggering_input(vote, scene.lookup)
+    request = arrival.data_if(ev.MESSAGE_DELIVERED)
+    if vote.seq < attempt.seq or request is None:
+        return False
+    return request["term"] >= attempt.term and sent_at(arrival) >= attempt.time

@@ -41,7 +41,7 @@ class _Draft(NamedTuple):
 
     @property
     def shape(self) -> tuple[str | None, str, str]:
-        """What two sentences share if they differ only in their numbers."""
+        """The fields that are equal in two sentences that differ only in their numbers."""
         return self.node, self.key, self.subject
 
 

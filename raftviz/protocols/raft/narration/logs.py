@@ -154,7 +154,8 @@ def learner_changed(event: Event, data: ev.LearnerChanged, lookup: Lookup) -> Se
     return sentence(
         first_known_key("learner_changed", why),
         node=clip(event.node),
-        learner=[clip(each) for each in data["learner"].split(", ")],
+        learner=clip(data["learner"]),
+        learners=[clip(each) for each in data["learner"].split(", ")],
         round=data["round"],
         target=data["target"],
         why=clip(why).replace("_", " "),
