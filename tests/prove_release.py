@@ -45,6 +45,7 @@ RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "0.7.0": "25d3bfde"}
 """The commits of the releases that some checks need, whatever the baseline is."""
 
 INTENDED: dict[str, str] = {
+    r"\[say\]\[1\]\[learner\] is missing$": "A reworded sentence lists its learners.",
     r"\[events\]\[\d+\]\[moment\]": "The story tells consequences, and summarizes repeats.",
     r"(^|zab\]|four-phases\])\[events\]\[0\]\[(data\].*\[bugs|changes\]\[1\]\[1)\] had 0 items, and has 1$": (
         "An older ZAB run starts with the fixed bug broadcast-before-sync."

@@ -67,3 +67,12 @@ def test_refusals_of_an_earlier_terms_requests_are_not_blamed() -> None:
     told = claims(*after(sim, {"network": {"latency": "usual"}}, 60))
     assert "campaign.retry" in told
     assert "retry.refused" not in told
+
+
+def test_a_paused_peer_is_not_said_to_be_reachable() -> None:
+    sim = elected()
+    leader, (peer, *others) = sim.leader, followers(sim)
+    after(sim, {"partition": [[leader, peer], others]}, {"pause": peer})
+    told = claims(*after(sim, {"write": {"key": "x", "value": 1, "to": leader}}))
+    assert told
+    assert "append.minority" not in told

@@ -291,6 +291,7 @@ class Scene:
         """Return whether a node reaches a majority, or None if that is unclear or does not matter."""
         if (
             not self.needs_majority(node)
+            or any(map(self.is_blocked, (node, *self.peers(node))))
             or any(link["loss"] >= 1 for link in self.view["links"].values())
             or any(self.is_cut(node, other) != self.is_cut(other, node) for other in self.nodes)
         ):
