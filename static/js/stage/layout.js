@@ -1,7 +1,7 @@
 /** Places the cards, clients and message paths on a stage of a given size. */
 
 import { placeRing } from './geometry/ring.js';
-import { loopRoute, ringRoute, rowRoute } from './geometry/routes.js';
+import { loopRoute, ringRoute, rowLink, stripRoute } from './geometry/routes.js';
 import { minRowsHeight, placeRows, rowsFit } from './geometry/rows.js';
 import { connectedGroups, ringOrder } from '../queries/cluster/sides.js';
 import { lastIndex } from '../queries/cluster/log.js';
@@ -32,9 +32,12 @@ import { SMALL_CLUSTER } from './card/priority.js';
  * @property {boolean} [isFixed] On a projector, whether the other arrangement would not fit even on request.
  * @property {Record<string, Box>} boxes The card of each node.
  * @property {import('./geometry/ring.js').Card} card The shape and size of all cards, before scaling.
- * @property {(from: string, to: string) => Route} route Returns the path of a message between two nodes.
- * @property {(a: string, b: string) => Route} link Returns the center line between the two lanes of a link.
- * @property {import('./geometry/message_path.js').Point} center The middle of the space in which messages travel.
+ * @property {(from: string, to: string) => Route} route Returns the path of a message between two nodes. Beside
+ *   rows, only a message without a column takes it.
+ * @property {(a: string, b: string) => Route} link Returns the center line of a link.
+ * @property {(from: string, to: string) => Route} oneWayLink Returns the line of one direction of a link.
+ * @property {import('./geometry/message_path.js').Point} center The middle of the space that the links take.
+ * @property {Box|null} lanes The space beside rows in which messages form a sequence diagram; null for a ring.
  * @property {Box} clientArea The space reserved for clients.
  * @property {Box|null} chosenArea The space reserved for the chosen value of single-decree Paxos.
  * @property {Box[]} obstacles The cards, in `order`.
@@ -109,7 +112,7 @@ export function computeLayout(ids, size, options = {}) {
   const prefersRows = size.isProjected || ids.length <= SMALL_CLUSTER;
   const ring = prefersRows && placed?.card.shape === 'mini' && fit === 1 ? null : placed;
   if (!ring) scale *= fit;
-  const { card, slots, center, clientArea, chosenArea } =
+  const { card, slots, center, clientArea, chosenArea, lanes } =
     ring ?? placeRows(counts, stage(), hasChosen, mayBeThin, options.hasShortLogs);
 
   /** @param {Box} box @returns {Box} */
@@ -124,16 +127,16 @@ export function computeLayout(ids, size, options = {}) {
   const boxes = Object.fromEntries(order.map((id, i) => [id, obstacles[i]]));
   const sides = groups.map((group) => group.map((id) => boxes[id]));
   const space = { obstacles, scale, center: { x: center.x * scale, y: center.y * scale } };
-  /** @param {number} lane @returns {(from: string, to: string) => Route} A memoized function. */
-  const router = (lane) => {
+  /** @param {(from: Box, to: Box) => Route} find @returns {(from: string, to: string) => Route} A memoized function. */
+  const router = (find) => {
     /** @type {Record<string, Record<string, Route>>} */
     const routes = Object.fromEntries(ids.map((id) => [id, Object.create(null)]));
-    return (from, to) =>
-      (routes[from][to] ??= (from === to ? loopRoute : ring ? ringRoute : rowRoute)(boxes[from], boxes[to], lane, {
-        ...space,
-        sides,
-      }));
+    return (from, to) => (routes[from][to] ??= find(boxes[from], boxes[to]));
   };
+  /** @param {number} offset The distance from the link's center line, px. */
+  const alongLinks = (offset) =>
+    router((from, to) => (from === to ? loopRoute : ring ? ringRoute : rowLink)(from, to, offset, { ...space, sides }));
+  const oneWayLink = alongLinks(LANE * scale);
   return {
     ...space,
     width,
@@ -147,8 +150,10 @@ export function computeLayout(ids, size, options = {}) {
     arrangement: ring ? 'ring' : 'rows',
     boxes,
     card: options.isSandbox && !size.isProjected ? { ...card, isSandbox: true } : card,
-    route: router(LANE * scale),
-    link: router(0),
+    route: lanes ? router((from, to) => stripRoute(from, to, scaled(lanes), scale)) : oneWayLink,
+    link: alongLinks(0),
+    oneWayLink,
+    lanes: lanes ? scaled(lanes) : null,
     clientArea: scaled(clientArea),
     chosenArea: chosenArea && scaled(chosenArea),
   };

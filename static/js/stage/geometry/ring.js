@@ -11,6 +11,7 @@
  * @property {Point} center The middle of the space in which messages travel.
  * @property {Box} clientArea
  * @property {Box|null} chosenArea The space for the chosen value of single-decree Paxos.
+ * @property {Box} [lanes] The space for messages beside rows.
  */
 
 /** Card shapes, largest first. Two cards must be `gapX` apart horizontally or `gapY` apart vertically, px. */

@@ -79,14 +79,14 @@ export function ringRoute(from, to, lane, { obstacles, center, scale, sides }) {
 }
 
 /**
- * Returns the arc between two rows. Arcs between distant rows reach further into the gutter.
+ * Returns the arc that stands for the link between two rows. Arcs between distant rows reach further into the lanes.
  * @param {Box} from
  * @param {Box} to
- * @param {number} lane The offset from the link's center line, px. Downward messages take the outer lane.
- * @param {{obstacles: Box[], center: Point}} rows `center` is the middle of the gutter.
+ * @param {number} lane The offset from the link's center line, px. The downward direction is the outer one.
+ * @param {{obstacles: Box[], center: Point}} rows `center` is the middle of the arcs' space.
  * @returns {Route}
  */
-export function rowRoute(from, to, lane, { obstacles, center }) {
+export function rowLink(from, to, lane, { obstacles, center }) {
   const x = from.x + from.width;
   const direction = Math.sign(to.y - from.y);
   const span = Math.abs(obstacles.indexOf(to) - obstacles.indexOf(from)) / Math.max(2, obstacles.length - 1);
@@ -94,6 +94,25 @@ export function rowRoute(from, to, lane, { obstacles, center }) {
   const start = { x, y: centerOf(from).y - lane };
   const end = { x, y: centerOf(to).y + lane };
   return { start, control: { x: x + 2 * reach, y: (start.y + end.y) / 2 }, end };
+}
+
+/** The width of the strip at the right edge of the lanes, px before scaling. */
+export const STRIP_WIDTH = 16;
+
+/**
+ * Returns the path of a message that has no column in the lanes, such as a heartbeat. It crosses the strip at their
+ * right edge.
+ * @param {Box} from
+ * @param {Box} to
+ * @param {Box} lanes
+ * @param {number} scale
+ * @returns {Route}
+ */
+export function stripRoute(from, to, lanes, scale) {
+  const right = lanes.x + lanes.width;
+  const start = { x: right - (STRIP_WIDTH - 3) * scale, y: centerOf(from).y };
+  const end = { x: right - 5 * scale, y: centerOf(to).y };
+  return { start, control: lerp(start, end, 0.5), end };
 }
 
 /**

@@ -1,4 +1,4 @@
-/** Arranges cards as rows, with a gutter on the right for messages and a gap for each partition wall. */
+/** Arranges cards as rows, with lanes on the right for messages and a gap for each partition wall. */
 
 /** @import { Placement } from './ring.js' */
 
@@ -35,6 +35,9 @@ const ROW_STEPS = [760, 650, 520, 420, 364];
 /** The width that a row keeps before the gutter is enlarged, px. A narrower one may have no room for votedFor. */
 const FIELDS_WIDTH = 320;
 
+/** The width of the arcs that stand for links, and what they leave to the messages if they can, px. */
+const LINK_ARCS = Object.freeze({ min: 56, max: 132, leaves: 80 });
+
 /** The minimum stage width, px. */
 const MIN_WIDTH = ROW.minWidth + 50;
 
@@ -44,7 +47,7 @@ const MIN_WIDTH = ROW.minWidth + 50;
  * @returns {number} The height of the strips below the rows.
  */
 const stripHeight = (width, hasChosen) =>
-  (width < CLIENT_COLUMN.from ? STRIP.clients : 0) + (hasChosen ? STRIP.chosen : 0);
+  STRIP.clients + (hasChosen ? STRIP.chosen : 0);
 
 /** @param {number} count @param {number} width The stage width. @param {boolean} mayBeThin @returns {number} px. */
 const minRowHeight = (count, width, mayBeThin) =>
@@ -131,9 +134,9 @@ export function placeRows(groups, stage, hasChosen, mayBeThin = false, hasShortL
   const bottom = y - wallGap;
   const right = x + width;
   const chosenArea = hasChosen ? { x, y: bottom + 6, width, height: STRIP.chosen - 6 } : null;
-  const clientArea = isWide
-    ? { x: right + gutter, y: top, width: CLIENT_COLUMN.width, height: stage.height - MARGIN.bottom - top }
-    : { x, y: bottom + strip - STRIP.clients + 8, width: stage.width - 2 * x, height: STRIP.clients - 8 };
-  const center = { x: right + gutter / 2, y: (top + bottom) / 2 };
-  return { card: { shape: 'row', width, height }, slots, center, clientArea, chosenArea };
+  const clientArea = { x, y: bottom + strip - STRIP.clients + 8, width: stage.width - 2 * x, height: STRIP.clients - 8 };
+  const lanes = { x: right, y: top, width: gutter + column, height: bottom - top };
+  const arcs = Math.max(LINK_ARCS.min, Math.min(LINK_ARCS.max, lanes.width - LINK_ARCS.leaves));
+  const center = { x: right + arcs / 2, y: (top + bottom) / 2 };
+  return { card: { shape: 'row', width, height }, slots, center, clientArea, chosenArea, lanes };
 }
