@@ -7,6 +7,7 @@ import { attr, html, style, svg } from '../lib/dom.js';
 import { createChosen } from './chosen.js';
 import { createClients } from './clients.js';
 import { drawFastForward } from './fast_forward.js';
+import { createLanes } from './lanes/lanes.js';
 import { createLayoutCache } from './layout.js';
 import { createLinks } from './links.js';
 import { createMessages } from './messages/messages.js';
@@ -23,6 +24,7 @@ import { createWallStops } from './wall.js';
  * @property {(id: string) => void} onNode
  * @property {(id: string) => void} onLink
  * @property {(id: string) => void} onClient
+ * @property {(id: string) => void} onMessage
  * @property {(air: HTMLElement) => ReturnType<typeof createMessages>} createMessages
  */
 
@@ -39,6 +41,7 @@ export function composeStage(root, nameOf, interaction) {
   // From bottom to top.
   const layers = {
     clientLines: layer('client-lines'),
+    lifelines: layer('lifelines'),
     links: layer('links'),
     trail: layer('trail'),
     chosen: layer('chosen'),
@@ -62,6 +65,7 @@ export function composeStage(root, nameOf, interaction) {
   const messages = interaction?.createMessages(air) ?? createMessages(air, noop, noop);
   const chosen = createChosen(layers.chosen);
   const stops = createWallStops();
+  const drawLanes = createLanes(layers.lifelines, air, interaction?.onMessage);
   /** Created by the first trail, whose code loads late. @type {ReturnType<Trail['createLayer']>|undefined} */
   let drawTrail;
   /** @type {Layout|null} */
@@ -103,8 +107,10 @@ export function composeStage(root, nameOf, interaction) {
       ...links.boxes(),
     ];
     const { wall } = partition;
+    const lanes = drawLanes(model, { layout, wall, marks: links.boxes() });
+    if (lanes) obstacles.push(...lanes.boxes);
     const drawMessages = () =>
-      messages.update(stops(model, wall, layout), layout, obstacles, nodes.cellAt, partition.boxes, links.boxes());
+      messages.update(stops(model, wall, layout), layout, obstacles, nodes.cellAt, partition.boxes, lanes);
     function placeEnvelopes() {
       drawMessages();
       return messages.envelopes();

@@ -66,7 +66,9 @@ export function linkFaults(links, layout, walled = new Set()) {
         : [[a, b]]
     ).flatMap(([from, to]) => {
       const note = noteOf(`${from}>${to}`);
-      return note === null ? [] : [{ link, route: (isOneWay ? layout.oneWayLink : layout.link)(from, to), isOneWay, note }];
+      return note === null
+        ? []
+        : [{ link, route: (isOneWay ? layout.oneWayLink : layout.link)(from, to), isOneWay, note }];
     });
   });
   return { faults, shared };

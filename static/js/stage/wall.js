@@ -67,7 +67,7 @@ function placeWallLabel(arms, width, layout, taken, stops) {
   const positions = points.flatMap(({ x, y }) => shifts.map((shift) => ({ x: x + shift * width, y, shift })));
   const candidates = positions.map(({ x, y, shift }) => {
     const box = {
-      x: Math.max(EDGE, Math.min(layout.width - width - EDGE, x - width / 2)),
+      x: Math.max(EDGE, Math.min((layout.lanes?.x ?? layout.width - EDGE) - width, x - width / 2)),
       y: Math.max(2, Math.min(layout.height - height - 2, y - height / 2)),
       width,
       height,
@@ -121,7 +121,8 @@ export function createWall(layer, labelLayer) {
       // If no name fits, show only the button. Its accessible name mentions the partition.
       ...place([...names, ...(canHeal ? [''] : [])], arms, taken),
     ];
-    const maxWidth = layout.width - (arms[0].open ? ARROW_SPACE * scale : 2 * EDGE);
+    // Beside rows, the label leaves the lanes free.
+    const maxWidth = (layout.lanes?.x ?? layout.width) - (arms[0].open ? ARROW_SPACE * scale : 2 * EDGE);
     const { caption, box } =
       options.find((each) => each.covered === 0 && each.box.width < maxWidth) ?? options[options.length - 1];
     layer.append(

@@ -48,6 +48,8 @@ export function modelAt(model, journal, p, seq = journal.seqAt(p)) {
     seq,
     time: journal.timeAt(p),
     flights: flightsAt(journal, view, p),
+    arrows: journal.presentation.arrows,
+    arrow: (id) => journal.presentation.byId.get(id),
     nodes: nodesAt(view, model.session),
     step: model.lesson ? stepAt(model.lesson, seq) : -1,
     situation: model.situation && (situationIn(journal, seq, { p, rate: model.rate }) ?? null),

@@ -10,7 +10,7 @@ import { findStep, isAction, runOf } from '../../queries/run/steps.js';
 import { createScreenCache } from '../../store/lesson_screen.js';
 import { stepWithholdsVerdicts } from '../../store/verdicts.js';
 import { violationAt } from '../../store/violations.js';
-import { EMPTY_TRAIL, trailOf } from '../../stage/trail/trail.js';
+import { trailOf } from '../../stage/trail/trail.js';
 
 /** @import { LessonInfo, LessonStep, Model, StoryMoment } from '../../types.js' */
 /** @import { FrozenRun } from '../export/whole_run.js' */
@@ -46,7 +46,8 @@ function withTrail(model, isQuestionOpen) {
   const atRest = { aside: null, partway: false, ended: false, steppedFrom: null, observer: null, compare: null };
   // A lost message fades out on the screen, and would stay half transparent on paper.
   const flights = model.flights.filter(({ fade }) => fade === 0);
-  return { ...model, flights, trail: trailOf({ ...model, ...atRest, isQuestionOpen }) ?? EMPTY_TRAIL };
+  const still = { ...model, ...atRest, isQuestionOpen, flights };
+  return { ...still, trail: trailOf(still) };
 }
 
 /**

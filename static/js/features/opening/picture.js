@@ -21,6 +21,7 @@ export const createInertStage = (root) =>
     onNode: noop,
     onLink: noop,
     onClient: noop,
+    onMessage: noop,
     createMessages: (air) => createMessages(air, noop, noop),
   });
 

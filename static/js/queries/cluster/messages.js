@@ -7,7 +7,7 @@ import { hasLog, termText } from './protocol.js';
 /** @import { Entry, Message } from '../../types.js' */
 /** @import { Protocol, Purpose } from './protocol.js' */
 
-/** @typedef {{text: string, short?: string}} KeyFact `short` fits the gutter beside a phone's rows. */
+/** @typedef {{text: string, short?: string}} KeyFact `short` fits a narrow label. */
 
 /** The fields that the simulator adds to a message, and the term, which is shown separately. */
 const ENVELOPE_FIELDS = ['id', 'type', 'reply', 'from', 'to', 'term', 'sent', 'arrives', 'lost'];

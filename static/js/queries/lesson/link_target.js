@@ -1,5 +1,7 @@
 /** Finds and parses the links from lesson text to the picture. */
 
+/** @import { Message } from '../../types.js' */
+
 /**
  * @typedef {object} LinkTarget A node, one of its fields, a log entry, or a message.
  * @property {string} [node] The node, or the sender of the message.
@@ -23,6 +25,27 @@ export function parseTarget(target) {
     return { type, node: third, to: fourth, ...(type === second ? {} : { reply: true }) };
   }
   return { node: first, field: second, index: third ? Number(third) : undefined };
+}
+
+/** Lists the links to messages in a step's text. @param {string} html @returns {LinkTarget[]} */
+export const messageLinksIn = (html) =>
+  [...html.matchAll(/data-link="(message\.[^"]+)"/g)].map(([, target]) => parseTarget(target));
+
+/**
+ * Finds the messages that a link means: those in flight if there are any, and otherwise past ones. A request's type
+ * also names its replies, if no such request exists.
+ * @param {LinkTarget} link
+ * @param {Message[]} flying
+ * @param {Message[]} past
+ * @returns {Message[]}
+ */
+export function messagesOfLink({ type, reply = false, node, to }, flying, past) {
+  const matches = (/** @type {Message} */ each) =>
+    each.type === type && (node ?? each.from) === each.from && (to ?? each.to) === each.to;
+  const choices = [reply, true].flatMap((isReply) =>
+    [flying, past].map((messages) => messages.filter((each) => matches(each) && Boolean(each.reply) === isReply)),
+  );
+  return choices.find((messages) => messages.length > 0) ?? [];
 }
 
 /** Matches a word that is not part of an assignment, a dotted name or a contraction. */

@@ -9,10 +9,7 @@ import { routePoint } from './routes.js';
 
 /** @import { Box } from './labels.js' */
 /** @typedef {{x: number, y: number}} Point */
-/**
- * @typedef {{start: Point, control: Point, end: Point, startsLevel?: boolean}} Route With `startsLevel`, a message
- *   starts to the right of its sender's row, instead of further along, where the route has moved clear of the rows.
- */
+/** @typedef {import('./routes.js').Route} Route */
 /** @typedef {{width: number, height: number}} Size */
 /** @typedef {{width: number, height: number, scale: number, obstacles: Box[]}} Stage `obstacles` are cards and labels. */
 
@@ -82,12 +79,10 @@ function findTrack(route, size, side, stage) {
   const offset = (side * (Math.abs(normal.x) * size.width + Math.abs(normal.y) * size.height)) / 2;
   /** @param {number} value @param {number} extent @param {number} limit */
   const clamp = (value, extent, limit) => Math.max(extent / 2 + 1, Math.min(limit - extent / 2 - 1, value));
-  const left = route.startsLevel ? start.x + size.width / 2 + CLEARANCE.card + 1 : -Infinity;
-  const margin = route.startsLevel ? 0 : END_MARGIN;
   const centerAt = (/** @type {number} */ t) => {
     const { x, y } = routePoint(route, t);
     return {
-      x: clamp(Math.max(left, x + normal.x * offset), size.width, stage.width),
+      x: clamp(x + normal.x * offset, size.width, stage.width),
       y: clamp(y + normal.y * offset, size.height, stage.height),
     };
   };
@@ -101,7 +96,7 @@ function findTrack(route, size, side, stage) {
   }
   if (count === 0) return null;
   return Array.from({ length: STEPS.track + 1 }, (_, i) => {
-    const share = margin + ((1 - margin - END_MARGIN) * i) / STEPS.track;
+    const share = END_MARGIN + ((1 - 2 * END_MARGIN) * i) / STEPS.track;
     return centerAt((first + (count - 1) * share) / STEPS.search);
   });
 }

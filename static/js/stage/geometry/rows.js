@@ -46,8 +46,7 @@ const MIN_WIDTH = ROW.minWidth + 50;
  * @param {boolean} hasChosen
  * @returns {number} The height of the strips below the rows.
  */
-const stripHeight = (width, hasChosen) =>
-  STRIP.clients + (hasChosen ? STRIP.chosen : 0);
+const stripHeight = (width, hasChosen) => STRIP.clients + (hasChosen ? STRIP.chosen : 0);
 
 /** @param {number} count @param {number} width The stage width. @param {boolean} mayBeThin @returns {number} px. */
 const minRowHeight = (count, width, mayBeThin) =>
@@ -134,7 +133,12 @@ export function placeRows(groups, stage, hasChosen, mayBeThin = false, hasShortL
   const bottom = y - wallGap;
   const right = x + width;
   const chosenArea = hasChosen ? { x, y: bottom + 6, width, height: STRIP.chosen - 6 } : null;
-  const clientArea = { x, y: bottom + strip - STRIP.clients + 8, width: stage.width - 2 * x, height: STRIP.clients - 8 };
+  const clientArea = {
+    x,
+    y: bottom + strip - STRIP.clients + 8,
+    width: stage.width - 2 * x,
+    height: STRIP.clients - 8,
+  };
   const lanes = { x: right, y: top, width: gutter + column, height: bottom - top };
   const arcs = Math.max(LINK_ARCS.min, Math.min(LINK_ARCS.max, lanes.width - LINK_ARCS.leaves));
   const center = { x: right + arcs / 2, y: (top + bottom) / 2 };

@@ -12,6 +12,7 @@ import { pairsOf, routePoints } from './routes.js';
 /**
  * @typedef {object} Arm One section of the wall.
  * @property {Point[]} points The section's polyline.
+ * @property {Point[]} barrier The polyline at which messages stop. Beside rows, it also spans the lanes.
  * @property {[string[], string[]]} between The nodes on its two sides.
  * @property {-1|0|1} open The direction in which messages can still cross, looking along the line from its start: 1 to
  *   the right, -1 to the left, 0 neither.
@@ -157,12 +158,12 @@ function ringLines(borders, sides, stage) {
 /**
  * @param {[string, string]} border The rows above and below the wall.
  * @param {StageGeometry} stage
- * @returns {Point[]} A horizontal line across the rows and the gutter.
+ * @returns {Point[]} A horizontal line across the rows. The lanes continue it with dashes.
  */
-function rowLine([above, below], { boxes, center, scale }) {
+function rowLine([above, below], { boxes, scale }) {
   const { x, y, width, height } = boxes[above];
   const start = { x: x + 3 * scale, y: (y + height + boxes[below].y) / 2 };
-  const end = { x: 2 * center.x - x - width - 10 * scale, y: start.y };
+  const end = { x: x + width - 3 * scale, y: start.y };
   return [start, ...curve([start, lerp(start, end, 1 / 3), lerp(start, end, 2 / 3), end])];
 }
 
@@ -198,7 +199,8 @@ export function wallBetween(sides, links, stage) {
     const [dx, dy] = [points[1].x - points[0].x, points[1].y - points[0].y];
     const forward = Math.sign(dx * (second.y - first.y) - dy * (second.x - first.x));
     const open = !isBlocked(a, b) ? forward : !isBlocked(b, a) ? -forward : 0;
-    return /** @type {Arm} */ ({ points, between: [a, b], open });
+    const barrier = isRing ? points : [points[0], { x: stage.width, y: points[0].y }];
+    return /** @type {Arm} */ ({ points, barrier, between: [a, b], open });
   });
   return { arms, blocked: new Set(closed.flatMap(([from, to]) => lanes(from, to))) };
 }
@@ -212,7 +214,7 @@ export function wallBetween(sides, links, stage) {
  */
 export function stopFraction(route, { arms }, scale) {
   const path = routePoints(route);
-  const crossing = Math.min(...arms.map(({ points }) => firstCrossing(path, points) ?? Infinity));
+  const crossing = Math.min(...arms.map(({ barrier }) => firstCrossing(path, barrier) ?? Infinity));
   if (crossing === Infinity) return 0.5;
   const i = Math.max(1, Math.ceil(crossing * (path.length - 1) - 1e-6));
   const speed = distance(path[i - 1], path[i]) * (path.length - 1);

@@ -105,7 +105,7 @@ export function factLayouts(facts) {
 }
 
 /**
- * Breaks a message's name into one word per row, such as "Request" and "Vote", to fit the gutter beside rows.
+ * Breaks a message's name into one word per row, such as "Request" and "Vote", to fit between close cards.
  * @param {string} name
  * @returns {Item[][]}
  */

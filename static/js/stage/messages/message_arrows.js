@@ -8,7 +8,7 @@ import { attr, keyed, style, svg, toggle } from '../../lib/dom.js';
 /**
  * @typedef {object} RouteArrow
  * @property {string} key
- * @property {Route & {path?: string}} route With `path`, it is not a single curve.
+ * @property {Route} route
  * @property {boolean} blocked Whether the arrow ends in a cross.
  * @property {boolean} quiet Whether it is faint, as when it carries only heartbeats.
  * @property {boolean} highlighted
@@ -55,7 +55,7 @@ export function createMessageArrows(layer) {
       style(group, 'opacity', opacity < 1 ? opacity.toFixed(1) : null);
       if (drawn.get(group) === route) return;
       drawn.set(group, route);
-      attr(group.children[0], 'd', route.path ?? routePath(route));
+      attr(group.children[0], 'd', routePath(route));
       attr(group.children[1], 'd', blocked ? crossPath(route, 5 * size) : headPath(route, 8 * size));
     },
   );

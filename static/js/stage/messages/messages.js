@@ -1,15 +1,17 @@
 /**
- * Draws in-flight messages. Votes and entries travel in labeled envelopes, and heartbeats are dots.
+ * Draws in-flight messages. In a ring, votes and entries travel in labeled envelopes, and heartbeats are dots. Beside
+ * rows, every message is a dot, and the lanes draw the labels.
  *
  * Messages are separate elements above the SVG, so a frame only moves them and the browser does not repaint.
  */
 
 import { advanceOnTrack, placeMessages, routeUpTo } from '../geometry/message_placement.js';
+import { lerp } from '../geometry/message_path.js';
 import { routePoint } from '../geometry/routes.js';
 import { isQuiet } from '../../queries/cluster/message_weight.js';
 import { attr, html, keyed, style, toggle } from '../../lib/dom.js';
-import { hasTranslation, t } from '../../lib/i18n.js';
 import { messageTexts, purposeOf } from '../../queries/cluster/messages.js';
+import { termColor } from '../../queries/cluster/protocol.js';
 import { moveThrough, moveTo } from '../../ui/motion.js';
 import { whyTopic } from '../../queries/run/why_topic.js';
 import { timersRun } from '../../queries/cluster/timers.js';
@@ -18,9 +20,11 @@ import { prefersReducedMotion } from '../../ui/when_visible.js';
 import { TRANSFER_SHARE, createEntryTransfers, transfersOf } from './entry_transfers.js';
 import { DOT, drawForm, formsOf, needsNouns } from './envelopes.js';
 import { createMessageArrows } from './message_arrows.js';
+import { describeMessage, entriesOf, lossReasonText } from './wording.js';
 
 /** @import { Flight, Model } from '../../types.js' */
 /** @import { Layout } from '../layout.js' */
+/** @import { Dot, Lanes } from '../lanes/lanes.js' */
 /** @import { Form } from './envelopes.js' */
 /** @import { Box } from '../geometry/labels.js' */
 /** @import { Placement, Route } from '../geometry/message_placement.js' */
@@ -46,12 +50,6 @@ const MAX_STRONG_ARROWS = 24;
 
 /** With more messages in flight, heartbeats stay dots even in a paused lesson. */
 const MAX_LABELED_HEARTBEATS = 4;
-
-/** @param {Flight} flight @returns {string} Localized text for the reason the message was lost. */
-function lossReasonText({ why }) {
-  const key = `lost.${why}`;
-  return hasTranslation(key) ? t(key) : t('lost.other');
-}
 
 /**
  * @param {Flight} flight
@@ -90,7 +88,13 @@ const keyOf = (boxes) =>
 /** The keyframes of each track. @type {WeakMap<Placement['track'], string[]>} */
 const keyframes = new WeakMap();
 
-/** @param {HTMLElement} element @param {Placement} placement */
+/** @param {Dot} dot */
+function centerOfDot({ offset, track: [from, to], at }) {
+  const { x, y } = lerp(from, to, at);
+  return { x: offset + x, y };
+}
+
+/** @param {HTMLElement} element @param {Pick<Placement, 'track'|'at'>} placement */
 function moveOnTrack(element, { track, at }) {
   const frames = keyframes.get(track) ?? track.map(toTranslate);
   keyframes.set(track, frames);
@@ -107,12 +111,12 @@ function moveOnTrack(element, { track, at }) {
  * @returns {{
  *   update: (
  *     model: Model, layout: Layout, obstacles: Box[], cellAt: import('./entry_transfers.js').CellAt,
- *     labels?: Box[], marks?: Box[]
+ *     labels?: Box[], lanes?: Lanes|null
  *   ) => void,
- *   envelopes: () => {docked: Box[], onRoutes: Box[]},
+ *   envelopes: () => Box[],
  *   at: (id: string) => {x: number, y: number}|null,
- * }} A message does not rest on `obstacles`, and stays clear of `labels` even while it moves. It does not dock on
- *   the `marks` of links.
+ * }} A message does not rest on `obstacles`, and stays clear of `labels` even while it moves. A message with a
+ *   column in the `lanes` is placed by them.
  */
 export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
   const drawArrows = createMessageArrows(layer);
@@ -123,8 +127,8 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
   const drawings = new Map();
   /** @type {Map<number, Placement>} */
   let placements = new Map();
-  /** @type {Map<number, import('../trail/docks.js').Dock>} */
-  let docks = new Map();
+  /** @type {Lanes|null} */
+  let lanes = null;
   /** The routes of the current layout. @type {Map<string, Route>} */
   let routes = new Map();
   /** @type {{model: Model, layout: Layout, obstacles: string, labels: string}|null} */
@@ -135,14 +139,12 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
   let keepsNouns = false;
 
   /** @param {Layout} layout @param {Flight['message']} message @param {number|null} end Where to stop. */
-  function routeOf(layout, { from, to, reply }, end) {
-    // Next to another row, a reply would look like that node's answer.
-    const startsLevel = Boolean(reply) && layout.arrangement === 'rows';
-    const key = `${from}>${to} ${end?.toFixed(2)} ${startsLevel}`;
+  function routeOf(layout, { from, to }, end) {
+    const key = `${from}>${to} ${end?.toFixed(2)}`;
     let route = routes.get(key);
     if (!route) {
       const whole = layout.route(from, to);
-      route = { ...(end === null ? whole : routeUpTo(whole, end)), startsLevel };
+      route = end === null ? { ...whole } : routeUpTo(whole, end);
       routes.set(key, route);
     }
     return route;
@@ -162,21 +164,20 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
    * Returns the forms that a message may take, largest first.
    * @param {Flight} flight
    * @param {Model} model
-   * @param {Layout} layout
    * @param {boolean} moving
    * @param {number} envelopes The number of envelopes in flight.
    * @returns {Form[]}
    */
-  function allowedForms(flight, model, layout, moving, envelopes) {
+  function allowedForms(flight, model, moving, envelopes) {
     const { message, fade, why } = flight;
     const drawing = drawingOf(flight, model);
     const selected = isSelected(flight, model);
-    if (isReceded(flight, model)) return [DOT];
+    if (lanes || isReceded(flight, model)) return [DOT];
     const hasTimeToRead = !moving || !timersRun(model);
     const labelsHeartbeats = model.lesson && hasTimeToRead && model.flights.length <= MAX_LABELED_HEARTBEATS;
     if (isQuiet(message, model.protocol) && !selected && !labelsHeartbeats) return [DOT];
     // A cut needs no explanation, because it is drawn on the stage.
-    drawing.forms ??= formsOf(flight, model, fade > 0 && why !== 'cut' ? lossReasonText(flight) : '');
+    drawing.forms ??= formsOf(flight, model, fade > 0 && why !== 'cut' ? lossReasonText(why) : '');
     const { named } = drawing.forms;
     const brief = keepsNouns ? drawing.forms.withNoun : drawing.forms.brief;
     if (isQuiet(message, model.protocol)) return [...named, DOT];
@@ -185,9 +186,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
     const isBrief =
       isRoutine || envelopes > MAX_NAMED.all || (isBusy && (message.reply || message.entries?.length > 0));
     if (selected || brief.length === 0) return [...named, ...brief, DOT];
-    // A reply that is taller than its row would push the next one away from its sender.
-    const room = message.reply && envelopes > 1 && layout.arrangement === 'rows' ? layout.card.height : Infinity;
-    return [...(isBrief ? [] : named.filter(({ height }) => height <= room)), ...brief, DOT];
+    return [...(isBrief ? [] : named), ...brief, DOT];
   }
 
   /** @param {Flight} flight @param {Model} model */
@@ -195,6 +194,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
 
   /** Returns whether a message gives way to the trail, which also shows where one was lost. @type {typeof isSelected} */
   const isReceded = (flight, model) =>
+    !lanes?.shows(flight.id) &&
     Boolean(model.trail?.receded.includes(flight.id) || (flight.fade > 0 && model.trail?.exchanges.length)) &&
     !isSelected(flight, model);
 
@@ -235,7 +235,15 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       const form = /** @type {Form} */ (placement?.form ?? DOT);
       if (drawing.form !== form || drawing.scale !== scale) element.replaceChildren(drawForm(form, scale));
       Object.assign(drawing, { form, scale, element });
-      if (placement) {
+      const dot = lanes?.dots.get(id);
+      style(element, 'left', dot ? `${dot.offset.toFixed(1)}px` : null);
+      toggle(element, 'in-column', dot !== undefined);
+      const carried = dot && entriesOf(message).at(-1);
+      attr(element, 'data-term', carried ? termColor(carried.term, model.protocol) : null);
+      if (dot) {
+        drawing.center = centerOfDot(dot);
+        moveOnTrack(element, dot);
+      } else if (placement) {
         const { x, y, width, height } = placement.box;
         drawing.center = { x: x + width / 2, y: y + height / 2 };
         moveOnTrack(element, placement);
@@ -243,10 +251,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
         drawing.center = routePoint(route, fade > 0 ? 1 : Math.min(1, flight.fraction / (flight.dies || 1)));
         moveTo(element, toTranslate(drawing.center));
       }
-      const { label, plain, detail: full } = messageTexts(message, model.protocol);
-      const summary = model.screen.hidden.includes('nextIndex') ? plain : full;
-      const detail = fade > 0 ? lossReasonText(flight) : summary;
-      attr(element, 'title', t('message.says', { label, detail, from: message.from, to: message.to }));
+      attr(element, 'title', describeMessage(message, model, fade > 0 ? lossReasonText(flight.why) : ''));
       style(element, 'opacity', fade > 0 ? opacityOf(flight).toFixed(2) : null);
       toggle(element, 'dead', fade > 0);
       toggle(element, 'dot', form === DOT);
@@ -273,14 +278,16 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
      * @param {boolean} highlighted
      */
     function add(message, end, opacity, highlighted) {
-      const docked = docks.get(message.id)?.route;
-      const key = docked?.path ?? `${message.from}>${message.to} ${end?.toFixed(2)}`;
+      if (lanes?.shows(message.id)) return;
+      const key = `${message.from}>${message.to} ${end?.toFixed(2)}`;
       const other = arrows.get(key);
       arrows.set(key, {
         key,
-        route: docked ?? routeOf(layout, message, end),
+        route: routeOf(layout, message, end),
         blocked: end !== null,
-        quiet: (isQuiet(message, model.protocol) || flights.length > MAX_STRONG_ARROWS) && other?.quiet !== false,
+        quiet:
+          (lanes !== null || isQuiet(message, model.protocol) || flights.length > MAX_STRONG_ARROWS) &&
+          other?.quiet !== false,
         highlighted: highlighted || other?.highlighted === true,
         opacity: Math.max(opacity, other?.opacity ?? 0),
       });
@@ -308,10 +315,15 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
     }
   }
 
-  const dockedBoxes = () => [...docks.values()].flatMap(({ box, hubLine }) => [box, hubLine]);
+  /** Returns the route on which the canvas draws a message. @param {Layout} layout @param {Flight['message']} message */
+  function canvasRouteOf(layout, message) {
+    const dot = lanes?.dots.get(message.id);
+    const point = dot && centerOfDot(dot);
+    return point ? { start: point, control: point, end: point } : routeOf(layout, message, null);
+  }
 
   return {
-    update(model, layout, obstacles, cellAt, labels = [], marks = []) {
+    update(model, layout, obstacles, cellAt, labels = [], currentLanes = null) {
       IN_MOTION: if (hasOnlyDots && last?.layout === layout && hasOnlyTimePassed(model, last.model)) {
         last.model = model;
         return moveDots(model.flights);
@@ -320,6 +332,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       const same =
         last?.layout === layout &&
         last.obstacles === others &&
+        lanes === currentLanes &&
         model.flights === last.model.flights &&
         model.screen === last.model.screen &&
         model.selection === last.model.selection &&
@@ -333,50 +346,47 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       // Tracks are cached by route, and depend on the labels.
       if (last?.layout !== layout || last.labels !== keyOf(labels)) routes = new Map();
       last = { model, layout, obstacles: others, labels: keyOf(labels) };
+      lanes = currentLanes;
 
       const flights = model.flights
         .filter(({ message }) => layout.boxes[message.from] && layout.boxes[message.to])
         .filter((flight) => !isOmitted(flight, model, layout))
+        // In a column, a cross marks where a message was lost.
+        .filter(({ id, fade }) => fade === 0 || !lanes?.shows(id))
         .map(withExpectedEnd);
-      const mode = messageCanvas?.draw(flights, model, layout, (message) => routeOf(layout, message, null)) ?? 'alone';
+      const mode = messageCanvas?.draw(flights, model, layout, (message) => canvasRouteOf(layout, message)) ?? 'alone';
       hasOnlyDots = false;
       if (mode === 'wait') return;
       const alive = new Set(flights.map(({ id }) => id));
       for (const id of drawings.keys()) if (!alive.has(id)) drawings.delete(id);
 
       const moving = model.playing || model.isVideoFrame === true;
-      keepsNouns = (!moving || Boolean(model.trail)) && needsNouns(model);
+      keepsNouns = (!moving || Boolean(model.trail) || model.isQuestionOpen) && needsNouns(model);
       const still = isInMotion(model) && prefersReducedMotion();
       const scale = Math.max(layout.scale, layout.minFontSize / 11);
       const shown = mode === 'alone' ? flights : flights.filter((flight) => isSelected(flight, model));
       const envelopes = flights.filter(({ message, fade }) => fade === 0 && !isQuiet(message, model.protocol)).length;
-      // A message that leaves its dock takes its own place on its arc.
-      for (const id of docks.keys()) placements.delete(id);
-      const isDot = (/** @type {Flight} */ flight) => allowedForms(flight, model, layout, false, 1)[0] === DOT;
-      docks = model.trail?.dockFlights(shown, model, { ...layout, scale }, [...labels, ...marks], isDot) ?? new Map();
       const travelers = shown
-        .filter(({ id }) => !docks.has(id))
+        .filter(({ id }) => !lanes?.shows(id))
         .map((flight) => ({
           id: flight.id,
           route: routeOf(layout, flight.message, flight.dies),
           progress: still ? 0.5 : progressOf(flight),
           priority: isSelected(flight, model) ? Infinity : priorityOf(flight, model),
-          forms: allowedForms(flight, model, layout, moving, envelopes),
+          forms: allowedForms(flight, model, moving, envelopes),
         }));
       placements = placeMessages(
         travelers,
         { width: layout.width, height: layout.height, obstacles: [...layout.obstacles, ...labels], scale },
-        [...obstacles, ...dockedBoxes()],
+        obstacles,
         placements,
         moving,
       );
-      for (const [id, dock] of docks) placements.set(id, dock);
       /** @type {import('./entry_transfers.js').Transfer[]} */
       const transfers = [];
       const items = flights.map((flight) => {
         const placement = /** @type {(Placement & {form: Form})|undefined} */ (placements.get(flight.id));
-        const isTransferring =
-          placement && docks.size === 0 && moving && !still && !model.hold && flight.message.entries?.length;
+        const isTransferring = placement && !lanes && moving && !still && !model.hold && flight.message.entries?.length;
         const earlier = transfers.length;
         IN_MOTION: if (isTransferring) transfers.push(...transfersOf(flight, placement, model, cellAt));
         const unloaded = transfers.length > earlier;
@@ -385,17 +395,14 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       hasOnlyDots =
         mode === 'alone' &&
         !still &&
-        docks.size === 0 &&
+        !lanes?.dots.size &&
         flights.every(({ fade }) => fade === 0) &&
         travelers.every(({ forms }) => forms[0] === DOT);
       draw(items);
       IN_MOTION: drawTransfers(transfers);
       drawArrows(arrowsOf(shown, model, layout), scale);
     },
-    envelopes: () => ({
-      docked: dockedBoxes(),
-      onRoutes: [...placements].flatMap(([id, { form, box }]) => (form === DOT || docks.has(id) ? [] : box)),
-    }),
+    envelopes: () => [...placements.values()].flatMap(({ form, box }) => (form === DOT ? [] : box)),
     at: (id) => drawings.get(Number(id))?.center ?? null,
   };
 }

@@ -2,6 +2,7 @@
 
 import { isQuiet } from '../../queries/cluster/message_weight.js';
 import { purposeOf, verdictOf } from '../../queries/cluster/messages.js';
+import { requestOf } from '../../queries/run/requests.js';
 import { inputOf } from '../../queries/run/steps.js';
 
 /** @import { Arrow, Message, Model, WireEvent } from '../../types.js' */
@@ -31,34 +32,6 @@ export const MAX_EVENTS = 3000;
 /** The purposes of the messages that are decisive even without entries. */
 const DECISIVE = ['asks', 'repairs'];
 
-/** @param {Message} reply @param {Message} request */
-const isReverseOf = (reply, request) =>
-  !request.reply && request.type === reply.type && request.from === reply.to && request.to === reply.from;
-
-/**
- * Finds the request that a reply answers; null if that is uncertain.
- * @param {Model} model
- * @param {Arrow} reply
- * @returns {Arrow|null}
- */
-function requestOf(model, { message, sentSeq }) {
-  const input = inputOf(model, sentSeq);
-  const cause = model.arrow(input?.data.message);
-  if (cause && isReverseOf(message, cause.message)) return cause;
-  if (input?.data.command?.inject) return null;
-  // A deferred reply has another cause. It belongs to the only request since the previous reply, if there is just one.
-  const candidates = [];
-  for (let seq = sentSeq - 1; seq >= Math.max(model.first, sentSeq - MAX_EVENTS); seq -= 1) {
-    const { kind, data } = /** @type {WireEvent} */ (model.event(seq));
-    const other = kind.startsWith('message_') && model.arrow(data.message);
-    if (!other) continue;
-    if (kind === 'message_delivered' && isReverseOf(message, other.message)) candidates.push(other);
-    if (kind === 'message_sent' && data.reply && candidates.some((each) => isReverseOf(other.message, each.message)))
-      break;
-  }
-  return candidates.length === 1 ? candidates[0] : null;
-}
-
 /** @param {Model} model @param {Arrow} arrow @returns {Leg} */
 function legOf({ seq, view }, { message, end, endSeq, why }) {
   const isCut = Boolean(view.links[`${message.from}>${message.to}`]?.cut);
@@ -73,7 +46,7 @@ function legOf({ seq, view }, { message, end, endSeq, why }) {
  * @returns {Exchange}
  */
 export function exchangeUpTo(model, arrow) {
-  const request = arrow.message.reply ? requestOf(model, arrow) : null;
+  const request = requestOf(model, arrow);
   const own = legOf(model, arrow);
   const seq = (own.fate === 'flying' ? request : arrow)?.endSeq ?? model.seq;
   const legs = request ? { request: legOf(model, request), reply: own } : { request: own, reply: null };

@@ -2,15 +2,8 @@
 
 import { entryLabel } from '../../queries/words/format.js';
 import { t } from '../../lib/i18n.js';
-import {
-  isHeartbeat,
-  keyFacts,
-  messageLabel,
-  messageType,
-  purposeOf,
-  verdictOf,
-} from '../../queries/cluster/messages.js';
-import { termColor, termText } from '../../queries/cluster/protocol.js';
+import { isHeartbeat, keyFacts, purposeOf, verdictOf } from '../../queries/cluster/messages.js';
+import { termText } from '../../queries/cluster/protocol.js';
 import {
   cellOf,
   envelope,
@@ -19,16 +12,15 @@ import {
   markOf,
   needsNouns,
   requestLoad,
-  tile,
   verdictLayouts,
 } from '../messages/envelopes.js';
+import { answerOf, entriesOf, newerTermOf, rangeOf } from '../messages/wording.js';
 
 /** @import { Entry, Message, Model } from '../../types.js' */
 /** @import { KeyFact } from '../../queries/cluster/messages.js' */
-/** @import { Form, Item } from '../messages/envelopes.js' */
+/** @import { Form } from '../messages/envelopes.js' */
+/** @import { Vocabulary } from '../messages/wording.js' */
 /** @import { Exchange } from './exchanges.js' */
-
-/** @typedef {Pick<Model, 'protocol'|'screen'>} Vocabulary */
 
 /**
  * @typedef {object} Wording
@@ -46,9 +38,6 @@ import {
 /** With more entries than this, a label shows their range of indexes. */
 const MAX_CELLS = 2;
 
-/** @param {Message|undefined} message @returns {Entry[]} */
-const entriesOf = (message) => (message?.entries ?? []).filter((/** @type {Entry} */ { gap }) => !gap);
-
 /** @param {Message} message @param {Vocabulary} vocabulary */
 function nameOf(message, { protocol, screen }) {
   const asks = purposeOf(message, protocol) === 'asks';
@@ -57,22 +46,6 @@ function nameOf(message, { protocol, screen }) {
   // The sender's epoch would be mistaken for that of its vote.
   const showsTerm = asks && !message.vote && message.term > 0 && !screen.hidden.includes('term');
   return showsTerm ? `${message.type} ${termText(protocol, message.term, true)}` : message.type;
-}
-
-/** @param {Message} reply @param {Vocabulary} vocabulary */
-function answerOf(reply, { protocol, screen }) {
-  const verdict = verdictOf(reply, protocol) ?? 'neutral';
-  // A protocol's own label ends with its word for the verdict, as in "vote · denied".
-  const own = messageLabel(reply, protocol);
-  const needsNoun = screen.hidden.includes('messages') && purposeOf(reply, protocol) === 'asks';
-  const words = needsNoun ? own : own.replace(/.* · /, '');
-  return own === messageType(reply) ? t(`trail.${verdict}`) : words;
-}
-
-/** @param {Message} request @param {Message} reply @param {Vocabulary} vocabulary */
-function newerTermOf(request, reply, { protocol, screen }) {
-  const isStale = verdictOf(reply, protocol) === 'no' && reply.term > request.term;
-  return isStale && !screen.hidden.includes('term') ? termText(protocol, reply.term) : '';
 }
 
 /** @param {Exchange} exchange @param {Vocabulary} vocabulary @returns {Wording} */
@@ -98,17 +71,6 @@ export function wordingOf({ request, reply }, vocabulary) {
   };
 }
 
-/** @param {Entry[]} entries @param {Model['protocol']} protocol @returns {Item[]} One tile with their indexes. */
-function rangeOf(entries, protocol) {
-  const [first, last] = [entries[0], entries.at(-1)];
-  if (!last) return [];
-  // A single decision has no index to stand for its value.
-  if (protocol.oneDecision) return [cellOf(last, protocol)];
-  return [
-    tile('cell', first === last ? `#${first.index}` : `${first.index}–${last.index}`, termColor(last.term, protocol)),
-  ];
-}
-
 /** Lists the layouts of an exchange's verdict with its noun. @param {Exchange} exchange @param {Vocabulary} vocabulary */
 function verdictLayoutsOf({ request, reply }, { protocol, screen }) {
   const { message } = reply ?? request;
@@ -122,16 +84,14 @@ function verdictLayoutsOf({ request, reply }, { protocol, screen }) {
  * Returns the forms of an exchange's label, largest first.
  * @param {Exchange} exchange
  * @param {Model} model
- * @param {string} [otherEnd] Such as "to node3", where the label's position does not tell it.
  * @returns {Form[]}
  */
-export function labelForms(exchange, model, otherEnd = '') {
+export function labelForms(exchange, model) {
   const { protocol } = model;
   const wording = wordingOf(exchange, model);
   const { entries, isReported, verdict, fate } = wording;
   const text = (/** @type {Parameters<typeof label>[0]} */ kind, /** @type {string} */ words) =>
     words ? [label(kind, words)] : [];
-  const end = text('detail', otherEnd);
   const name = text('detail', wording.name);
   const range = rangeOf(entries, protocol);
   const cells = entries.length > MAX_CELLS ? range : entries.map((entry) => cellOf(entry, protocol));
@@ -149,40 +109,36 @@ export function labelForms(exchange, model, otherEnd = '') {
   const verdicts = verdict ? verdictLayoutsOf(exchange, model) : [];
   const report = label('word', [...cells, ...narrowReply.flat()].map((item) => item.text).join(' '));
   const withReplyFacts = [
-    [end, outcome, cells, replyFacts, ending],
+    [outcome, cells, replyFacts, ending],
     [[...mark, ...cells], replyFacts, ending],
     [cells, ...narrowReply, ending],
     [[...mark, report], ending],
     [[report], ending],
   ];
   const withFacts = [
-    [...column, end, outcome, ending],
-    [...narrow, end, outcome, ending],
+    [...column, outcome, ending],
+    [...narrow, outcome, ending],
     [...narrow, mark, ending],
   ];
   const layouts = [
     [
-      [...name, ...sent, ...end],
+      [...name, ...sent],
       [...result, ...ending],
     ],
-    [[...name, ...end], [...sent, ...result], ending],
-    [
-      [...subject, ...end],
-      [...result, ...ending],
-    ],
-    [subject, end, result, ending],
-    [[...subject, ...end, ...result, ...ending]],
+    [name, [...sent, ...result], ending],
+    [subject, [...result, ...ending]],
+    [subject, result, ending],
+    [[...subject, ...result, ...ending]],
     // What a reply reports matters more than the request's name.
-    ...(reported.length > 0 ? [subject, []].map((title) => [title, end, outcome, reported, ending]) : []),
+    ...(reported.length > 0 ? [subject, []].map((title) => [title, outcome, reported, ending]) : []),
     ...(replyFacts.length > 0 ? withReplyFacts : []),
     ...(facts.length > 0 ? withFacts : []),
-    ...(wording.newerTerm ? verdicts.map((rows) => [end, ...rows, newerTerm, ending]) : []),
-    [subject, end, outcome, ending],
-    [withoutTerm, end, outcome, ending],
-    [[...cells, ...end, ...outcome, ...ending]],
-    ...verdicts.map((rows) => [end, ...rows, ending]),
-    [end, outcome, ending],
+    ...(wording.newerTerm ? verdicts.map((rows) => [...rows, newerTerm, ending]) : []),
+    [subject, outcome, ending],
+    [withoutTerm, outcome, ending],
+    [[...cells, ...outcome, ...ending]],
     ...verdicts.map((rows) => [...rows, ending]),
+    [outcome, ending],
     [[...outcome, ...ending]],
     // Entries without a mark would look delivered.
     ...(verdict || !fate ? [[[...cells, ...mark]], [[...range, ...mark]], ...verdicts, [mark, answer], [mark]] : []),

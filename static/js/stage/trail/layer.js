@@ -1,17 +1,17 @@
-/** Draws a trail's exchanges on the stage: blue arrows without envelopes, with one label each. */
+/** Draws a trail's exchanges in a ring: blue arrows without envelopes, with one label each. */
 
 import { centerOf } from '../geometry/labels.js';
 import { attr, svg } from '../../lib/dom.js';
 import { whyTopic } from '../../queries/run/why_topic.js';
+import { createLabelFocus } from '../label_focus.js';
 import { drawItem } from '../messages/envelopes.js';
 import { crossPath } from '../messages/message_arrows.js';
 import { describeExchange } from './labels.js';
 import { sketchInRing } from './ring.js';
-import { sketchInRows } from './rows.js';
 
 /** @import { Box } from '../geometry/labels.js' */
 /** @import { Model } from '../../types.js' */
-/** @import { Sketch, Space } from './sketch.js' */
+/** @import { Sketch, Space } from './ring.js' */
 
 /** @param {NonNullable<Sketch['label']>} label @param {number} scale */
 function drawLabel({ form: { width, height, items }, box }, scale) {
@@ -49,21 +49,6 @@ const drawArrows = ({ line, replyLine, heads, crosses }, scale) => [
 ];
 
 /**
- * Makes the labels one stop for Tab, within which the arrow keys move, like the messages in flight.
- * @param {SVGElement} labels
- */
-function listenToArrowKeys(labels) {
-  labels.addEventListener('keydown', (event) => {
-    const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
-    if (!step) return;
-    const all = /** @type {SVGElement[]} */ ([...labels.children]);
-    all.at((all.indexOf(/** @type {SVGElement} */ (event.target)) + step) % all.length)?.focus();
-    event.preventDefault();
-    event.stopPropagation();
-  });
-}
-
-/**
  * Creates the trail's layer.
  * @param {SVGGElement} arrows A layer of the picture, behind the walls and the cards.
  * @param {HTMLElement} air The layer of the messages in flight, which is just in front of the labels.
@@ -75,29 +60,27 @@ export function createTrailLayer(arrows, air, isInteractive) {
   const labels = svg('svg', { class: 'trail-labels', role: 'none' });
   attr(arrows, 'aria-hidden', 'true');
   air.before(labels);
-  listenToArrowKeys(labels);
+  const keepFocus = createLabelFocus(labels, '.ask');
   /** @type {{inputs: unknown[], boxes: Box[]}} */
   let drawn = { inputs: [], boxes: [] };
 
   /** @param {Model} model @param {Space} space */
   function draw(model, space) {
     const { scale, layout } = space;
-    const sketch = layout.arrangement === 'rows' ? sketchInRows : sketchInRing;
-    const sketches = model.trail?.exchanges.length ? sketch(model.trail.exchanges, model, space) : [];
-    const focused = [...labels.children].findIndex((each) => each === document.activeElement);
-    arrows.replaceChildren(...sketches.map((each) => drawPart(each.exchange, model, drawArrows(each, scale))));
-    labels.replaceChildren(
-      ...sketches.flatMap(({ exchange, label }) => (label ? drawPart(exchange, model, [drawLabel(label, scale)]) : [])),
-    );
-    if (isInteractive) {
+    // Beside rows, the lanes draw the exchanges.
+    const exchanges = layout.lanes ? [] : (model.trail?.exchanges ?? []);
+    const sketches = exchanges.length > 0 ? sketchInRing(exchanges, model, space) : [];
+    keepFocus(() => {
+      arrows.replaceChildren(...sketches.map((each) => drawPart(each.exchange, model, drawArrows(each, scale))));
+      labels.replaceChildren(
+        ...sketches.flatMap(({ exchange, label }) =>
+          label ? drawPart(exchange, model, [drawLabel(label, scale)]) : [],
+        ),
+      );
+      if (!isInteractive) return;
       for (const each of [...arrows.children, ...labels.children]) each.classList.add('ask');
-      for (const each of labels.children) {
-        attr(each, 'role', 'button');
-        attr(each, 'tabindex', each === labels.firstChild ? 0 : -1);
-      }
-    }
-    // Why? opens the drawer, which resizes the stage.
-    /** @type {SVGElement|undefined} */ (labels.children[focused])?.focus();
+      for (const each of labels.children) attr(each, 'role', 'button');
+    });
     return sketches.flatMap(({ label }) => label?.box ?? []);
   }
 

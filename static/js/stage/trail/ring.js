@@ -6,16 +6,40 @@ import { distance } from '../geometry/message_path.js';
 import { routePath, routePoints } from '../geometry/routes.js';
 import { stopFraction } from '../geometry/wall.js';
 import { headPath } from '../messages/message_arrows.js';
+import { legsOf } from './exchanges.js';
 import { labelForms } from './labels.js';
 import { pairOf } from './selection.js';
-import { HEAD, drawnLegs, isAtWall } from './sketch.js';
 
 /** @import { Route } from '../geometry/routes.js' */
 /** @import { Message, Model } from '../../types.js' */
 /** @import { Form } from '../messages/envelopes.js' */
-/** @import { Leg } from './exchanges.js' */
+/** @import { Box } from '../geometry/labels.js' */
+/** @import { Wall } from '../geometry/wall.js' */
+/** @import { Exchange, Leg } from './exchanges.js' */
 /** @import { Spoke } from './selection.js' */
-/** @import { Sketch, Space } from './sketch.js' */
+
+/**
+ * @typedef {object} Sketch The shapes of an exchange, in stage px.
+ * @property {import('./selection.js').Spoke} exchange
+ * @property {string} line The path data of the request.
+ * @property {string} [replyLine] That of the reply, which is dashed, so that the picture shows who asked.
+ * @property {string} heads Path data of the filled shapes.
+ * @property {Array<{x: number, y: number}>} crosses Where a message was lost.
+ * @property {{form: import('../messages/envelopes.js').Form, box: Box}|null} label Null if there is no room.
+ */
+
+/**
+ * @typedef {object} Space
+ * @property {import('../layout.js').Layout} layout
+ * @property {Wall|null} wall
+ * @property {Box[]} obstacles What no label may cover.
+ * @property {() => Box[]} placeEnvelopes Places the messages in flight, and returns the
+ *   boxes of their envelopes.
+ * @property {number} scale The scale of labels and marks.
+ */
+
+/** The length of an arrowhead, px before scaling. */
+const HEAD = 10;
 
 /** The last resort of a label. @type {Form} */
 const NO_LABEL = Object.freeze({ width: 0, height: 0, items: [] });
@@ -34,6 +58,13 @@ const MIN_LABELED_LENGTH = 80;
 
 /** How far beyond its cross such an arrow's label may lie, px before scaling. */
 const LABEL_REACH = 70;
+
+/** Lists the messages of an exchange that get an arrow. @param {Exchange} exchange */
+const drawnLegs = (exchange) => legsOf(exchange).filter(({ isDrawn }) => isDrawn);
+
+/** Returns whether a message was stopped by a wall that is still there. @param {Leg} leg @param {Wall|null} wall */
+const isAtWall = ({ why, message }, wall) =>
+  why === 'cut' && Boolean(wall?.blocked.has(`${message.from}>${message.to}`));
 
 /** @param {Route} route @param {number} scale */
 const isShort = ({ start, end }, scale) => distance(start, end) < MIN_LABELED_LENGTH * scale;
@@ -89,7 +120,7 @@ function labelRouteOf(exchange, space) {
 
 /**
  * Returns whether a label is nearer to another pair's arrow than to its own, so that it would be misread.
- * @param {import('../geometry/labels.js').Box} box
+ * @param {Box} box
  * @param {Message} own
  * @param {Message[]} drawn
  * @param {Space} space
@@ -112,7 +143,7 @@ function isAstray(box, own, drawn, { layout }) {
 export function sketchInRing(exchanges, model, space) {
   const { layout, scale, obstacles } = space;
   const sketches = exchanges.map((each) => sketchArrows(each, space));
-  const envelopes = space.placeEnvelopes().onRoutes;
+  const envelopes = space.placeEnvelopes();
   const travelers = exchanges.map((exchange, id) => ({
     id,
     ...labelRouteOf(exchange, space),

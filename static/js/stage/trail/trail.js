@@ -3,20 +3,18 @@
  * the code that draws it, so that the stage need not import this folder, which pages load late.
  */
 
-import { findNodeNames, parseTarget } from '../../queries/lesson/link_target.js';
+import { findNodeNames, messageLinksIn, messagesOfLink } from '../../queries/lesson/link_target.js';
 import { purposeOf } from '../../queries/cluster/messages.js';
 import { toldMoments } from '../../queries/run/moments.js';
 import { eventsOfPress, findStep, idleLeader } from '../../queries/run/steps.js';
 import { timersRun } from '../../queries/cluster/timers.js';
 import { deletedIn } from './deleted.js';
 import { drawDeleted } from './deleted_cells.js';
-import { dockFlights } from './docks.js';
 import { MAX_EVENTS, RANK, exchangeUpTo, exchangesSince, legsOf } from './exchanges.js';
 import { describeExchanges } from './labels.js';
 import { createTrailLayer } from './layer.js';
 import { isMinor, pairOf, selectExchanges } from './selection.js';
 
-/** @import { LinkTarget } from '../../queries/lesson/link_target.js' */
 /** @import { Entry, Message, Model, StoryMoment } from '../../types.js' */
 /** @import { Exchange } from './exchanges.js' */
 /** @import { Spoke } from './selection.js' */
@@ -29,25 +27,10 @@ import { isMinor, pairOf, selectExchanges } from './selection.js';
  * @property {string} description The exchanges in words, for a screen reader.
  * @property {typeof createTrailLayer} createLayer
  * @property {typeof drawDeleted} drawDeleted
- * @property {typeof dockFlights} dockFlights
  */
 
 /** With more exchanges and messages in flight than this, one of the two gives way. */
 const MAX_LABELS = 5;
-
-/**
- * Shows nothing of the past, but keeps the messages in flight beside their nodes, as in the neighboring steps.
- * @type {Trail}
- */
-export const EMPTY_TRAIL = {
-  exchanges: [],
-  deleted: [],
-  receded: [],
-  description: '',
-  createLayer: createTrailLayer,
-  drawDeleted,
-  dockFlights,
-};
 
 /**
  * Completes a trail.
@@ -66,24 +49,7 @@ function assemble(model, selected, unrelated, deleted) {
     return purposeOf(request.message, model.protocol) === 'asks' ? [] : { ...each, reply: null };
   });
   const description = describeExchanges(exchanges, model);
-  return { ...EMPTY_TRAIL, exchanges, deleted, receded, description };
-}
-
-/**
- * Finds the messages that a link means: those in flight if there are any, and otherwise past ones. A request's type
- * also names its replies, if no such request exists.
- * @param {LinkTarget} link
- * @param {Message[]} flying
- * @param {Message[]} past
- * @returns {Message[]}
- */
-function messagesOfLink({ type, reply = false, node, to }, flying, past) {
-  const matches = (/** @type {Message} */ each) =>
-    each.type === type && (node ?? each.from) === each.from && (to ?? each.to) === each.to;
-  const choices = [reply, true].flatMap((isReply) =>
-    [flying, past].map((messages) => messages.filter((each) => matches(each) && Boolean(each.reply) === isReply)),
-  );
-  return choices.find((messages) => messages.length > 0) ?? [];
+  return { exchanges, deleted, receded, description, createLayer: createTrailLayer, drawDeleted };
 }
 
 /** Returns whether an exchange replaced a deleted entry. @param {Exchange} exchange @param {Trail['deleted']} deleted */
@@ -119,7 +85,7 @@ function inTheWay(flying, exchanges) {
  * @returns {Trail}
  */
 function trailOfText(model, from, html) {
-  const links = [...html.matchAll(/data-link="(message\.[^"]+)"/g)].map(([, target]) => parseTarget(target));
+  const links = messageLinksIn(html);
   const flying = Object.values(model.view.messages);
   const past = exchangesSince(model, from);
   const ended = past.flatMap(legsOf).flatMap(({ message, fate }) => (fate === 'flying' ? [] : message));
@@ -217,16 +183,12 @@ export function trailOf(model) {
   return trailOfMoment(model, moment, Boolean(hold) || (isWatching && moment.seq === seq));
 }
 
-/** Returns whether only its question keeps a lesson's step from showing a trail. @param {Model} model */
-const restsAtQuestion = (model) =>
-  model.isQuestionOpen && model.step > 0 && !model.partway && mayShowTrail({ ...model, isQuestionOpen: false });
-
 /** @returns {(model: Model) => Trail|null} A function that returns the same trail while its inputs are unchanged. */
 export function createTrailCache() {
   /** @type {{inputs: unknown[], trail: Trail|null}|null} */
   let cached = null;
   return (model) => {
-    if (!mayShowTrail(model)) return restsAtQuestion(model) ? EMPTY_TRAIL : null;
+    if (!mayShowTrail(model)) return null;
     const { view, lesson, step, partway, screen, hold, steppedFrom, live } = model;
     const inputs = [view, lesson, step, partway, screen, hold, steppedFrom, live];
     if (!cached?.inputs.every((each, i) => each === inputs[i])) cached = { inputs, trail: trailOf(model) };

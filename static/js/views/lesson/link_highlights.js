@@ -36,8 +36,9 @@ const CARD_PARTS = {
 /** The raw state fields that correspond to other names. @type {Record<string, string>} */
 const STATE_FIELDS = { ballot: 'term', epoch: 'term', promised: 'term', accepted: 'log' };
 
-/** @param {string} name @param {string|number|undefined} value @returns {string} An attribute selector, if needed. */
-const having = (name, value) => (value === undefined ? '' : `[data-${name}="${CSS.escape(String(value))}"]`);
+/** Returns an attribute selector, if there is a value. @param {string} name @param {string|number|undefined} value */
+const having = (name, value, operator = '=') =>
+  value === undefined ? '' : `[data-${name}${operator}"${CSS.escape(String(value))}"]`;
 
 /** @param {Link} link @returns {string} The selector for the red block that a violation puts on the link's entry. */
 const alarmOf = ({ node = '', index = 0 }) => `.card-alarm${having('ask', whyTopic('entry', node, index))}`;
@@ -57,8 +58,11 @@ function selectorsOf({ node, field, index, type, reply, to }) {
       const exchange = `.trail-exchange${having('type', type)}${having('from', from)}${having('to', peer)}`;
       return [`${exchange} .trail-label`, exchange];
     });
-    const replies = [`${message}[data-reply]`, ...answered];
-    return reply ? replies : [`${message}:not([data-reply])`, ...asked, ...replies];
+    // In the lanes, the copies of a request share a label, which lists their receivers.
+    const label = `.lane-label${having('type', type)}${having('from', node)}${having('to', to, '~=')}`;
+    const labels = (/** @type {string} */ kind) => [`${label}${kind}[data-cited]`, `${label}${kind}`];
+    const replies = [...labels('[data-verdict]'), `${message}[data-reply]`, ...answered];
+    return reply ? replies : [...labels(':not([data-verdict])'), `${message}:not([data-reply])`, ...asked, ...replies];
   }
   const card = `.node${having('node', node)}`;
   const parts = [index ? having('index', index) : '', having('field', field), having('field', CARD_PARTS[field ?? ''])];

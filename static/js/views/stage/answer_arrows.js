@@ -1,4 +1,4 @@
-/** Draws the votes of an election on the stage while Why? explains it. */
+/** Draws the votes of an election in a ring while Why? explains it. Beside rows, the lanes already show them. */
 
 import { routePath, routePoint } from '../../stage/geometry/routes.js';
 import { html, svg } from '../../lib/dom.js';
@@ -50,7 +50,7 @@ export function createAnswerArrows(root) {
       drawn = inputs;
       const won = question && sourceEvent(model, question);
       // After the election, the arrows would look like messages in flight.
-      if (won && model.view.time <= won.time) draw(model, layout, won);
+      if (won && !layout.lanes && model.view.time <= won.time) draw(model, layout, won);
       else layer.replaceChildren();
     },
   };

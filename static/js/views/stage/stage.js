@@ -55,6 +55,7 @@ export function createStage(root, dispatch) {
     onNode: (id) => select({ kind: 'node', id }),
     onLink: (id) => select({ kind: 'link', id }),
     onClient: (id) => select({ kind: 'client', id }),
+    onMessage: (id) => select({ kind: 'message', id }),
     createMessages: (air) =>
       createMessages(
         air,

@@ -1,0 +1,150 @@
+/** Words the labels in the lanes. A label says only what its sender sent. Sizes are px before scaling. */
+
+import { hasTranslation, t } from '../../lib/i18n.js';
+import { isHeartbeat, keyFacts, messageContents, verdictOf } from '../../queries/cluster/messages.js';
+import { hasLog, termText } from '../../queries/cluster/protocol.js';
+import { cellOf, factLayouts, label, markOf, requestLoad, tile, verdictLayouts } from '../messages/envelopes.js';
+import { answerOf, entriesOf, newerTermOf, rangeOf } from '../messages/wording.js';
+
+/** @import { Message } from '../../types.js' */
+/** @import { Form, Item } from '../messages/envelopes.js' */
+/** @import { Vocabulary } from '../messages/wording.js' */
+/** @import { Leg } from './calls.js' */
+
+/**
+ * How much the labels of a column say. A brief one leaves out the verdicts' words, and a bare one also the contents.
+ * @typedef {'full'|'brief'|'bare'} Detail
+ */
+/** @typedef {Vocabulary & {detail: Detail, maxLines: number}} Style */
+
+/** The heights of a line of text and of a line with an entry, and the space around and between items. */
+const PLATE = Object.freeze({ line: 13, cellLine: 16, paddingX: 4, paddingY: 2, gap: 3 });
+
+/** A brief label spells out an entry of up to this many characters. */
+const SHORT_ENTRY = 6;
+
+/**
+ * Arranges lines of items on a tight plate. The lines beyond the limit join the last one.
+ * @param {Item[][]} wanted
+ * @param {number} maxLines
+ * @returns {Form}
+ */
+function plate(wanted, maxLines) {
+  const filled = wanted.filter((line) => line.length > 0);
+  const lines =
+    filled.length > maxLines ? [...filled.slice(0, maxLines - 1), filled.slice(maxLines - 1).flat()] : filled;
+  const widthOf = (/** @type {Item[]} */ line) => line.reduce((sum, item) => sum + item.width + PLATE.gap, -PLATE.gap);
+  const width = Math.max(...lines.map(widthOf)) + 2 * PLATE.paddingX;
+  const items = [];
+  let y = PLATE.paddingY;
+  for (const line of lines) {
+    const lineHeight = line.some(({ kind }) => kind === 'cell') ? PLATE.cellLine : PLATE.line;
+    let x = (width - widthOf(line)) / 2;
+    for (const item of line) {
+      const height = Math.min(lineHeight, item.height);
+      items.push({ ...item, height, x, y: y + (lineHeight - height) / 2 });
+      x += item.width + PLATE.gap;
+    }
+    y += lineHeight;
+  }
+  return { width, height: y + PLATE.paddingY, items };
+}
+
+/** @param {string} text @param {Parameters<typeof label>[0]} [kind] @returns {Item[]} Empty if there is no text. */
+const words = (text, kind = 'word') => (text ? [label(kind, text)] : []);
+
+/** Breaks a name such as "RequestVote" before its last word. @param {string} name @returns {Item[][]} */
+const stack = (name) => name.split(/ (?=\S+$)|(?=[A-Z][a-z]+$)/).map((part) => words(part));
+
+/** Returns a tile for a message's entries, if it has any. @param {Message} message @param {Style} style */
+function entryTiles(message, { protocol, detail }) {
+  const entries = entriesOf(message);
+  if (entries.length !== 1) return rangeOf(entries, protocol);
+  const cell = cellOf(entries[0], protocol);
+  if (detail === 'full' || (detail === 'brief' && cell.text.length <= SHORT_ENTRY)) return [cell];
+  // The values of a single decision compete for one key, so the key can go.
+  if (protocol.oneDecision) return [tile('cell', cell.text.replace(/.*=/, ''), Number(cell.color))];
+  return rangeOf(entries, protocol);
+}
+
+/** @param {Message} message @param {Style} style */
+const factsOf = (message, { protocol, screen }) =>
+  factLayouts(keyFacts(message, protocol, !screen.hidden.includes('term')));
+
+/** Returns a request's name. Until a lesson names the types, entries speak for themselves. @type {(m: Message, s: Style) => string} */
+function nameOf(message, { protocol, screen }) {
+  if (screen.hidden.includes('messages')) return entriesOf(message).length > 0 ? '' : t('trail.message');
+  return isHeartbeat(message, protocol) ? t('message.heartbeat') : message.type;
+}
+
+/** Words a ZAB vote, whose candidate says more than its type. @param {Message} message @param {Style} style */
+function voteLabel(message, style) {
+  const { row, narrow } = factsOf(message, style);
+  const [[candidate, ...rest], short] = [row, narrow.slice(1).flat()];
+  if (style.detail === 'bare') return plate(stack(candidate.text), 2);
+  if (style.detail === 'brief') return plate([[candidate], short], style.maxLines);
+  return plate([words(nameOf(message, style)), [candidate], rest], style.maxLines);
+}
+
+/**
+ * Words the label of a request. It always keeps the request's name.
+ * @param {Message} message
+ * @param {boolean} isLate
+ * @param {Style} style
+ * @returns {Form}
+ */
+export function requestLabel(message, isLate, style) {
+  const { protocol, screen, detail, maxLines } = style;
+  if (message.vote && protocol.family === 'zab') return voteLabel(message, style);
+  const name = nameOf(message, style);
+  const term = words(message.term > 0 && !screen.hidden.includes('term') ? termText(protocol, message.term, true) : '');
+  const entries = entryTiles(message, style);
+  if (detail === 'bare') {
+    // Even beside the lowest rows, two lines clear the neighbors' marks.
+    const lines = [...stack(name), ...(protocol.owned ? [term, entries] : [entries, term])];
+    return plate(lines.filter((line) => line.length > 0).slice(0, Math.max(2, maxLines)), Infinity);
+  }
+  const load = requestLoad(factsOf(message, style).row, entries);
+  const fields = detail === 'full' && !hasLog(protocol) ? messageContents(message, false).join(' · ') : '';
+  const late = words(isLate ? t('lanes.late') : '', 'reason');
+  return plate([words(name), [...term, ...load, ...words(fields, 'detail')], late], maxLines);
+}
+
+/** Returns why a message was lost in a word or two. A cut needs none, because the stage shows it. @param {Leg} leg */
+function lossWords({ loss }) {
+  const key = `lanes.lost.${loss}`;
+  return hasTranslation(key) ? words(t(key), 'reason') : [];
+}
+
+/**
+ * Words the note beside the cross of a lost request; null if it needs none.
+ * @param {Leg} request
+ * @param {Style} style
+ * @returns {Form|null}
+ */
+export function lossNote(request, { detail }) {
+  const note = detail === 'bare' ? [] : lossWords(request);
+  return note.length > 0 ? plate([note], 1) : null;
+}
+
+/**
+ * Words the label of a reply. It always keeps the verdict's mark, and the ballots that a promise reports.
+ * @param {Leg} reply
+ * @param {Leg|null} request
+ * @param {Style} style
+ * @returns {Form}
+ */
+export function replyLabel(reply, request, style) {
+  const { protocol, detail, maxLines } = style;
+  const { message } = reply;
+  const mark = markOf(verdictOf(message, protocol));
+  const [fact = [], ...moreFacts] = factsOf(message, style).narrow;
+  // Without a request in its column, a verdict needs its noun.
+  const nouns = request ? null : verdictLayouts(message, protocol);
+  if (detail === 'bare') return plate([...(nouns?.at(-1) ?? [mark]), fact], maxLines);
+  const newerTerm = words(request ? newerTermOf(request.message, message, style, true) : '');
+  const rest = [...moreFacts.flat(), ...entryTiles(message, style), ...lossWords(reply)];
+  if (detail === 'brief') return plate([[...(nouns?.at(-2)?.[0] ?? mark), ...newerTerm, ...fact], rest], maxLines);
+  const verdict = nouns?.[0][0] ?? [...mark, ...words(answerOf(message, style).replace(' · ', ' '))];
+  return plate([verdict, [...newerTerm, ...fact, ...rest]], maxLines);
+}

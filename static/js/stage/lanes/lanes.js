@@ -1,0 +1,171 @@
+/** Draws the lanes beside rows, and finds the positions of the dots that travel on their arrows. */
+
+import { attr, keyed, style, svg, toggle } from '../../lib/dom.js';
+import { isInMotion } from '../../queries/run/between_events.js';
+import { prefersReducedMotion } from '../../ui/when_visible.js';
+import { centerOf } from '../geometry/labels.js';
+import { lerp } from '../geometry/message_path.js';
+import { createLabelFocus } from '../label_focus.js';
+import { callsOf, legsOf } from './calls.js';
+import { drawColumn, linePath } from './shapes.js';
+import { sketchLanes } from './sketch.js';
+
+/** @import { Flight, Model } from '../../types.js' */
+/** @import { Box } from '../geometry/labels.js' */
+/** @import { Point } from '../geometry/message_path.js' */
+/** @import { Call, Leg } from './calls.js' */
+/** @import { LaneArrow, LaneColumn, Sketch, Space } from './sketch.js' */
+
+/**
+ * @typedef {object} Dot The position of a message in flight in its column.
+ * @property {number} offset The column's left edge, from which `track` is measured.
+ * @property {Point[]} track
+ * @property {number} at From 0 to 1.
+ */
+/**
+ * @typedef {object} Lanes What the lanes show in a frame.
+ * @property {Map<number, Dot>} dots By message id.
+ * @property {(id: number) => boolean} shows Returns whether a message has an arrow in a column.
+ * @property {Box[]} boxes The areas of the labels.
+ */
+
+/** @param {unknown[]} a @param {unknown[]} b */
+const isSameList = (a, b) => a.length === b.length && a.every((each, i) => each === b[i]);
+
+/** Returns a key for what can change about some messages. @param {Leg[]} legs */
+const stateOf = (legs) =>
+  legs.map(({ message, endSeq, loss, claim }) => `${message.id} ${endSeq} ${loss} ${claim}`).join();
+
+/** @returns {(model: Model, space: Space) => Sketch} A function that returns the same sketch until it would differ. */
+function createSketchCache() {
+  /** @type {{inputs: unknown[], calls: Call[], state: string}} */
+  let selected = { inputs: [], calls: [], state: '' };
+  /** @type {{inputs: unknown[], sketch: Sketch}|null} */
+  let sketched = null;
+  return (model, space) => {
+    const { view, flights, trail, lesson, step, screen, playing, waiting, partway, isQuestionOpen, compare } = model;
+    const mode = [lesson, screen, Boolean(compare)];
+    const run = [...mode, view, flights.length, trail, step, playing, waiting, partway, isQuestionOpen];
+    if (!isSameList(run, selected.inputs)) {
+      const calls = callsOf(model);
+      selected = { inputs: run, calls, state: stateOf(calls.flatMap(legsOf)) };
+    }
+    // Most events concern only heartbeats, and change no column.
+    const inputs = [...mode, model.branch, selected.state, space.layout, space.wall, space.marks];
+    if (!sketched || !isSameList(inputs, sketched.inputs))
+      sketched = { inputs, sketch: sketchLanes(selected.calls, model, space) };
+    return sketched.sketch;
+  };
+}
+
+/** Returns the lifelines, and the dashed continuation of each wall. @param {Space} space @param {number} wallStart */
+function drawLifelines({ layout, wall }, wallStart) {
+  const { x, width } = /** @type {Box} */ (layout.lanes);
+  /** @param {string} name @param {number} from @param {number} y */
+  const across = (name, from, y) => svg('path', { class: name, d: linePath({ x: from, y }, { x: x + width, y }) });
+  return [
+    ...layout.obstacles.map((card) => across('lifeline', x, centerOf(card).y)),
+    ...(wall?.arms ?? []).map(({ points }) => across('lane-wall', wallStart, points[0].y)),
+  ];
+}
+
+/** Returns how far a message has come on its arrow. @param {Flight} flight @param {LaneArrow} arrow */
+const progressOf = ({ fraction, dies }, { leg }) => Math.min(1, fraction / (dies || (leg.loss ? 0.5 : 1)));
+
+/**
+ * Creates the lanes.
+ * @param {SVGGElement} background A layer of the picture, behind the links.
+ * @param {HTMLElement} air The layer of the messages in flight, which is just in front of the columns.
+ * @param {(id: string) => void} [onMessage] Called when the label of a message in flight is clicked.
+ * @returns {(model: Model, space: Space) => Lanes|null} A function that draws the lanes, or clears them beside a ring.
+ */
+export function createLanes(background, air, onMessage) {
+  // The columns have their own element, so that a moving message does not repaint the cards.
+  const root = svg('svg', { class: 'lanes', role: 'none' });
+  air.before(root);
+  const keepFocus = createLabelFocus(root, '.lane-label.ask');
+  const sketchOf = createSketchCache();
+  /** @type {Map<number, {arrow: LaneArrow, column: LaneColumn, behind: SVGElement|null}>} By message id. */
+  let arrows = new Map();
+  /** @type {WeakMap<Element, unknown[]>} */
+  const drawnFrom = new WeakMap();
+  /** @type {{sketch: Sketch|null, background: unknown[], frame: unknown[], highlights: unknown[]}} */
+  const drawn = { sketch: null, background: [], frame: [], highlights: [] };
+  /** @type {Lanes} */
+  let lanes = { dots: new Map(), shows: (id) => arrows.has(id), boxes: [] };
+
+  /** @typedef {{column: LaneColumn, model: Model, space: Space, scale: number}} Item */
+  const drawColumns = keyed(
+    root,
+    (/** @type {Item} */ { column }) => column.key,
+    () => svg('g', { class: 'lane-column' }),
+    (group, { column, model, space, scale }) => {
+      style(group, 'transform', `translateX(${column.x.toFixed(1)}px)`);
+      toggle(group, 'current', column.isCurrent);
+      const sizes = column.labels.map(({ box }) => `${box.width} ${box.height}`).join();
+      const state = stateOf(column.arrows.map(({ leg }) => leg));
+      const inputs = [state, sizes, column.width, model.screen, model.branch, space.layout, space.wall];
+      if (!isSameList(inputs, drawnFrom.get(group) ?? [])) {
+        drawnFrom.set(group, inputs);
+        group.replaceChildren(...drawColumn(column, { vocabulary: model, scale, onMessage }));
+      }
+      for (const arrow of column.arrows) {
+        const { id } = arrow.leg.message;
+        arrows.set(id, { arrow, column, behind: group.querySelector(`[data-leg="${id}"] .lane-behind`) });
+      }
+    },
+  );
+
+  /** @param {Sketch|null} sketch @param {Model} model @param {Space} space */
+  function drawSketch(sketch, model, space) {
+    const { columns = [], scale = 1 } = sketch ?? {};
+    arrows = new Map();
+    style(root, '--k', scale);
+    keepFocus(() => drawColumns(columns.map((column) => ({ column, model, space, scale }))));
+    const boxes = columns.flatMap(({ x, labels }) => labels.map(({ box }) => ({ ...box, x: x + box.x })));
+    lanes = { ...lanes, boxes };
+
+    const inputs = sketch ? [space.layout, space.wall, sketch.wallStart] : [];
+    if (!isSameList(inputs, drawn.background))
+      background.replaceChildren(...(sketch ? drawLifelines(space, sketch.wallStart) : []));
+    Object.assign(drawn, { sketch, background: inputs, frame: [], highlights: [] });
+  }
+
+  /** Draws each arrow in flight solid up to its dot, and returns the dots. @param {Model} model */
+  function moveDots(model) {
+    const isMoving = model.isVideoFrame || (model.playing && !(isInMotion(model) && prefersReducedMotion()));
+    /** @type {Map<number, Dot>} */
+    const dots = new Map();
+    for (const flight of model.flights) {
+      const { arrow, column, behind } = arrows.get(flight.id) ?? {};
+      if (!arrow || !column || !behind) continue;
+      const { start, bend, end, rest } = arrow;
+      const at = isMoving ? progressOf(flight, arrow) : rest;
+      attr(behind, 'd', linePath(start, bend, lerp(bend, end, at)));
+      dots.set(flight.id, { offset: column.x, track: [bend, end], at });
+    }
+    return dots;
+  }
+
+  /** Highlights the arrow of the message that is selected, or pointed at in any view. @param {Model} model */
+  function highlight({ pointed, selection }) {
+    const ids = [String(pointed), selection?.kind === 'message' ? selection.id : null];
+    if (isSameList(ids, drawn.highlights)) return;
+    drawn.highlights = ids;
+    for (const each of root.querySelectorAll('[data-leg]'))
+      toggle(each, 'highlighted', ids.includes(each.getAttribute('data-leg')));
+  }
+
+  return (model, space) => {
+    const sketch = space.layout.lanes && model.nodes.length > 0 ? sketchOf(model, space) : null;
+    if (sketch !== drawn.sketch) drawSketch(sketch, model, space);
+    if (!sketch) return null;
+    // An export must not catch a column halfway.
+    attr(air.parentElement ?? air, 'data-sliding', onMessage !== undefined && Boolean(model.playing));
+    highlight(model);
+    const frame = [model.flights, model.playing, model.hold];
+    if (!isSameList(frame, drawn.frame)) lanes = { ...lanes, dots: moveDots(model) };
+    drawn.frame = frame;
+    return lanes;
+  };
+}

@@ -1,0 +1,103 @@
+/** Creates the SVG shapes of a column in the lanes. */
+
+import { svg } from '../../lib/dom.js';
+import { verdictOf } from '../../queries/cluster/messages.js';
+import { whyTopic } from '../../queries/run/why_topic.js';
+import { distance, lerp } from '../geometry/message_path.js';
+import { drawItem } from '../messages/envelopes.js';
+import { crossPath, headPath } from '../messages/message_arrows.js';
+import { describeMessage, lossReasonText } from '../messages/wording.js';
+import { CLAIM } from './calls.js';
+
+/** @import { Point } from '../geometry/message_path.js' */
+/** @import { Vocabulary } from '../messages/wording.js' */
+/** @import { Leg } from './calls.js' */
+/** @import { LaneArrow, LaneColumn, LaneLabel } from './sketch.js' */
+
+/** @typedef {{vocabulary: Vocabulary, scale: number, onMessage?: (id: string) => void}} Pen No `onMessage` if static. */
+
+/** The length of an arrowhead, and the radius of a cross, px before scaling. */
+const TIP = Object.freeze({ head: 7.5, cross: 4 });
+
+/** Returns the path data of a polyline. @param {Point[]} points */
+export const linePath = (...points) => `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;
+
+/** @param {Leg} leg @param {Pen} pen */
+const describe = ({ message, loss, isFlying }, { vocabulary }) =>
+  describeMessage(message, vocabulary, loss && !isFlying ? lossReasonText(loss) : '');
+
+/** @param {LaneArrow} arrow @param {Pen} pen */
+function drawArrow({ leg, start, bend, end }, pen) {
+  const { scale } = pen;
+  const { id } = leg.message;
+  // A wide line would blunt the arrowhead's tip.
+  const neck = leg.loss ? end : lerp(end, bend, Math.min(1, (0.8 * TIP.head * scale) / distance(bend, end)));
+  const tip = leg.loss
+    ? svg('path', { class: 'message-death', d: crossPath({ end }, TIP.cross * scale) })
+    : svg('path', { class: 'lane-tip', d: headPath({ start, control: bend, end }, TIP.head * scale) });
+  const attributes = {
+    class: leg.isFlying ? 'lane-arrow lane-ahead' : pen.onMessage ? 'lane-arrow ask' : 'lane-arrow',
+    'data-leg': id,
+    'data-ask': whyTopic('message', id),
+    'aria-hidden': 'true',
+  };
+  const shaft = svg('path', { class: 'lane-shaft', d: linePath(start, bend, neck) });
+  const behind = leg.isFlying ? svg('path', { class: 'lane-behind' }) : null;
+  return svg('g', attributes, [svg('title', { text: describe(leg, pen) }), shaft, behind, tip]);
+}
+
+/** @param {LaneLabel} label @param {number} scale */
+const transformOf = ({ box }, scale) => `translate(${box.x.toFixed(1)} ${box.y.toFixed(1)}) scale(${scale})`;
+
+/**
+ * Returns the attributes that make a label a button. It asks Why? about an ended message, and otherwise opens the menu
+ * of a message in flight.
+ * @param {Leg[]} legs
+ * @param {NonNullable<Pen['onMessage']>} onMessage
+ */
+function actionsOf(legs, onMessage) {
+  const ranked = [...legs].sort((a, b) => b.claim - a.claim);
+  const ended = ranked.find(({ isFlying }) => !isFlying);
+  if (ended) return { class: 'lane-label ask', role: 'button', 'data-ask': whyTopic('message', ended.message.id) };
+  // The keyboard and a screen reader reach a message in flight through its dot.
+  return {
+    class: 'lane-label lane-open',
+    'aria-hidden': 'true',
+    onclick: () => onMessage(String(ranked[0].message.id)),
+  };
+}
+
+/** Draws a label with the attributes that a link in a lesson's text looks for. @param {LaneLabel} label @param {Pen} pen */
+function drawLabel(label, pen) {
+  const { legs, form } = label;
+  const { message } = legs[0];
+  const attributes = {
+    class: 'lane-label',
+    ...(pen.onMessage && actionsOf(legs, pen.onMessage)),
+    transform: transformOf(label, pen.scale),
+    'data-type': message.type,
+    'data-from': message.from,
+    'data-to': legs.map((leg) => leg.message.to).join(' '),
+    'data-verdict': verdictOf(message, pen.vocabulary.protocol),
+    'data-cited': legs.some(({ claim }) => claim === CLAIM.linked),
+  };
+  return svg('g', attributes, [
+    svg('title', { text: legs.map((leg) => describe(leg, pen)).join('\n') }),
+    svg('rect', { class: 'lane-plate', width: form.width, height: form.height, rx: 4 }),
+    ...form.items.map(drawItem),
+  ]);
+}
+
+/** @param {LaneLabel} note @param {Pen} pen */
+const drawNote = (note, { scale }) =>
+  svg('g', { class: 'lane-loss', transform: transformOf(note, scale), 'aria-hidden': 'true' }, [
+    svg('rect', { width: note.form.width, height: note.form.height }),
+    ...note.form.items.map(drawItem),
+  ]);
+
+/** Returns a column's shapes, from back to front. @param {LaneColumn} column @param {Pen} pen */
+export const drawColumn = ({ arrows, notes, labels }, pen) => [
+  ...notes.map((note) => drawNote(note, pen)),
+  ...arrows.map((arrow) => drawArrow(arrow, pen)),
+  ...labels.map((label) => drawLabel(label, pen)),
+];
