@@ -54,6 +54,18 @@ def test_a_third_retry_is_replaced_by_a_summary() -> None:
     assert ballots[-1].messages == ()
 
 
+def test_a_series_gets_no_summary_after_another_proposers_own() -> None:
+    sim = Simulation(3, 49, "paxos", timers="auto")
+    after(sim, 500, *({"cut": {"from": node, "to": "node2"}} for node in ("node1", "node3")))
+    write(sim, "x", 1, 5, to="node1", client="c1")
+    write(sim, "x", 2, 3000, to="node2", client="c2")
+    told = [(*each.nodes, claim) for each in sim.story() for claim in claims(each)]
+    ballots = (each.data for each in sim.event_log if each.kind == "promised")
+    assert len({each["to"] for each in ballots if each["by"] == "node1"}) > 3
+    assert told.count(("node1", "decree.retry")) == series.MAX_TELLINGS
+    assert [each for each in told if "stuck.paxos" in each] == [("node2", "stuck.paxos")]
+
+
 def test_an_action_makes_a_sentence_news_again() -> None:
     sim = endless_run("paxos", "total loss", 1)
     assert after(sim, 2000) == []

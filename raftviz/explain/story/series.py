@@ -93,7 +93,8 @@ class SeriesLimit:
     def _needs_summary(self, draft: _Draft) -> bool:
         """Return whether a draft is the first one of its series that is left out."""
         related = [each for each in self._drafts if each.kind == draft.kind and each.node]
-        if any(is_summary(each.key) for each in related) or is_summary(draft.key):
+        # A beat can be a summary of its own, and one summary is enough for all nodes.
+        if any(is_summary(each.key) for each in related):
             return False
         if any(
             self._counts[each.shape] > MAX_TELLINGS for each in related if each.key == draft.key
