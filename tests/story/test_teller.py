@@ -15,7 +15,7 @@ from tests.lessons.cached_runs import played
 from tests.narrate.buggy_runs import all_buggy_runs
 from tests.narrate.program_runs import unanswered_trace
 from tests.narrate.stories import STORIES, run
-from tests.story.runs import PROTOCOLS, elected, partition, write
+from tests.story.runs import PROTOCOLS, after, claims, elected, partition, write
 
 
 def assert_readable(sim: Simulation) -> None:
@@ -52,6 +52,39 @@ def test_any_start_and_slicing_give_the_same_moments(
         ends = [*sorted(dice.choices(range(start, last), k=40)), last]
         read = [moment for end in ends for moment in reader.read(end)]
         assert read == [moment for moment in story if moment.seq > start]
+
+
+def revived_entry() -> Simulation:
+    """Return a run in which node2 and node3 have x=1, and node2 gets y=2 after its loss."""
+    sim = Simulation(7, options={"heartbeat_interval": 10}, timing={"latency": [5, 5]})
+    after(sim, {"timeout": "node1"}, {"settle": True})
+    sim.do({"partition": [sim.node_ids[:3], sim.node_ids[3:]]})
+    write(sim, "x", 1, 30)
+    write(sim, "y", 2, 0)
+    after(sim, {"drop": {"to": "node3"}}, {"delay": {"messages": {"to": "node2"}, "by": 200}})
+    after(sim, {"timeout": "node4"}, 30)
+    for value in (3, 4):
+        write(sim, "z", value, 30, to="node4", client="b")
+    after(sim, {"heal": ["node4", "node1"]}, {"heartbeat": "node4"}, 150)
+    return sim
+
+
+@pytest.mark.slow
+def test_late_teller_knows_the_revival_behind_an_earlier_removal() -> None:
+    sim = revived_entry()
+    for node, ms in (("node2", 1150), ("node3", 2100)):
+        sim.do({"heal": [node, "node4"]})
+        sim.do({"link": {"from": "node4", "to": node, "latency": [ms, ms]}})
+        sim.do({"clock": {"node": node, "rate": 0.1}})
+    after(sim, {"option": {"timers": "auto"}}, 2150)
+    story = sim.story()
+    revival = next(each.seq for each in story if "revived" in claims(each))
+    *_, first, second = (each.seq for each in sim.event_log if each.kind == "log_truncated")
+    # Each event is within the window of the next, but the revival is long before the last.
+    assert max(first - revival, second - first) < teller.WINDOW
+    assert sim.event_log.journal.until(second - teller.WINDOW - series.MEMORY)[-1].seq > revival
+    assert claims(story[-1])["replace"]["nodes"] == ["node2", "node3"]
+    assert sim.teller(second).read(len(sim.event_log)) == story[-1:]
 
 
 @pytest.mark.slow

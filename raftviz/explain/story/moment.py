@@ -81,7 +81,8 @@ class Beat:
     """One thing that happens in a step. A beat without sentences only informs later steps.
 
     The fields that later steps read, such as `kind` and `topic`, must not depend on earlier beats:
-    otherwise a moment would depend on where its teller started.
+    otherwise a moment would depend on where its teller started. A removal's beat does depend on
+    earlier revivals, so a teller that meets one too soon begins again further back.
     """
 
     kind: BeatKind

@@ -20,7 +20,7 @@ from raftviz.explain.story.notable import is_action
 from raftviz.explain.story.scene import Scene
 from raftviz.explain.story.series import MEMORY, SeriesLimit
 from raftviz.explain.story.steps import steps
-from raftviz.explain.story.topics import Action
+from raftviz.explain.story.topics import Action, Removal
 from raftviz.utils.yielding import yield_point
 
 WINDOW = 3000
@@ -56,11 +56,16 @@ class Teller:
         self.seq = start
         """The event up to which the moments have been returned."""
         # The remembered sentences must be exact too, and each depends on the beats before it.
-        earliest = start - WINDOW - (MEMORY if self._protocol.has_story else 0)
+        self._begin_at(start - WINDOW - (MEMORY if self._protocol.has_story else 0))
+        self._unsure_until = self._read + WINDOW if self._read and self._protocol.has_story else 0
+        """The event up to which a removal may follow a revival that this teller has not read."""
+
+    def _begin_at(self, earliest: int) -> None:
+        """Forget all that has been read, and continue from an event at or before `earliest`."""
         # Start at a keyframe, because it lies between two steps and its view needs no replay.
-        keyframe = log.journal.until(earliest)[-1].seq
+        keyframe = self._log.journal.until(earliest)[-1].seq
         self._read = keyframe if keyframe <= earliest else 0
-        self._view = view_at(self._read) if self._protocol.has_story else empty_view()
+        self._view = self._view_at(self._read) if self._protocol.has_story else empty_view()
         self._beats: deque[Beat] = deque()
         self._limit = SeriesLimit()
         self._watch_until = 0
@@ -90,7 +95,12 @@ class Teller:
             if not events and not self._may_have_beat(step):
                 continue
             yield_point()
-            moment = self._tell(step, events)
+            moment, beats = self._tell(step, events)
+            if self._read <= self._unsure_until and any(map(_is_removal, beats)):
+                # This is rare, so other tellers are spared the cost of a second window.
+                self._begin_at(self._read - WINDOW)
+                self._unsure_until = 0
+                return self.read(end)
             if moment and is_whole and moment.seq > self.seq:
                 found.append(moment)
         self.seq = max(self.seq, end)
@@ -104,7 +114,9 @@ class Teller:
             return bool(self._protocol.event_kinds) and step[0].kind == ev.TIMER_FIRED
         return step[0].seq <= self._watch_until and bool(ended_entries(step))
 
-    def _tell(self, step: Sequence[Event], events: Sequence[Event]) -> StoryMoment | None:
+    def _tell(
+        self, step: Sequence[Event], events: Sequence[Event]
+    ) -> tuple[StoryMoment | None, list[Beat]]:
         removed = self._apply(events) if self._protocol.has_story else []
         beats = self._beats
         horizon = step[-1].seq - WINDOW
@@ -132,7 +144,7 @@ class Teller:
         beats.extend(found)
         if any(beat.kind == "carried" for beat in found):
             self._watch_until = step[-1].seq + WINDOW
-        return moment
+        return moment, found
 
     def _lookup(self, seq: int) -> Event:
         return self._log[seq - 1]
@@ -150,6 +162,10 @@ class Teller:
                     removed += [(event, entry) for entry in entries if "term" in entry]
                 put(self._view, path, copy_view(new))
         return removed
+
+
+def _is_removal(beat: Beat) -> bool:
+    return isinstance(beat.topic, Removal)
 
 
 def _matters(event: Event) -> bool:
