@@ -65,8 +65,13 @@ def phase_changed(scene: Scene, event: Event, data: ev.PhaseChanged) -> Beat | N
 
 def _has_backers(scene: Scene, node: str) -> bool:
     """Return whether a majority still votes for a ZAB node. Its own tally can be out of date."""
-    voters, own = scene.voters(node), scene.nodes[node]["vote"]
-    return sum(scene.nodes[each]["vote"] == own for each in voters) >= majority(len(voters))
+    return len(_backers(scene, node)) >= majority(len(scene.voters(node)))
+
+
+def _backers(scene: Scene, node: str) -> list[str]:
+    """Return the voters that have the same vote as a ZAB node."""
+    own = scene.nodes[node]["vote"]
+    return [each for each in scene.voters(node) if scene.nodes[each]["vote"] == own]
 
 
 def _outranks(scene: Scene, node: str) -> list[Sentence]:
@@ -79,7 +84,7 @@ def _outranks(scene: Scene, node: str) -> list[Sentence]:
 
     own, order = history(node), list(scene.nodes)
     others = [each for each in scene.voters(node) if each != node and history(each) <= own]
-    backers = [each for each in others if scene.nodes[each]["vote"] == scene.nodes[node]["vote"]]
+    backers = [each for each in _backers(scene, node) if each in others]
     if not (other := max(backers or others, key=history, default=None)):
         return []
     if history(other) < own:
