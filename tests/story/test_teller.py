@@ -69,6 +69,12 @@ def revived_entry() -> Simulation:
     return sim
 
 
+def test_entry_that_replaces_a_surviving_one_is_not_told_as_missed() -> None:
+    loss = next(each for each in revived_entry().story() if each.kind == "lost")
+    assert "replace" in claims(loss)
+    assert "received" not in claims(loss)
+
+
 @pytest.mark.slow
 def test_late_teller_knows_the_revival_behind_an_earlier_removal() -> None:
     sim = revived_entry()

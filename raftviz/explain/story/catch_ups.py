@@ -52,6 +52,13 @@ def _missed(scene: Scene, node: str, arrivals: list[Event]) -> list[Event]:
         return []
     removals = (beat.topic for beat in scene.found if isinstance(beat.topic, Removal))
     replaced = {entry["index"] for each in removals if each.node == node for entry in each.entries}
+    if replaced:
+        # A removal names only its lost entries, but the node may have replaced others too.
+        replaced |= {
+            entry["index"]
+            for event, entry in scene.removed
+            if event.node == node and not scene.has_entry(node, entry)
+        }
     return [each for each in stores if each.data["index"] not in replaced]
 
 
