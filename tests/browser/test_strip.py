@@ -20,6 +20,8 @@ NARROW = {"width": 1180, "height": 650}
 
 PHONE = {"width": 390, "height": 664}
 
+XGA = {"width": 1024, "height": 768}
+
 MAX_PROJECTED_HEIGHTS = {(1280, 720): 118, (1920, 1080): 177}
 
 COLLECT = """async () => {
@@ -246,3 +248,33 @@ def test_sentences_stay_in_view_beside_a_form(open_room: Callable[..., Room], no
             expect(room.page.locator(".bottom-form:visible")).to_be_in_viewport(ratio=0.99)
             assert room.page.locator(".caption-text").evaluate(IS_UNCOVERED), (size, tool)
             room.page.keyboard.press("Escape")
+
+
+WITH_LONG_LAST = """(words) => {
+  document.querySelector('.caption-last button > span').append(words);
+  const box = (selector) => document.querySelector(selector).getBoundingClientRect();
+  const isNowShown = document.querySelector('.caption-now button').checkVisibility({ visibilityProperty: true });
+  const sentence = document.querySelector('#suggestion > p');
+  return {
+    isNowShown,
+    gap: box('#suggestion > p').top - box(isNowShown ? '.caption-now' : '.caption-last').bottom,
+    isWhole: sentence.scrollHeight <= sentence.clientHeight + 2,
+  };
+}"""
+"""Script that lengthens "Last", and tells how the suggestion fits below the caption."""
+
+
+def test_projector_drops_now_to_make_room_for_the_suggestion(
+    open_room: Callable[..., Room],
+) -> None:
+    room = open_room("/sandbox?protocol=paxos&seed=1&screen=projector", viewport=XGA)
+    room.page.keyboard.press("y")
+    room.wait_for("model.showsAlgorithm")
+    expect(room.page.locator("#suggestion")).to_contain_text("Run until chosen")
+    height = edges(room, ".stage-foot")["height"]
+    for words, shows_now in (("", True), (" and so on" * 20, False)):
+        found = room.evaluate(WITH_LONG_LAST, words)
+        assert found["gap"] >= -0.5, found
+        assert found["isWhole"]
+        assert found["isNowShown"] == shows_now
+        assert edges(room, ".stage-foot")["height"] == pytest.approx(height, abs=0.1)
