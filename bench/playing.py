@@ -18,6 +18,7 @@ HOUR_EVENTS = 1_600_000
 SETTLING_MS = 1500
 
 FIVE = "nodes=5&seed=1&play=no"
+NINE_WITH_DEFAULTS = "nodes=9&seed=1&play=no"
 # 8 heartbeats and 8 replies every 50 ms, each taking 640 ms: about 205 in flight at any time.
 NINE = "nodes=9&seed=1&play=no&heartbeat=50&latency=620-660&election_timeout=3000-6000"
 
@@ -31,6 +32,10 @@ COUNT = """
     for (const { duration } of list.getEntries()) counted.longest = Math.max(counted.longest, duration);
   }).observe({ entryTypes: ['longtask'] });
 }
+"""
+
+WRITE = """
+(value) => void raftviz.dispatch({ type: 'command', command: { write: { key: 'k', value } } })
 """
 
 
@@ -63,8 +68,13 @@ def _task_seconds(cdp: CDPSession) -> float:
     return float(next(one["value"] for one in metrics if one["name"] == "TaskDuration"))
 
 
-def play(page: Page, browser: Browser, within_ms: int) -> PlaybackStats:
-    """Elect a leader, write a value, start playback, and measure the page for `SECONDS` seconds."""
+def play(
+    page: Page, browser: Browser, within_ms: int, *, keeps_writing: bool = False
+) -> PlaybackStats:
+    """Elect a leader, write a value, start playback, and measure the page for `SECONDS` seconds.
+
+    With `keeps_writing`, a client also writes at the start of every other second.
+    """
     run_command(page, {"run_until": {"leader": True, "within": within_ms}})
     run_command(page, {"write": {"key": "k", "value": "v"}})
     run_command(page, {"advance": 1500})
@@ -78,7 +88,9 @@ def play(page: Page, browser: Browser, within_ms: int) -> PlaybackStats:
     page.evaluate(COUNT)
     tasks, cpu, start_time = _task_seconds(cdp), _cpu_seconds(whole), time.perf_counter()
     messages = []
-    for _ in range(SECONDS):
+    for second in range(SECONDS):
+        if keeps_writing and second % 2 == 0:
+            page.evaluate(WRITE, second)
         page.wait_for_timeout(1000)
         messages.append(page.evaluate("raftviz.model().flights.length"))
     elapsed = time.perf_counter() - start_time

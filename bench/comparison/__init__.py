@@ -20,6 +20,7 @@ PARTS: dict[str, Callable[[Pair], Iterator[Result]]] = {
     "load": browser.cold_load,
     "five": browser.five_nodes,
     "nine": browser.nine_nodes,
+    "rows": browser.rows,
     "help": processes.cli_help,
     "start": processes.server_start,
     "reopen": rooms.reopen,

@@ -11,13 +11,15 @@ from playwright.sync_api import Browser
 from bench import playing
 from bench.comparison.results import SAME_CPU_TIME, SAME_ELAPSED_TIME, SAME_SIZE, Metric, Result
 from bench.comparison.versions import Pair
-from bench.page import MAX_OPENING_KB, SIZE, open_page, running_browser
+from bench.page import MAX_OPENING_KB, SIZE, open_page, running_browser, wait_until
 from bench.relay import Relay
 from bench.report import Better
 from bench.server import running_server
 
 LESSON = "/lesson/partition"
 ROUND_TRIP_MS = 40
+
+SHOWS_ROWS = "document.querySelector('#stage .stage-picture').dataset.arrangement === 'rows'"
 
 # Init script that acts like an impatient reader: it clicks a lesson's Next once, as soon as the
 # cluster is drawn. Each time is taken in a task posted from an animation frame, so after its paint.
@@ -144,3 +146,30 @@ def nine_nodes(pair: Pair) -> Iterator[Result]:
     return _compare(
         pair, [metric], lambda browser, url: [_play(browser, url, playing.NINE).frames], rounds=1
     )
+
+
+def _play_in_rows(browser: Browser, url: str, query: str) -> playing.PlaybackStats:
+    page = open_page(browser, f"{url}/sandbox?{query}")
+    with closing(page.context):
+        wait_until(page, "raftviz.model().connection === 'open'")
+        page.evaluate("raftviz.dispatch({ type: 'arrange', arrangement: 'rows' })")
+        wait_until(page, SHOWS_ROWS)
+        played = playing.play(page, browser, 10_000, keeps_writing=True)
+        assert page.evaluate(SHOWS_ROWS), "the stage left rows during the measurement"
+        return played
+
+
+def rows(pair: Pair) -> Iterator[Result]:
+    """Compare the load on the page's main thread while five and nine nodes play in rows."""
+    queries = {"five": playing.FIVE, "nine": playing.NINE_WITH_DEFAULTS}
+    metrics = [
+        Metric(
+            f"main thread while {count} nodes play in rows", "% of a core", min_ratio=SAME_CPU_TIME
+        )
+        for count in queries
+    ]
+
+    def sample(browser: Browser, url: str) -> list[float]:
+        return [_play_in_rows(browser, url, query).main for query in queries.values()]
+
+    return _compare(pair, metrics, sample, rounds=4)
