@@ -1,7 +1,7 @@
 // The ids of the built-in lessons.
 
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 
 export const LESSONS = readdirSync(new URL('../../raftviz/course/lessons/library', import.meta.url)).flatMap(
   (name) => /^([\w-]+)\.yaml$/.exec(name)?.[1] ?? [],
@@ -13,3 +13,8 @@ export const TYPICAL_LESSONS = [
   ...['one-value', 'gaps', 'four-phases', 'just-a-backup', 'two-phase-commit'],
   ...['partition', 'snapshots', 'joint-consensus'],
 ];
+
+const COURSE = readFileSync(new URL('../../raftviz/course/lessons/course.yaml', import.meta.url), 'utf8');
+
+/** The lessons of the course's first chapter. */
+export const CORE_LESSONS = COURSE.match(/^core:[^]*?lessons:([^]*?)challenges:/m)[1].match(/[\w-]+(?=:)/g);

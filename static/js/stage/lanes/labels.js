@@ -100,9 +100,10 @@ export function requestLabel(message, isLate, style) {
   const term = words(message.term > 0 && !screen.hidden.includes('term') ? termText(protocol, message.term, true) : '');
   const entries = entryTiles(message, style);
   if (detail === 'bare') {
-    // Even beside the lowest rows, two lines clear the neighbors' marks.
-    const lines = [...stack(name), ...(protocol.owned ? [term, entries] : [entries, term])];
-    return plate(lines.filter((line) => line.length > 0).slice(0, Math.max(2, maxLines)), Infinity);
+    // Even beside the lowest rows, a name on two lines clears the neighbors' marks.
+    const nameLines = name ? stack(name) : [];
+    const extras = (protocol.owned ? [term, entries] : [entries, term]).filter((line) => line.length > 0);
+    return plate([...nameLines, ...extras.slice(0, Math.max(0, maxLines - nameLines.length))], Infinity);
   }
   const load = requestLoad(factsOf(message, style).row, entries);
   const fields = detail === 'full' && !hasLog(protocol) ? messageContents(message, false).join(' · ') : '';

@@ -1,0 +1,214 @@
+/** Tests what the lanes show: their columns, the words of their labels, and their elements on the stage. */
+
+import assert from 'node:assert/strict';
+
+import { composeStage } from '../../../../static/js/stage/composition.js';
+import { createMessages } from '../../../../static/js/stage/messages/messages.js';
+import { modelOfOtherRun } from '../../../../static/js/features/compare/other_model.js';
+import { all, openBareRoom } from '../../room_page.js';
+import { test } from '../../suite.js';
+import { STAGES, faultsOf, inRows, lanesOf, readingOf, textOf } from './rules.js';
+
+const WIDE = { width: 1200, height: 480 };
+
+/** Returns the model at the end of a lesson's step, counted from 1. */
+async function atStep(lesson, number, change = {}) {
+  const room = await openBareRoom({ lesson });
+  room.showStep(number - 1);
+  return inRows({ ...room.model(), ...change });
+}
+
+/** Opens a sandbox with manual timers, and runs commands in it. */
+async function sandbox(settings, ...commands) {
+  const room = await openBareRoom({ sandbox: { nodes: 3, seed: 1, timers: 'manual', ...settings } });
+  await room.run(...commands);
+  return room;
+}
+
+const ELECT = [{ timeout: 'node1' }, { settle: true }];
+
+/** Draws a model on an interactive stage, and records the messages that are selected. */
+function draw(model, size = WIDE) {
+  const root = document.body.appendChild(document.createElement('div'));
+  const selected = [];
+  const onMessage = (id) => selected.push(Number(id));
+  const stage = composeStage(root, () => '', { onMessage, createMessages: (air) => createMessages(air, onMessage) });
+  stage.draw(model, size);
+  return { root, selected, stage };
+}
+
+const click = (element) => element.dispatchEvent(new window.Event('click', { bubbles: true }));
+
+test.slow('a broadcast and its replies form one column, with each label at its sender', async () => {
+  assert.deepEqual(readingOf(lanesOf(await atStep('partition', 3), WIDE)), [
+    ['node1: RequestVote t1', 'node2: (yes) granted', 'node3: (yes) granted'],
+    ['node1: heartbeat t1'],
+  ]);
+});
+
+test.slow('a rejection has its own arrow back to the leader, and names the newer term', async () => {
+  const lanes = lanesOf(await atStep('partition', 15));
+  assert.deepEqual(readingOf(lanes), [['node1: AppendEntries t1 key=value', 'node3: (no) rejected t3']]);
+  assert.deepEqual(
+    lanes.arrows.map(({ leg }) => leg.message.to),
+    ['node3', 'node1'],
+  );
+});
+
+test.slow('an overtaken copy gets a later column, and is marked as late', async () => {
+  const [heartbeat, vote] = readingOf(lanesOf(await atStep('partition', 19), WIDE));
+  assert.deepEqual(heartbeat, ['node1: heartbeat t4', 'node2: (yes) OK', 'node3: (no) rejected']);
+  assert.deepEqual(vote, ['node1: RequestVote t4 late']);
+});
+
+test.slow('on a phone, steps 3 and 19 of the partition lesson keep both columns', async () => {
+  for (const step of [3, 19]) assert.equal(lanesOf(await atStep('partition', step), STAGES.phone).columns.length, 2);
+});
+
+test.slow('the wall stops a message, and goes on after the last column that crossed it', async () => {
+  const { arrows, columns, wall, wallStart } = lanesOf(await atStep('partition', 4), WIDE);
+  const crosses = arrows.filter(({ leg }) => leg.loss).map(({ end }) => Math.round(end.y));
+  assert.deepEqual(crosses, [Math.round(wall.arms[0].points[0].y)]);
+  assert.equal(wallStart, columns[0].x + columns[0].width);
+});
+
+test.slow('with trail: false, and while a question is open, only messages in flight are shown', async () => {
+  const model = await atStep('partition', 3);
+  const steps = model.lesson.steps.map((step) => ({ ...step, trail: false }));
+  for (const change of [{ isQuestionOpen: true }, { lesson: { ...model.lesson, steps } }])
+    assert.deepEqual(readingOf(lanesOf(inRows({ ...model, ...change }), WIDE)), [['node1: heartbeat t1']]);
+});
+
+test.slow('a reply without its request says what it answers', async () => {
+  const model = await atStep('partition', 11);
+  assert.ok(model.isQuestionOpen);
+  assert.match(readingOf(lanesOf(model, WIDE)).join(), /^node2: \(yes\) append/);
+});
+
+test.slow('a label leaves out the names and terms that a lesson hides', async () => {
+  const model = await atStep('partition', 3);
+  const hiding = { ...model, screen: { ...model.screen, hidden: ['messages', 'term'] } };
+  assert.doesNotMatch(readingOf(lanesOf(hiding, WIDE)).join(), /RequestVote|heartbeat|t1/);
+});
+
+test.slow('the narrowest column keeps the ballot that a promise reports', async () => {
+  const room = await openBareRoom({ lesson: 'highest-ballot' });
+  const reported = [];
+  for (const { index } of room.model().lesson.steps) {
+    room.showStep(index);
+    const { labels } = lanesOf(inRows(room.model()), { width: 320, height: 400 });
+    reported.push(...labels.filter(({ legs: [{ message }] }) => message.reply && message.entries?.length));
+  }
+  assert.ok(reported.length > 0);
+  for (const label of reported) assert.match(textOf(label), /\bb\d+/);
+});
+
+test.slow('both stages of Compare show the same columns for the same run', async () => {
+  const room = await openBareRoom({ lesson: 'partition' });
+  room.showStep(9);
+  const here = inRows({ ...room.model(), compare: 'other' });
+  const there = modelOfOtherRun(here, { what: 'other', journal: room.store.journal() }, here);
+  const [left, right] = [here, { ...there, lesson: here.lesson }].map((model) => readingOf(lanesOf(model, WIDE)));
+  assert.ok(left.length > 1);
+  assert.deepEqual(right, left);
+});
+
+test.slow("a sandbox's heartbeats leave no column, and its earlier columns are gray", async () => {
+  const write = { write: { key: 'x', value: 1, to: 'node1' } };
+  const room = await sandbox({}, ...ELECT, { heartbeat: 'node1' }, { settle: true }, write);
+  const lanes = lanesOf(inRows(room.model()), WIDE);
+  assert.deepEqual(readingOf(lanes), [['node1: RequestVote t1', 'node2: (yes)', 'node3: (yes)'], ['node1: AppendEntries t1 x=1']]);
+  assert.deepEqual(
+    lanes.columns.map(({ isCurrent }) => isCurrent),
+    [false, true],
+  );
+});
+
+test.slow("a sandbox's column keeps its width when its verdicts appear", async () => {
+  const room = await sandbox({ protocol: 'paxos' }, { write: { key: 'x', value: 1, to: 'node1' } });
+  const before = lanesOf(inRows(room.model()), WIDE).columns[0];
+  await room.run({ settle: true });
+  const after = lanesOf(inRows(room.model()), WIDE).columns[0];
+  assert.deepEqual([before.labels.length, after.labels.length], [1, 3]);
+  assert.deepEqual([after.key, after.x, after.width], [before.key, before.x, before.width]);
+});
+
+test.slow('a lost request says why it was lost', async () => {
+  const room = await sandbox({}, { timeout: 'node1' }, { drop: { to: 'node2' } }, { crash: 'node3' }, { settle: true });
+  assert.deepEqual(lanesOf(inRows(room.model()), WIDE).notes.map(textOf).sort(), ['down', 'dropped']);
+});
+
+test.slow('every message in flight has a dot that selects it, with or without a column', async () => {
+  const room = await sandbox({ protocol: 'zab', nodes: 5 }, ...[1, 2, 3, 4, 5].map((n) => ({ timeout: `node${n}` })));
+  const model = inRows(room.model());
+  const { root, selected } = draw(model, STAGES.phone);
+  all('.message', root).forEach(click);
+  assert.ok(all('.message.in-column', root).length < selected.length);
+  assert.deepEqual(selected.sort(), Object.keys(model.view.messages).map(Number).sort());
+});
+
+test.slow('a past label asks Why?, and the label of a message in flight selects it', async () => {
+  const model = await atStep('partition', 3);
+  const { root, selected } = draw(model);
+  const askable = all('.lane-label.ask', root);
+  assert.deepEqual(
+    askable.map((each) => each.getAttribute('tabindex')),
+    ['0', '-1', '-1'],
+  );
+  click(all('.lane-label:not(.ask)', root)[0]);
+  assert.ok(selected.length === 1 && selected[0] in model.view.messages);
+});
+
+test.slow('the arrow of a message that is pointed at in another view is highlighted', async () => {
+  const model = await atStep('partition', 3);
+  const pointed = model.trail.exchanges[0].reply.message.id;
+  const { root } = draw({ ...model, pointed });
+  assert.deepEqual(
+    all('.highlighted', root).map((each) => each.getAttribute('data-leg')),
+    [String(pointed)],
+  );
+});
+
+test.slow('the dot of a message with entries has their color', async () => {
+  const { root } = draw(await atStep('partition', 20));
+  assert.equal(all('.message[data-term]', root).length, 1);
+});
+
+test.slow('switching to the ring clears the lanes', async () => {
+  const model = await atStep('partition', 3);
+  const { root, stage } = draw(model);
+  stage.draw({ ...model, screen: { ...model.screen, arrangement: 'ring' } }, WIDE);
+  assert.deepEqual(all('.lane-column, .lifeline, .in-column', root), []);
+  assert.ok(all('.trail-label', root).length > 0);
+});
+
+const FAULTS = [
+  { option: { timers: 'auto' } },
+  { link: { from: 'node1', to: 'node2', loss: 0.3, duplicate: 0.3 } },
+  { write: { key: 'winner', value: 'ann', to: 'node1' } },
+  { advance: 350 },
+  { partition: [['node1', 'node2']] },
+  { write: { key: 'winner', value: 'bob', to: 'node3', client: 'bob' } },
+  { crash: 'node4' },
+  { advance: 350 },
+  { heal: true },
+  { advance: 100 },
+];
+
+for (const [protocol, nodes] of [['raft', 9], ['paxos', 5], ['multi-paxos', 5], ['zab', 5]]) {
+  test.slow(`the lanes keep their rules throughout a run of ${protocol} with faults`, async () => {
+    const room = await sandbox({ protocol, nodes }, ...FAULTS);
+    const { last, pOf } = room.model();
+    let arrows = 0;
+    for (let seq = 1; seq <= last; seq += Math.ceil(last / 60)) {
+      room.seek(pOf(seq));
+      const model = inRows(room.model());
+      for (const size of Object.values(STAGES)) {
+        const lanes = lanesOf(model, size);
+        assert.deepEqual(faultsOf(lanes, model), [], `event ${model.seq}, ${size.width} px`);
+        arrows += lanes.arrows.length;
+      }
+    }
+    assert.ok(arrows > 100);
+  });
+}

@@ -1,0 +1,103 @@
+/** Lays out the lanes of a model without a page, and checks the rules that every picture obeys. */
+
+import { messageLinksIn } from '../../../../static/js/queries/lesson/link_target.js';
+import { centerOf, overlap } from '../../../../static/js/stage/geometry/labels.js';
+import { lerp } from '../../../../static/js/stage/geometry/message_path.js';
+import { wallBetween } from '../../../../static/js/stage/geometry/wall.js';
+import { connectedGroups } from '../../../../static/js/queries/cluster/sides.js';
+import { callsOf } from '../../../../static/js/stage/lanes/calls.js';
+import { sketchLanes } from '../../../../static/js/stage/lanes/sketch.js';
+import { createLayoutCache } from '../../../../static/js/stage/layout.js';
+import { trailOf } from '../../../../static/js/stage/trail/trail.js';
+
+/** The stages of a lesson at 1024×768 on a projector, at 1366×650, and at 390×664. */
+export const STAGES = {
+  projector: { width: 1024, height: 418, scale: 19.2 / 11, minFontSize: 19.2, isProjected: true },
+  laptop: { width: 904, height: 480 },
+  phone: { width: 390, height: 240 },
+};
+
+/** Returns a model as the stage gets it: in rows, and with its trail. */
+export const inRows = (model) => ({
+  ...model,
+  trail: trailOf(model),
+  screen: { ...model.screen, arrangement: 'rows', isRequested: true },
+});
+
+/** Returns the layout of a model's stage, and its lanes with absolute positions. Null if rows do not fit. */
+export function lanesOf(model, size = STAGES.projector) {
+  const layout = createLayoutCache()(model, size);
+  if (!layout.lanes) return null;
+  const wall = wallBetween(connectedGroups(layout.ids, model.view.links), model.view.links, layout);
+  const sketch = sketchLanes(callsOf(model), model, { layout, wall, marks: [] });
+  const shift = (shape, { x }) => ({ ...shape, x: shape.x + x });
+  const boxed = (kind) =>
+    sketch.columns.flatMap((column) => column[kind].map((each) => ({ ...each, box: shift(each.box, column) })));
+  const arrows = sketch.columns.flatMap((column) =>
+    column.arrows.map((each) => ({ ...each, bend: shift(each.bend, column), end: shift(each.end, column) })),
+  );
+  return { ...sketch, layout, wall, arrows, labels: boxed('labels'), notes: boxed('notes') };
+}
+
+/** Returns a label's words and marks. */
+export const textOf = ({ form }) => form.items.map(({ kind, text }) => text || `(${kind})`).join(' ');
+
+/** Writes each column as its labels, such as "node1: RequestVote t1". */
+export const readingOf = ({ columns }) =>
+  columns.map(({ labels }) => labels.map((label) => `${label.legs[0].message.from}: ${textOf(label)}`).sort());
+
+const nameOf = ({ message: { type, reply, from, to } }) => `${type}${reply ? ' reply' : ''} ${from}>${to}`;
+const isNear = (a, b) => Math.abs(a - b) < 0.01;
+const shrunk = ({ x, y, width, height }) => ({ x: x + 0.5, y: y + 0.5, width: width - 1, height: height - 1 });
+
+function* labelFaults({ labels, notes, layout }) {
+  const { lanes, boxes } = layout;
+  for (const { legs, box } of labels) {
+    const isOnLifeline = legs.every(({ message }) => isNear(centerOf(box).y, centerOf(boxes[message.from]).y));
+    if (!isOnLifeline) yield `the label of ${nameOf(legs[0])} is not on its sender's lifeline`;
+  }
+  const all = [...labels, ...notes];
+  for (const [i, { legs, box }] of all.entries()) {
+    if (box.x < lanes.x || box.x + box.width > lanes.x + lanes.width) yield `${nameOf(legs[0])} leaves the lanes`;
+    if (all.slice(i + 1).some((other) => overlap(shrunk(box), other.box))) yield `${nameOf(legs[0])} overlaps a label`;
+  }
+}
+
+function* arrowFaults({ arrows, labels, layout }) {
+  for (const { leg, bend, end } of arrows) {
+    const [from, to] = [leg.message.from, leg.message.to].map((id) => centerOf(layout.boxes[id]).y);
+    const endsWell = leg.loss ? (end.y - from) * (end.y - to) < 0 : isNear(end.y, to);
+    if (!endsWell) yield `${nameOf(leg)} ends neither at its receiver nor in a cross before it`;
+    if (!labels.some(({ legs }) => legs.includes(leg))) yield `${nameOf(leg)} has no label`;
+    const points = Array.from({ length: 19 }, (_, i) => ({ ...lerp(bend, end, (i + 1) / 20), width: 0, height: 0 }));
+    const crossed = labels.find(({ box }) => points.some((point) => overlap(shrunk(box), point)));
+    if (crossed) yield `${nameOf(leg)} crosses the label of ${nameOf(crossed.legs[0])}`;
+  }
+}
+
+/** Checks that each arrow ends as its message did. */
+function* fateFaults({ arrows }, model) {
+  for (const { leg } of arrows) {
+    const { id } = leg.message;
+    const isFlying = id in model.view.messages;
+    const isLost = isFlying ? model.view.messages[id].lost === 'cut' : model.arrow(id).end === 'dropped';
+    if (leg.isFlying !== isFlying || Boolean(leg.loss) !== isLost) yield `${nameOf(leg)} has the wrong fate`;
+  }
+}
+
+/** Lists the rules of geometry and truth that a picture breaks. */
+export const faultsOf = (lanes, model) => [...labelFaults(lanes), ...arrowFaults(lanes), ...fateFaults(lanes, model)];
+
+/** Lists the links of a step's text whose message has no arrow. */
+export function undrawnLinks({ arrows }, model) {
+  const isMeant = ({ type, reply, node, to }, message) =>
+    message.type === type &&
+    (!reply || message.reply) &&
+    (node ?? message.from) === message.from &&
+    (to ?? message.to) === message.to;
+  const links = model.aside ? [] : messageLinksIn(model.lesson.steps[model.step].html);
+  // An open question hides the past.
+  const flying = Object.values(model.view.messages);
+  const due = links.filter((link) => !model.isQuestionOpen || flying.some((message) => isMeant(link, message)));
+  return due.filter((link) => !arrows.some(({ leg }) => isMeant(link, leg.message)));
+}
