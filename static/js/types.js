@@ -543,6 +543,8 @@
  * @property {boolean} ended Whether the lesson summary is shown.
  * @property {import('./store/prediction_round.js').ShownRound|null} guess The state of free prediction while it is on.
  * @property {boolean} partway Whether the cursor stops before the end of the lesson step or of the prediction outcome.
+ * @property {import('./stage/card/contents.js').Contents} [cardContents] In a first picture, which has no whole lesson
+ *   to measure.
  * @property {LessonStep} [besideStep] In the model of a compared run, which has no lesson, the step next to it.
  * @property {Aside|null} aside The prediction outcome shown instead of the lesson's run.
  * @property {import('./store/branch_origin.js').Origin} origin Where the branch diverged from the lesson, or where the

@@ -33,6 +33,7 @@ from raftviz.server.wire.lessons import (
     Outcome,
     StepNotes,
     closing_texts,
+    longest,
     notes,
     outcome,
     pacing,
@@ -311,6 +312,7 @@ class LessonLibrary:
             **pacing(lesson),
             "course": self._position(card["id"], "en"),
             "steps": [wire_step(step) for step in run.steps],
+            "longest": longest(run),
         }
         return RoomStart(session, branch)
 

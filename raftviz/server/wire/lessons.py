@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from copy import deepcopy
 from pathlib import Path
-from typing import TYPE_CHECKING, NotRequired, TypedDict, TypeVar
+from typing import TYPE_CHECKING, Any, NotRequired, TypedDict, TypeVar
 
+from raftviz.engine.state_lines import entry_text, value_text
 from raftviz.server.core.telling import RangeTeller
 from raftviz.server.wire.events import encode_events
 from raftviz.server.wire.serialize import Encoded
@@ -168,10 +169,21 @@ class _Pacing(TypedDict, total=False):
     skipsIdle: bool
 
 
+class Longest(TypedDict):
+    """The most that a lesson's cards hold after any step, so that one width fits all steps."""
+
+    #: The longest entry at each log index.
+    entries: list[Mapping[str, Any]]
+    #: The longest value of each key.
+    store: dict[str, object]
+
+
 class LessonInfo(LessonCard, ClosingTexts, _Pacing):
     """A lesson with its steps."""
 
     steps: list[WireStep]
+    #: Absent in a room that an earlier version stored.
+    longest: NotRequired[Longest]
     #: None in a draft and in an exported page, which cannot link to the course.
     course: CoursePosition | None
 
@@ -235,6 +247,34 @@ def closing_texts(lesson: Lesson) -> ClosingTexts:
 def pacing(lesson: Lesson) -> _Pacing:
     """Serialize a lesson's playback settings, omitting those that are unset."""
     return {"skipsIdle": True} if lesson.skip_idle else {}
+
+
+def longest(run: Run) -> Longest:
+    """Find the longest entry at each index and the longest value of each key, over all steps."""
+    entries: dict[int, list[Mapping[str, Any]]] = {}
+    values: dict[str, list[object]] = {}
+    for seq in sorted({step.end_seq for step in run.steps}):
+        for node in run.simulation.display_view(seq)["nodes"].values():
+            for entry in node.get("log", ()):
+                entries.setdefault(entry["index"], []).append(entry)
+            for key, value in node.get("stateMachine", {}).items():
+                values.setdefault(key, []).append(value)
+    return {
+        "entries": [
+            max(entries.get(index, [{"index": index, "gap": True}]), key=_entry_length)
+            for index in range(1, max(entries, default=0) + 1)
+        ],
+        "store": {
+            key: max(each, key=lambda value: len(value_text(value))) for key, each in values.items()
+        },
+    }
+
+
+def _entry_length(entry: Mapping[str, Any]) -> tuple[int, int]:
+    """Rank an entry by its command, and then by its term. A no-op is shorter than a command."""
+    has_command = not entry.keys() & {"noop", "gap"}
+    length = len(entry_text(entry)) if has_command else int("noop" in entry and "bare" not in entry)
+    return length, entry.get("term", 0)
 
 
 def notes(run: Run) -> list[StepNotes]:

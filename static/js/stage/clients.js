@@ -54,6 +54,20 @@ export function lastMessageText(client, brief = false) {
 const briefText = (client) => lastMessageText(client, true).replace(/^\s+|[\s:：]+$/g, '');
 
 /**
+ * Returns the versions of a client's label, longest first. The node outlasts the request.
+ * @param {ClientView} client
+ * @param {string} [node] The node to name, if no arrow leads to it.
+ * @returns {string[]}
+ */
+export function labelTexts(client, node) {
+  const texts = [lastMessageText(client), briefText(client)];
+  if (!node) return texts;
+  const named = texts.map((each) => `${each} (${node})`);
+  // While the client waits, the node is all that there is to know. Afterward, the outcome matters more.
+  return client.outcome === 'waiting' ? [named[0], `→ ${node}`, node] : [...named, ...texts];
+}
+
+/**
  * Returns the clients as the stage shows them. While verdicts are hidden, a request with an unknown outcome has no status.
  * @param {Pick<Model, 'view'|'screen'>} model
  * @returns {Record<string, ClientView>}
@@ -178,14 +192,15 @@ export function createClients(lines, boxes, onSelect) {
       list = placeClients(shownClients(model), layout);
       /** @param {PlacedClient} item @param {string} [node] The node to name in the label. */
       const labelOf = (item, node) => {
-        const texts = item.client ? [lastMessageText(item.client), briefText(item.client)] : [];
-        return placeClientLabel(item, node ? [`${texts[0]} (${node})`, ...texts] : texts, fontSizeOf(layout));
+        const texts = item.client ? labelTexts(item.client, node) : [];
+        return placeClientLabel(item, texts, fontSizeOf(layout));
       };
       const obstacles = [...layout.obstacles, ...list.flatMap((item) => [item.box, labelOf(item)?.box ?? item.box])];
       const items = list.map((item) => {
         const node = connected.includes(item.id) ? item.client?.to : undefined;
-        const curve = node && layout.boxes[node] ? clientRoute(item.box, layout.boxes[node], obstacles, layout) : null;
-        // Without room for an arrow, the label names the node.
+        const card = node && !layout.lanes && layout.boxes[node];
+        const curve = card ? clientRoute(item.box, card, obstacles, layout) : null;
+        // Below rows, or without room for an arrow, the label names the node.
         const label = labelOf(item, curve ? undefined : node);
         return { ...item, label, curve, layout, isIdle: hidesIdle && !item.client };
       });

@@ -2,12 +2,21 @@
 
 import { placeRing } from './geometry/ring.js';
 import { loopRoute, ringRoute, rowLink, stripRoute } from './geometry/routes.js';
-import { minRowsHeight, placeRows, rowsFit } from './geometry/rows.js';
+import {
+  LANES,
+  MIN_FULL_WIDTH,
+  minRowsHeight,
+  placeRows,
+  rowsFit,
+  twoLinesFit,
+  voteLinesHeight,
+} from './geometry/rows.js';
 import { connectedGroups, ringOrder } from '../queries/cluster/sides.js';
-import { lastIndex } from '../queries/cluster/log.js';
 import { ARRIVAL_GAP } from '../queries/run/presentation_gaps.js';
 import { hasOnlyTimePassed } from '../queries/run/between_events.js';
+import { createContentsCache } from './card/contents.js';
 import { SMALL_CLUSTER } from './card/priority.js';
+import { narrowestRow } from './card/row_width.js';
 
 /** @import { Box } from './geometry/labels.js' */
 /** @import { Route } from './geometry/routes.js' */
@@ -49,12 +58,6 @@ const MIN_RING_WIDTH = 560;
 /** The same for a projected lesson, whose trails need room for their words. */
 const MIN_PROJECTED_RING_WIDTH = 600;
 
-/** The least stage width at which messages beside rows keep their words, px. */
-const MIN_LABELED_WIDTH = 342;
-
-/** A log of up to this many entries leaves cells of its row empty. */
-const SHORT_LOG = 4;
-
 /** A lane's offset from the center line of its link, px. */
 const LANE = 7;
 
@@ -81,7 +84,8 @@ const LARGE_TRIANGLE = Object.freeze({ width: 800, height: 490 });
  * @param {boolean} [options.hasVacancy] Whether to leave a place for a node that is about to join.
  * @param {boolean} [options.isPoll]
  * @param {boolean} [options.isLesson]
- * @param {boolean} [options.hasShortLogs]
+ * @param {import('./card/contents.js').Contents} [options.contents] Rows are as narrow as it allows. Without it, they
+ *   are as wide as they can be.
  * @param {boolean} [options.isSandbox] A sandbox has no text that selects fields, so its cards keep all that fit.
  * @returns {Layout}
  */
@@ -96,7 +100,7 @@ export function computeLayout(ids, size, options = {}) {
   let scale = baseScale * Math.max(1, Math.min(LARGE_STAGE.growth, Math.floor(room * 20) / 20));
   if (isPoll) scale = Math.max(scale, POLL_SCALE);
   // Beside the algorithm, smaller text is better than dots, which an audience cannot point at.
-  if (size.isProjected && !isPoll) scale = Math.min(scale, Math.max(1, width / MIN_LABELED_WIDTH));
+  if (size.isProjected && !isPoll) scale = Math.min(scale, Math.max(1, width / MIN_FULL_WIDTH));
   const stage = () => ({ width: width / scale, height: height / scale });
   const counts = groups.map((group, i) => group.length + (i === groups.length - 1 ? vacancies : 0));
   const mayBeThin = baseScale > 1;
@@ -104,7 +108,11 @@ export function computeLayout(ids, size, options = {}) {
   const isWide = stage().width >= (size.isProjected && options.isLesson ? MIN_PROJECTED_RING_WIDTH : MIN_RING_WIDTH);
   // A ring needs no height for walls, but it falls back to rows on a low stage.
   const walls = Math.min(groups.length - 1, isWide && arrangement === 'ring' ? 1 : Infinity);
-  const minHeight = minRowsHeight(ids.length + vacancies, walls, width / baseScale, hasChosen);
+  const { contents } = options;
+  const votes = !size.isProjected && contents?.fields[0].required.includes('votedFor');
+  const minHeight =
+    minRowsHeight(ids.length + vacancies, walls, width / baseScale, hasChosen) +
+    (votes ? voteLinesHeight(ids.length + vacancies, walls, width / baseScale) : 0);
   const wantsRing = isWide && (arrangement === 'ring' || fit < 0.8);
   const keepsFields = options.isSandbox && !hasChosen && ids.length > SMALL_CLUSTER;
   const placed = wantsRing ? placeRing(ids.length + vacancies, stage(), hasChosen, keepsFields) : null;
@@ -112,8 +120,19 @@ export function computeLayout(ids, size, options = {}) {
   const prefersRows = size.isProjected || ids.length <= SMALL_CLUSTER;
   const ring = prefersRows && placed?.card.shape === 'mini' && fit === 1 ? null : placed;
   if (!ring) scale *= fit;
-  const { card, slots, center, clientArea, chosenArea, lanes } =
-    ring ?? placeRows(counts, stage(), hasChosen, mayBeThin, options.hasShortLogs);
+  if (!ring) scale *= twoLinesFit(counts, stage(), hasChosen);
+  const isSandbox = options.isSandbox && !size.isProjected;
+  const rows = () =>
+    placeRows(counts, stage(), hasChosen, mayBeThin, (widest, least) =>
+      contents ? narrowestRow({ ...widest, isSandbox }, least, contents, Boolean(size.isProjected)) : widest.width,
+    );
+  let placement = ring ?? rows();
+  if (placement.lanes && placement.lanes.width < LANES.min) {
+    // The cards cannot give up any width, so everything shrinks a little.
+    scale = width / MIN_FULL_WIDTH;
+    placement = rows();
+  }
+  const { card, slots, center, clientArea, chosenArea, lanes } = placement;
 
   /** @param {Box} box @returns {Box} */
   const scaled = (box) => ({
@@ -149,7 +168,7 @@ export function computeLayout(ids, size, options = {}) {
     order,
     arrangement: ring ? 'ring' : 'rows',
     boxes,
-    card: options.isSandbox && !size.isProjected ? { ...card, isSandbox: true } : card,
+    card: isSandbox ? { ...card, isSandbox } : card,
     route: lanes ? router((from, to) => stripRoute(from, to, scaled(lanes), scale)) : oneWayLink,
     link: alongLinks(0),
     oneWayLink,
@@ -198,14 +217,12 @@ export function isNodeJoining({ p, roles, view }) {
   );
 }
 
-/** @param {Model} model */
-const areLogsShort = ({ view }) => Object.values(view.nodes).every((node) => lastIndex(node) <= SHORT_LOG);
-
 /** @returns {(model: Model, size: Size) => Layout} A function that returns the same layout until its inputs change. */
 export function createLayoutCache() {
   /** @type {Layout|null} */
   let cached = null;
   let lastKey = '';
+  const contentsOf = createContentsCache();
   /** @type {string[]} */
   let ids = [];
   /** @type {Model['view']['links']|null} */
@@ -240,7 +257,7 @@ export function createLayoutCache() {
       hasVacancy,
       isPoll,
       isLesson,
-      hasShortLogs: isLesson && (model.screen.isSlide || areLogsShort(model)),
+      contents: contentsOf(model),
       isSandbox: model.session?.kind === 'sandbox',
     };
     const key = JSON.stringify([ids, size, options]);

@@ -44,7 +44,6 @@ const ALL_FEATURES = [...Object.keys(PANELS), ...OTHER_FEATURES];
  * @property {boolean} history Whether the client history is shown under the stage.
  * @property {string[]} marked The nodes and entries that the step highlights: "node3", "node3 4".
  * @property {string|null} beside The protocol of a side-by-side run of the same commands.
- * @property {boolean} [isSlide] Whether the cards keep their width as the logs grow, as they must in a deck.
  */
 
 /**

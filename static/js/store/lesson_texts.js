@@ -69,6 +69,8 @@ import { isPresenting } from '../queries/screen/presenting.js';
  * @property {LessonLink[]} [builds] The prerequisite lessons.
  * @property {LessonLink|null} [challenge] The challenge that the summary offers.
  * @property {LessonStep[]} steps
+ * @property {{entries: import('../types.js').Entry[], store: Record<string, any>}} [longest] The longest entry at each
+ *   index and the longest value of each key, over all steps. Absent in a room that an earlier version stored.
  * @property {string} [edition] The id of an earlier edition, if the room shows one.
  */
 

@@ -54,7 +54,7 @@ function isRoomy({ card, obstacles, scale, height }) {
 }
 
 /** @param {Model} model @param {Fit['arrangement']} arrangement @returns {Model} */
-export const onSlide = (model, arrangement) => ({ ...model, screen: { ...model.screen, arrangement, isSlide: true } });
+export const onSlide = (model, arrangement) => ({ ...model, screen: { ...model.screen, arrangement } });
 
 /**
  * Finds the largest scale at which the cards of every model show all their fields. If there is none, it finds the

@@ -5,6 +5,7 @@
 
 import { acceptanceEvents } from '../../queries/cluster/chosen_value.js';
 import { protocolOf } from '../../queries/cluster/protocol.js';
+import { createContentsCache } from '../../stage/card/contents.js';
 import { composeStage } from '../../stage/composition.js';
 import { createMessages } from '../../stage/messages/messages.js';
 
@@ -42,6 +43,7 @@ export function stillOf(model) {
     first,
     session: { kind: session.kind, timers: session.timers, cluster: { protocol: session.cluster?.protocol } },
     lesson: model.lesson && { steps: [{ html: model.lesson.steps[model.step].html }] },
+    cardContents: createContentsCache()(model),
     allow: session.challenge?.allow,
     step: 0,
     roles: {},

@@ -89,7 +89,7 @@ export function timeLine(card) {
  * @returns {Box|null} The box of the column that holds an index; null if the card does not show it.
  */
 export function cellBox({ regions, columns, scene }, index) {
-  if (scene.protocol.oneDecision) return index === 1 ? paxosRegions(regions, scene).accepted : null;
+  if (scene.protocol.oneDecision) return index === 1 ? paxosRegions(regions, hasCaptions(scene)).accepted : null;
   const column = scene.hidden.includes('logs') ? null : columnOf(columns, index);
   return column ? columnBox(regions.log, column) : null;
 }
@@ -188,7 +188,9 @@ export function drawCard(card) {
   const { id, node, regions, scene, status } = card;
   const { oneDecision } = scene.protocol;
   const ownPromise =
-    oneDecision && hasRole(scene.options, 'acceptor', id) && paxosRegions(regions, scene).promised !== null;
+    oneDecision &&
+    hasRole(scene.options, 'acceptor', id) &&
+    paxosRegions(regions, hasCaptions(scene)).promised !== null;
   const withChip =
     !scene.hidden.includes('term') && showsTerm(scene.options, id, node) && (!ownPromise || isAsking(status));
   const line = showsVotes(card) && regions.votes;
@@ -231,7 +233,7 @@ export function drawRowHeadings({ regions, columns, scene }, leader) {
     const promised = regions.facts ? regions.chip : { ...regions.band, x: regions.band.width - 60, width: 60 };
     return [
       !hidden.includes('term') && heading(t('card.promised'), promised),
-      heading(t('card.accepted'), paxosRegions(regions, scene).accepted),
+      heading(t('card.accepted'), paxosRegions(regions, hasCaptions(scene)).accepted),
     ];
   }
   const withStore = !hidden.includes('key-value');

@@ -11,7 +11,7 @@ import { drawProgressValues } from './progress.js';
 /** @import { Line } from './regions.js' */
 
 /** The space between two fields, px. */
-const GAP = 6;
+export const FOOT_GAP = 6;
 
 /** The least width of ZAB's phase strip, px. */
 export const MIN_PHASES_WIDTH = 84;
@@ -76,24 +76,24 @@ export function drawFoot(card, line) {
   const fields = wanted.map((name) => ({ name, widths: widthsOf(card, name, line) })).filter(({ widths }) => widths[0]);
   const needed = fields.filter(({ name }) => required.includes(name));
   const fits = (/** @type {number} */ form) =>
-    needed.reduce((sum, { widths }) => sum + widths[form] + GAP, -GAP) <= line.width;
+    needed.reduce((sum, { widths }) => sum + widths[form] + FOOT_GAP, -FOOT_GAP) <= line.width;
   while (needed.length > 0 && !fits(3)) needed.pop();
   const form = [0, 1, 2].find(fits) ?? 3;
   /** @type {Map<string, number>} */
   const shares = new Map();
-  let free = line.width + GAP;
+  let free = line.width + FOOT_GAP;
   for (const { name, widths } of fields) {
-    const width = widths.slice(form).find((each) => each + GAP <= free);
+    const width = widths.slice(form).find((each) => each + FOOT_GAP <= free);
     if (!width) continue;
     shares.set(name, width);
-    free -= width + GAP;
+    free -= width + FOOT_GAP;
   }
   let { x } = line;
   const shown = Object.entries(DRAW).filter(([name]) => shares.has(name));
   const marks = shown.map(([name, draw]) => {
     const width = Number(shares.get(name)) + (name === 'stateMachine' ? free : 0);
     const mark = draw(card, { ...line, x, width });
-    x += width + GAP;
+    x += width + FOOT_GAP;
     return mark;
   });
   return group('foot', { class: 'card-foot' }, marks);

@@ -23,6 +23,9 @@ import { isSameEntry } from './violation.js';
 /** The width that other marks leave free for the commitIndex label, px. */
 export const COMMIT_LABEL_WIDTH = 112;
 
+/** The space around a cell's text, including the gap to the next cell, px. */
+export const CELL_PADDING = 8.5;
+
 /** The least height of a cell that has two lines for its command, px. */
 const TALL_CELL = 44;
 

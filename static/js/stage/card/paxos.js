@@ -13,7 +13,7 @@ import { drawStore, drawStoreRegion, drawVotes, voterCount } from './fields.js';
 import { hasCaptions, termChip } from './header.js';
 import { deletedAt, drawCell, drawCommitLabel, isMarked } from './log.js';
 import { MIN_FONT_SIZE, centered, field, firstFit, group, grow, label, measure, path, rect, round } from './marks.js';
-import { shareLine } from './regions.js';
+import { ROOMY_LINES_ROW, shareLine } from './regions.js';
 
 /** @import { Card } from './card.js' */
 /** @import { Box } from '../geometry/labels.js' */
@@ -25,19 +25,19 @@ const CAPTION_WIDTH = 58;
 
 /**
  * @param {import('./regions.js').Regions} regions
- * @param {Card['scene']} scene
+ * @param {boolean} isCaptioned Whether a row names its own value.
  * @returns {{promised: Box|null, accepted: Box, proposer: Box|null}} Where the parts of the body go. Without a box of
  *   its own, the promise is the chip in the header.
  */
-export function paxosRegions({ shape, log: whole, store, foot, width, height }, scene) {
-  const indent = shape === 'row' && hasCaptions(scene) ? CAPTION_WIDTH : 0;
+export function paxosRegions({ shape, log: whole, store, foot, width, height }, isCaptioned) {
+  const indent = shape === 'row' && isCaptioned ? CAPTION_WIDTH : 0;
   const log = { ...whole, x: whole.x + indent, width: whole.width - indent };
   if (shape === 'mini') return { promised: null, accepted: { ...log, y: 30, height: height - 35 }, proposer: null };
   if (shape === 'row') {
     const high = Math.min(48, height - 12);
     const cell = { ...log, y: (height - high) / 2, height: high };
     if (!store) {
-      if (!foot) return { promised: null, accepted: cell, proposer: null };
+      if (!foot || height < ROOMY_LINES_ROW) return { promised: null, accepted: cell, proposer: null };
       const accepted = { ...log, y: 5, height: Math.max(26, Math.min(38, height - 32)) };
       return {
         promised: null,
@@ -91,8 +91,9 @@ function drawPhase(card, phase, line) {
 
 /** @param {Card} card @param {Box} box @returns {Mark} The proposer's value and phases, as far as they fit. */
 function drawProposer(card, box) {
-  const count = Math.max(1, Math.min(3, Math.floor(box.height / 19)));
-  const line = (/** @type {number} */ i) => ({ ...box, y: box.y + box.height / 2 + (i - (count - 1) / 2) * 19 + 4 });
+  const count = Math.max(1, Math.min(3, Math.floor(box.height / 18)));
+  const pitch = Math.min(19, box.height / count);
+  const line = (/** @type {number} */ i) => ({ ...box, y: box.y + box.height / 2 + (i - (count - 1) / 2) * pitch + 4 });
   const preparing = card.status === 'preparing';
   const entry = entryAt(card.node, 1);
   const proposal = preparing || !entry ? card.requested : entryLabel(entry);
@@ -124,7 +125,7 @@ function drawNonAcceptor(card, proposing) {
   if (proposing) return [drawProposer(card, body)];
   if (!memory || node.heard !== undefined) return [];
   if (memory.commitIndex > 0) {
-    const cell = paxosRegions(regions, scene).accepted;
+    const cell = paxosRegions(regions, hasCaptions(scene)).accepted;
     return [
       group('learned', { 'data-field': 'learned' }, [
         shape !== 'mini' && captionBefore(t('card.learned.short'), cell),
@@ -141,7 +142,7 @@ function drawNonAcceptor(card, proposing) {
 /** @param {Card} card @returns {import('./marks.js').Marks} */
 export function drawPaxos(card) {
   const { id, node, regions, status, scene } = card;
-  const { promised, accepted, proposer } = paxosRegions(regions, scene);
+  const { promised, accepted, proposer } = paxosRegions(regions, hasCaptions(scene));
   const proposing = isAsking(status) && node.heard === undefined;
   if (!hasRole(scene.options, 'acceptor', id)) return drawNonAcceptor(card, proposing);
   const votes =

@@ -1,6 +1,7 @@
 /** Ranks the fields that compete for room on a card. The role, the term and the log always have a place. */
 
 import { hasLog } from '../../queries/cluster/protocol.js';
+import { parseTarget } from '../../queries/lesson/link_target.js';
 
 /** @typedef {'commitIndex'|'votedFor'|'lastApplied'|'nextIndex'|'phase'|'stateMachine'} Field */
 /**
@@ -25,6 +26,12 @@ const SHOWN_BY = {
   phase: 'phase',
   stateMachine: 'stateMachine',
 };
+
+/** Returns what a step predicts or links to. @param {import('../../store/lesson_texts.js').LessonStep} [step] */
+export function linksOf(step) {
+  const targets = [...(step?.html ?? '').matchAll(/data-link="([^"]+)"/g)].map(([, target]) => target);
+  return (step?.predict?.field ? [step.predict.field, ...targets] : targets).map(parseTarget);
+}
 
 /**
  * Ranks the fields for all cards on a stage, so that they can be compared.

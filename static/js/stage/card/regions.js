@@ -56,7 +56,10 @@ const ROOMY_FONT_SIZE = 12;
 const TWO_LINE_ROW = 36;
 
 /** A row of at least this height has room for three lines in its header, and for a line under cells of full height. */
-const THREE_LINE_ROW = 54;
+export const THREE_LINE_ROW = 46;
+
+/** From this height, a row has space between those lines. */
+export const ROOMY_LINES_ROW = 54;
 
 /** A mini card of at least this height has a line under its log. */
 const TWO_LINE_MINI = 72;
@@ -101,8 +104,8 @@ function rowBody({ width, height }, head, { cited, required, storeWidth }) {
   const cells = (high, below) => box(head + 9, (height - high - below) / 2, width - head - column - 18, high);
   const fit = (/** @type {number} */ room) => Math.min(store ? 48 : 38, Math.max(TWO_LINE_CELL, room));
   if (height < TWO_LINE_ROW) return { store, ...shareLine(cells(height - 8, 3), cited.filter(needsLine).length) };
-  const isLow = height < THREE_LINE_ROW;
-  if (isLow && !required.some(needsLine)) return { store, log: cells(fit(height - 14), 3) };
+  const isLow = height < ROOMY_LINES_ROW;
+  if (height < THREE_LINE_ROW && !required.some(needsLine)) return { store, log: cells(fit(height - 14), 3) };
   const log = isLow ? cells(Math.min(TWO_LINE_CELL, height - 20), 13) : cells(fit(height - 32), 16);
   return { store, log, foot: { x: log.x + 2, y: log.y + log.height + (isLow ? 13 : 18), width: log.width - 2 } };
 }
@@ -146,8 +149,9 @@ function rowParts(size, needs) {
   const rest = height - (hasVote ? 16 : 0);
   const isLow = rest < 48;
   const y = Math.max(15, Math.min(24, rest / 2 - 6));
+  const isTight = hasVote && height < ROOMY_LINES_ROW;
   const role = { x: 10, y: y + (isLow ? 13 : 17), width: head - 19 };
-  const vote = hasVote ? { x: 10, y: role.y + 15, width: head - 13 } : undefined;
+  const vote = hasVote ? { x: 10, y: role.y + (isTight ? 11.5 : 15), width: head - 12 } : undefined;
   return {
     ...body,
     name: { x: 10, y, width: head - 17, size: isLow ? 13 : 14 },
@@ -155,7 +159,7 @@ function rowParts(size, needs) {
     role,
     vote,
     votes: role,
-    timer: box(10, Math.min(height - 5, vote ? vote.y + 7 : role.y + 11), head - 20, isLow ? 2 : 3),
+    timer: box(10, Math.min(height - (isTight ? 4 : 5), vote ? vote.y + 7 : role.y + 11), head - 20, isLow ? 2 : 3),
   };
 }
 
@@ -190,7 +194,7 @@ function cardParts({ shape, width, height }, { cited }) {
  */
 export function regionsOf(size, needs = NO_NEEDS) {
   const parts = size.shape === 'row' ? rowParts(size, needs) : cardParts(size, needs);
-  const isTight = parts.foot && size.height < THREE_LINE_ROW;
+  const isTight = parts.foot && size.height < ROOMY_LINES_ROW;
   const rail = round(parts.log.y + parts.log.height + (isTight ? 2 : 3.5));
   const isRoomy = parts.facts && (size.shape !== 'row' || isWidest(size));
   return { ...size, ...parts, rail, fontSize: isRoomy ? ROOMY_FONT_SIZE : MIN_FONT_SIZE };

@@ -3,15 +3,14 @@
 import { isDeparture } from '../../queries/run/departures.js';
 import { firstConflict, logColumns } from './log_columns.js';
 import { entryLabel, value } from '../../queries/words/format.js';
-import { parseTarget } from '../../queries/lesson/link_target.js';
 import { entryAt, lastIndex, snapshotIndex } from '../../queries/cluster/log.js';
 import { canLearn, paxosRolesOf, votersOf } from '../../queries/cluster/quorums.js';
 import { isStaleLeader, membershipOf } from '../../queries/cluster/roles.js';
 import { nodeStatus } from '../node_description.js';
 import { iconDescriptions } from './node_icons.js';
-import { commandForms, commandWidth, startsTerm, termLabels } from './log.js';
+import { CELL_PADDING, commandForms, commandWidth, startsTerm, termLabels } from './log.js';
 import { MIN_FONT_SIZE, measure } from './marks.js';
-import { rankFields } from './priority.js';
+import { linksOf, rankFields } from './priority.js';
 import { progressOf } from './progress.js';
 import { STACKED_CELL, TWO_LINE_CELL, regionsOf } from './regions.js';
 import { explainViolation } from './violation.js';
@@ -40,9 +39,6 @@ import { explainViolation } from './violation.js';
 /** The number of recent entries whose commands determine the width of a cell. */
 const MEASURED_ENTRIES = 6;
 
-/** The space around a cell's text, including the gap to the next cell, px. */
-const CELL_PADDING = 8.5;
-
 /** @returns {(model: Model) => Scene} A function that reuses a scene until its inputs change. */
 export function createSceneCache() {
   /** @type {unknown[]} */
@@ -65,8 +61,7 @@ export function createSceneCache() {
       const text = step?.html ?? '';
       const voterCount = votersOf(model).length;
       const predicted = step?.predict?.field ?? '';
-      const targets = [...text.matchAll(/data-link="([^"]+)"/g)].map(([, target]) => target);
-      const links = (predicted ? [predicted, ...targets] : targets).map(parseTarget);
+      const links = linksOf(step);
       const inLesson = model.session?.kind === 'lesson';
       const fields = rankFields(
         { protocol, hidden, links, inLesson },

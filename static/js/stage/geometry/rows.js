@@ -1,56 +1,60 @@
 /** Arranges cards as rows, with lanes on the right for messages and a gap for each partition wall. */
 
+import { THREE_LINE_ROW } from '../card/regions.js';
+
 /** @import { Placement } from './ring.js' */
 
 /** The size limits of a row, px. */
-const ROW = Object.freeze({ minWidth: 270, maxWidth: 1000, minHeight: 36, goodHeight: 58, maxHeight: 96 });
+const ROW = Object.freeze({ minWidth: 220, maxWidth: 1000, minHeight: 36, goodHeight: 58, maxHeight: 96 });
 
 /** The least height of a row whose header has one line, px. Enlarged text and large clusters may use such rows. */
 const THIN_ROW = 22;
 
 /** The space between rows, px. At a wall, it holds the wall's label or also the labels of both sides. */
-export const ROW_GAP = Object.freeze({ min: 3, max: 10, wall: 30, labeledWall: 64 });
+export const ROW_GAP = Object.freeze({ min: 3, tight: 4, max: 10, wall: 30, labeledWall: 64 });
 
 /** The space above the first row, for the index header, and below the last, px. */
-const MARGIN = Object.freeze({ top: 22, bottom: 4 });
+const MARGIN = Object.freeze({ top: 22, bottom: 2 });
 
 /** The height of the strips below the rows, px. */
-const STRIP = Object.freeze({ clients: 38, chosen: 62 });
+const STRIP = Object.freeze({ clients: 36, chosen: 62 });
 
-/** The stage width from which clients have a column of their own, and the width of that column, px. */
-const CLIENT_COLUMN = Object.freeze({ from: 760, width: 116 });
+/** The stage width from which margins and walls get more room, px. */
+const WIDE_STAGE = 760;
+
+/** The stage width below which the margin is as small as a card's outline allows, px. */
+const NARROW_STAGE = 400;
 
 /**
- * The gutter's width on a wide stage and its minimum, px, and its share of a narrow stage. Enlarged text gets more,
- * because an audience cannot point at a mark to read its label.
+ * The width of the lanes, px: the barest column, what full rows leave on other stages and on a wide one, and the most
+ * that is useful. `edge` stays free after them.
  */
-const GUTTER = Object.freeze({ wide: 132, min: 60, share: 0.16, enlargedShare: 0.21 });
+export const LANES = Object.freeze({ min: 64, narrow: 130, wide: 258, max: 480, edge: 2 });
 
-/** The widest gutter beside short logs, px. */
-const ROOMY_GUTTER = 190;
+/**
+ * The lanes' share of a stage: beside full rows, beside full rows with enlarged text, and at most beside logs. An
+ * audience cannot point at a mark to read its label, so enlarged text gets more.
+ */
+const LANE_SHARE = Object.freeze({ least: 0.16, enlarged: 0.21, most: 0.45 });
 
-/** The widths below which a row loses a field or a column, px; see stage/card/regions.js. */
-const ROW_STEPS = [760, 650, 520, 420, 364];
-
-/** The width that a row keeps before the gutter is enlarged, px. A narrower one may have no room for votedFor. */
-const FIELDS_WIDTH = 320;
+/** The width that a full row keeps, px: on any stage, and before the lanes of enlarged text get their share. */
+const FULL_ROW = Object.freeze({ min: 270, enlarged: 320 });
 
 /** The width of the arcs that stand for links, and what they leave to the messages if they can, px. */
 const LINK_ARCS = Object.freeze({ min: 56, max: 132, leaves: 80 });
 
 /** The minimum stage width, px. */
-const MIN_WIDTH = ROW.minWidth + 50;
+const MIN_WIDTH = 320;
 
-/**
- * @param {number} width
- * @param {boolean} hasChosen
- * @returns {number} The height of the strips below the rows.
- */
-const stripHeight = (width, hasChosen) => STRIP.clients + (hasChosen ? STRIP.chosen : 0);
+/** The stage width that has room for a full row beside the barest column, px. */
+export const MIN_FULL_WIDTH = 344;
+
+/** @param {boolean} hasChosen @returns {number} The height of the strips below the rows, px. */
+const stripHeight = (hasChosen) => STRIP.clients + (hasChosen ? STRIP.chosen : 0);
 
 /** @param {number} count @param {number} width The stage width. @param {boolean} mayBeThin @returns {number} px. */
 const minRowHeight = (count, width, mayBeThin) =>
-  count > 7 || (mayBeThin && width >= CLIENT_COLUMN.from) ? THIN_ROW : ROW.minHeight;
+  count > 7 || (mayBeThin && width >= WIDE_STAGE) ? THIN_ROW : ROW.minHeight;
 
 /**
  * Returns the height that rows need at their smallest, px.
@@ -64,7 +68,7 @@ const minRowHeight = (count, width, mayBeThin) =>
 export function minRowsHeight(count, walls, width, hasChosen, mayBeThin = false) {
   const rows = count * minRowHeight(count, width, mayBeThin) + (count - 1 - walls) * ROW_GAP.min + walls * ROW_GAP.wall;
   // The extra pixel absorbs rounding.
-  return MARGIN.top + rows + stripHeight(width, hasChosen) + MARGIN.bottom + 1;
+  return MARGIN.top + rows + stripHeight(hasChosen) + MARGIN.bottom + 1;
 }
 
 /**
@@ -81,30 +85,63 @@ export function rowsFit(groups, { width, height }, hasChosen, mayBeThin = false)
 }
 
 /**
+ * Returns the factor, at most 1, by which a wide stage shrinks so that the clients' strip does not make its rows thin.
+ * @param {number[]} groups The number of cards on each side of the partition.
+ * @param {{width: number, height: number}} stage
+ * @param {boolean} hasChosen
+ */
+export function twoLinesFit(groups, { width, height }, hasChosen) {
+  const count = groups.reduce((sum, each) => sum + each, 0);
+  const walls = Math.max(1, groups.length - 1);
+  const rows = count * ROW.minHeight + (count - 1 - walls) * ROW_GAP.tight + walls * ROW_GAP.wall;
+  const needed = MARGIN.top + rows + stripHeight(hasChosen) + MARGIN.bottom + 1;
+  return width >= WIDE_STAGE && needed <= height + STRIP.clients ? Math.min(1, height / needed) : 1;
+}
+
+/**
+ * Returns the height that a phone's stage adds to `minRowsHeight`, px. With it, up to three rows have a line for votedFor
+ * in their headers, which leaves their width to the lanes.
+ * @param {number} count The number of cards.
+ * @param {number} walls
+ * @param {number} width The stage width.
+ */
+export function voteLinesHeight(count, walls, width) {
+  if (count > 3 || width >= NARROW_STAGE + 50) return 0;
+  return count * (THREE_LINE_ROW - ROW.minHeight) + (walls > 0 ? 0 : ROW_GAP.wall - ROW_GAP.min);
+}
+
+/**
+ * Returns the left margin, and the range of a row's width, px. The widest row leaves the lanes their least width.
+ * @param {number} width The stage width.
+ * @param {boolean} hasChosen A single value needs no share of the stage.
+ * @param {boolean} isEnlarged
+ * @returns {{margin: number, least: number, most: number}}
+ */
+function rowWidths(width, hasChosen, isEnlarged) {
+  const margin = width >= WIDE_STAGE ? 24 : width >= NARROW_STAGE ? 10 : 6;
+  const spare = width - margin - LANES.edge;
+  const enlarged = isEnlarged ? Math.min(width * LANE_SHARE.enlarged, spare - FULL_ROW.enlarged + LANES.edge) : 0;
+  const share = Math.min(LANES.narrow, Math.max(width * LANE_SHARE.least, enlarged) - LANES.edge);
+  const narrowest = width >= WIDE_STAGE ? LANES.wide : Math.max(LANES.min, share);
+  const widest = Math.min(LANES.max, hasChosen ? Infinity : width * LANE_SHARE.most);
+  const most = Math.floor(Math.min(ROW.maxWidth, Math.max(FULL_ROW.min, spare - narrowest)));
+  return { margin, least: Math.max(ROW.minWidth, spare - widest), most };
+}
+
+/**
  * Arranges cards as rows on a stage that is large enough, according to `rowsFit`.
  * @param {number[]} groups The number of cards on each side of the partition.
  * @param {{width: number, height: number}} stage
  * @param {boolean} hasChosen Whether to reserve space for the chosen value.
- * @param {boolean} [mayBeThin] Whether rows may have a one-line header.
- * @param {boolean} [hasShortLogs] Whether the gutter may take the width of empty cells.
+ * @param {boolean} mayBeThin Whether rows may have a one-line header.
+ * @param {(widest: Placement['card'], least: number) => number} widthOf Chooses the width of a row between two limits.
  * @returns {Placement}
  */
-export function placeRows(groups, stage, hasChosen, mayBeThin = false, hasShortLogs = false) {
+export function placeRows(groups, stage, hasChosen, mayBeThin, widthOf) {
   const count = groups.reduce((sum, each) => sum + each, 0);
   const walls = groups.length - 1;
-  const isWide = stage.width >= CLIENT_COLUMN.from;
-  const margin = isWide ? 24 : 10;
-  const column = isWide ? CLIENT_COLUMN.width + 12 : 0;
-  const spare = stage.width - margin - column;
-  const enlarged = mayBeThin ? Math.min(stage.width * GUTTER.enlargedShare, spare - FIELDS_WIDTH) : 0;
-  const narrow = Math.max(GUTTER.min, stage.width * GUTTER.share, enlarged);
-  const least = Math.min(spare - ROW.minWidth, isWide ? GUTTER.wide : Math.min(GUTTER.wide, narrow));
-  const kept = hasShortLogs && ROW_STEPS.find((step) => step <= spare - least);
-  const gutter = kept ? Math.min(ROOMY_GUTTER, Math.floor(spare - kept)) : least;
-  const width = Math.floor(Math.min(ROW.maxWidth, spare - gutter));
-  const x = margin + Math.floor((spare - gutter - width) / 2);
-
-  const strip = stripHeight(stage.width, hasChosen);
+  const isWide = stage.width >= WIDE_STAGE;
+  const strip = stripHeight(hasChosen);
   const room = stage.height - MARGIN.top - MARGIN.bottom - strip;
   /** @param {number} wallCount @param {number} wallGap @param {number} rowGap */
   const heightWith = (wallCount, wallGap, rowGap) =>
@@ -115,8 +152,14 @@ export function placeRows(groups, stage, hasChosen, mayBeThin = false, hasShortL
   const wallGap = isRoomy ? ROW_GAP.labeledWall : ROW_GAP.wall;
   const height = Math.max(
     minRowHeight(count, stage.width, mayBeThin),
-    Math.min(ROW.maxHeight, heightWith(reserved, wallGap, isRoomy ? 6 : 4)),
+    Math.min(ROW.maxHeight, heightWith(reserved, wallGap, isRoomy ? 6 : ROW_GAP.tight)),
   );
+  const { margin, least, most } = rowWidths(stage.width, hasChosen, mayBeThin);
+  const width = widthOf({ shape: 'row', width: most, height }, least);
+  const spare = stage.width - margin - width - LANES.edge;
+  const laneWidth = Math.min(LANES.max, spare);
+  const x = margin + Math.floor((spare - laneWidth) / 2);
+
   const rowGaps = count - 1 - walls;
   const free = room - count * height - walls * wallGap;
   const rowGap = Math.min(ROW_GAP.max, Math.floor(free / Math.max(1, rowGaps)));
@@ -132,14 +175,10 @@ export function placeRows(groups, stage, hasChosen, mayBeThin = false, hasShortL
   );
   const bottom = y - wallGap;
   const right = x + width;
-  const chosenArea = hasChosen ? { x, y: bottom + 6, width, height: STRIP.chosen - 6 } : null;
-  const clientArea = {
-    x,
-    y: bottom + strip - STRIP.clients + 8,
-    width: stage.width - 2 * x,
-    height: STRIP.clients - 8,
-  };
-  const lanes = { x: right, y: top, width: gutter + column, height: bottom - top };
+  const below = { x, width: stage.width - 2 * x };
+  const chosenArea = hasChosen ? { ...below, y: bottom + 6, height: STRIP.chosen - 6 } : null;
+  const clientArea = { ...below, y: bottom + strip - STRIP.clients + 6, height: STRIP.clients - 6 };
+  const lanes = { x: right, y: top, width: laneWidth, height: bottom - top };
   const arcs = Math.max(LINK_ARCS.min, Math.min(LINK_ARCS.max, lanes.width - LINK_ARCS.leaves));
   const center = { x: right + arcs / 2, y: (top + bottom) / 2 };
   return { card: { shape: 'row', width, height }, slots, center, clientArea, chosenArea, lanes };

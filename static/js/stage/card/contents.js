@@ -1,0 +1,106 @@
+/**
+ * Measures what the cards on a stage have to hold, which decides the width of rows. A lesson is measured once, for all
+ * its steps. Any other run is measured as it grows, and rounded up so that the width seldom changes.
+ */
+
+import { entryLabel, value } from '../../queries/words/format.js';
+import { lastIndex } from '../../queries/cluster/log.js';
+import { hasLog } from '../../queries/cluster/protocol.js';
+import { paxosRolesOf } from '../../queries/cluster/quorums.js';
+import { termLabels } from './log.js';
+import { MIN_FONT_SIZE, measure } from './marks.js';
+import { linksOf, rankFields } from './priority.js';
+
+/** @import { Entry, Model } from '../../types.js' */
+/** @import { LessonStep } from '../../store/lesson_texts.js' */
+/** @import { Priorities } from './priority.js' */
+/**
+ * @typedef {object} Contents Widths are in px, at the smallest font size.
+ * @property {'log'|'decision'|'plain'} body What the cards show beside their headers.
+ * @property {number[]} commands The width of the longest command at each index.
+ * @property {number} term The width of the longest term label.
+ * @property {number[]} pairs The width of each key of the store with its longest value, the widest first.
+ * @property {Priorities[]} fields The different rankings of the fields.
+ * @property {boolean} hasSeparateRoles Whether some Paxos node does not have all three roles.
+ */
+
+/** The lengths to which a growing log is rounded up. A longer log takes all the width that it can get. */
+const LOG_LENGTHS = [3, 6, 12];
+
+/** The width of a growing log's commands is rounded up to a multiple of this, px. */
+const COMMAND_STEP = 34;
+
+/** @param {string} text */
+const widthOf = (text) => Math.ceil(measure(text, MIN_FONT_SIZE, true));
+
+/** @param {Entry} entry */
+const commandWidth = (entry) => (entry.bare || entry.gap ? 0 : widthOf(entryLabel(entry)));
+
+/** @param {Entry[]} entries @param {Model['protocol']} protocol */
+const termWidth = (entries, protocol) =>
+  Math.max(widthOf('t1'), ...entries.map((entry) => widthOf(termLabels(entry, protocol).at(-1) ?? '')));
+
+/**
+ * @param {Model} model
+ * @param {Array<LessonStep|undefined>} steps
+ * @returns {Pick<Contents, 'body'|'fields'|'hasSeparateRoles'>}
+ */
+function fieldsOf({ protocol, nodes, view, session }, steps) {
+  const inLesson = session?.kind === 'lesson';
+  const rankings = steps.map((step) => {
+    const question = (step?.ask ?? step?.predict)?.question ?? '';
+    return rankFields({ protocol, hidden: [], links: linksOf(step), inLesson }, question, nodes.length);
+  });
+  return {
+    body: protocol.oneDecision ? 'decision' : hasLog(protocol) ? 'log' : 'plain',
+    fields: [...new Map(rankings.map((each) => [each.cited.join(), each])).values()],
+    hasSeparateRoles: nodes.some((id) => paxosRolesOf(protocol, view.options, id).length % 3 > 0),
+  };
+}
+
+/**
+ * @param {Model} model
+ * @param {Required<Pick<import('../../types.js').LessonInfo, 'steps'|'longest'>>} lesson
+ * @returns {Contents}
+ */
+function measureLesson(model, { steps, longest: { entries, store } }) {
+  const pairs = Object.entries(store).map(([key, each]) => widthOf(`${key}: ${value(each)}`));
+  return {
+    ...fieldsOf(model, steps),
+    commands: entries.map(commandWidth),
+    term: termWidth(entries, model.protocol),
+    pairs: pairs.sort((a, b) => b - a),
+  };
+}
+
+/** @param {Model} model @param {number} last The highest index on any node. @returns {Contents} */
+function measureRun(model, last) {
+  const longestLog = Math.max(...LOG_LENGTHS);
+  const entries = Object.values(model.view.nodes).flatMap(({ log }) => log.slice(-longestLog));
+  const command = COMMAND_STEP * Math.ceil(Math.max(1, ...entries.map(commandWidth)) / COMMAND_STEP);
+  const length = LOG_LENGTHS.find((each) => each >= last) ?? 100;
+  return {
+    ...fieldsOf(model, model.session?.lesson?.steps ?? [undefined]),
+    commands: Array(model.protocol.oneDecision ? 1 : length).fill(command),
+    term: termWidth(entries, model.protocol),
+    pairs: [command],
+  };
+}
+
+/** @returns {(model: Model) => Contents} A function that measures each lesson only once. */
+export function createContentsCache() {
+  /** @type {{steps: LessonStep[], protocol: Model['protocol'], contents: Contents}|undefined} */
+  let cached;
+  return (model) => {
+    if (model.cardContents) return model.cardContents;
+    const { protocol } = model;
+    const { steps, longest } = model.session?.lesson ?? {};
+    const last = Math.max(0, ...Object.values(model.view.nodes).map(lastIndex));
+    const isExperiment = !model.lesson && !model.besideStep;
+    if (!steps || !longest || (isExperiment && last > longest.entries.length)) return measureRun(model, last);
+    if (steps !== cached?.steps || protocol !== cached.protocol) {
+      cached = { steps, protocol, contents: measureLesson(model, { steps, longest }) };
+    }
+    return cached.contents;
+  };
+}
