@@ -22,6 +22,7 @@ LESSON_PICTURES = {
     "cards": ("/lesson/leader-crash?step=6", "#stage .message"),
     "trail": ("/lesson/partition?step=7", "#stage .trail-label"),
     "rows": ("/lesson/log-repair?step=1", "#stage .node"),
+    "lanes": ("/lesson/partition?step=3&layout=rows", "#stage .lane-label.ask"),
 }
 """Each picture's lesson step, and a CSS selector to wait for."""
 

@@ -53,7 +53,7 @@ export function createLegend(root) {
         ...(hasTerms ? [html('span', { class: 'legend-color', text: color })] : []),
       ];
       const blue = item(html('i', { class: 'legend-marked' }), t('legend.marked'), t('legend.short.marked'));
-      const more = [t('legend.timer'), t('legend.dot'), t('legend.trail')].map((text) =>
+      const more = [t('legend.timer'), t('legend.dot'), t('legend.trail'), t('legend.lanes')].map((text) =>
         html('span', { class: 'legend-more', text }),
       );
       const past = item(html('i', { class: 'legend-past', text: '→' }), t('legend.past'), t('legend.short.past'));

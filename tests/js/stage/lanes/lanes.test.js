@@ -20,8 +20,8 @@ async function atStep(lesson, number, change = {}) {
 
 /** Opens a sandbox with manual timers, and runs commands in it. */
 async function sandbox(settings, ...commands) {
-  const room = await openBareRoom({ sandbox: { nodes: 3, seed: 1, timers: 'manual', ...settings } });
-  await room.run(...commands);
+  const room = await openBareRoom({ sandbox: { nodes: 3, seed: 1, ...settings } });
+  await room.run({ option: { timers: 'manual' } }, ...commands);
   return room;
 }
 
@@ -56,7 +56,7 @@ test.slow('a rejection has its own arrow back to the leader, and names the newer
 });
 
 test.slow('an overtaken copy gets a later column, and is marked as late', async () => {
-  const [heartbeat, vote] = readingOf(lanesOf(await atStep('partition', 19), WIDE));
+  const [heartbeat, vote] = readingOf(lanesOf(await atStep('partition', 19), WIDE)).slice(-2);
   assert.deepEqual(heartbeat, ['node1: heartbeat t4', 'node2: (yes) OK', 'node3: (no) rejected']);
   assert.deepEqual(vote, ['node1: RequestVote t4 late']);
 });
@@ -127,7 +127,7 @@ test.slow("a sandbox's heartbeats leave no column, and its earlier columns are g
 test.slow("a sandbox's column keeps its width when its verdicts appear", async () => {
   const room = await sandbox({ protocol: 'paxos' }, { write: { key: 'x', value: 1, to: 'node1' } });
   const before = lanesOf(inRows(room.model()), WIDE).columns[0];
-  await room.run({ settle: true });
+  await room.run({ deliver: { type: 'Prepare', reply: false } });
   const after = lanesOf(inRows(room.model()), WIDE).columns[0];
   assert.deepEqual([before.labels.length, after.labels.length], [1, 3]);
   assert.deepEqual([after.key, after.x, after.width], [before.key, before.x, before.width]);
@@ -195,7 +195,7 @@ const FAULTS = [
   { advance: 100 },
 ];
 
-for (const [protocol, nodes] of [['raft', 9], ['paxos', 5], ['multi-paxos', 5], ['zab', 5]]) {
+for (const [protocol, nodes] of [['raft', 9], ['paxos', 5], ['multipaxos', 5], ['zab', 5]]) {
   test.slow(`the lanes keep their rules throughout a run of ${protocol} with faults`, async () => {
     const room = await sandbox({ protocol, nodes }, ...FAULTS);
     const { last, pOf } = room.model();
