@@ -22,7 +22,7 @@ LESSON_PICTURES = {
     "cards": ("/lesson/leader-crash?step=6", "#stage .message"),
     "trail": ("/lesson/partition?step=7", "#stage .trail-label"),
     "rows": ("/lesson/log-repair?step=1", "#stage .node"),
-    "lanes": ("/lesson/partition?step=3&layout=rows", "#stage .lane-label.ask"),
+    "lanes": ("/lesson/partition?step=3", "#stage .lane-label.ask"),
 }
 """Each picture's lesson step, and a CSS selector to wait for."""
 
@@ -119,6 +119,8 @@ def main() -> None:
         browser = playwright.chromium.launch(executable_path=find_browser(), args=flags)
         for name, (path, awaited) in LESSON_PICTURES.items():
             with open_page(browser, url + path, SIZE) as page:
+                if name == "lanes":
+                    page.evaluate("raftviz.dispatch({type: 'arrange', arrangement: 'rows'})")
                 page.locator(awaited).first.wait_for()
                 save_picture(page, name, "#stage")
         with open_page(browser, f"{url}/sandbox?seed=1", DEMO_SIZE) as page:

@@ -113,9 +113,12 @@ function labelPositions(side, width, { boxes, center, scale, arrangement, obstac
  * @returns {string[]}
  */
 function wallNames({ arms }, sides, isTight, hasClients, enough) {
-  const name = t(arms.some(({ open }) => open) ? 'wall.way' : 'wall.name');
+  const isOneWay = arms.some(({ open }) => open);
+  const name = t(isOneWay ? 'wall.way' : 'wall.name');
   if (!isTight) return hasClients ? [`${name} · ${t('wall.clients')}`, name] : [name];
-  return [`${name} · ${wallVerdict(sides, enough)}`, name];
+  const verdict = wallVerdict(sides, enough);
+  // A wall is plainly a partition, but a one-way wall needs its name.
+  return [`${name} · ${verdict}`, ...(isOneWay ? [] : [verdict]), name];
 }
 
 /**

@@ -11,6 +11,7 @@ import { legsOf } from './calls.js';
  * @property {Call[]} calls At most one for each peer.
  * @property {boolean} isLate Whether later requests overtook all of these.
  * @property {number} claim The highest claim among its messages.
+ * @property {boolean} isActive Whether one of its messages is in flight.
  * @property {number} lastSeq The latest event at which one of its messages was sent or ended.
  */
 
@@ -110,6 +111,7 @@ export function columnsOf(calls) {
       ...draft,
       isLate: arriving.length > 0 && arriving.every((call) => overtaken.has(call)),
       claim: Math.max(...legs.map(({ claim }) => claim)),
+      isActive: legs.some(({ isFlying }) => isFlying),
       lastSeq: Math.max(...legs.map((leg) => (leg.isFlying ? leg.sentSeq : leg.endSeq))),
     };
   });

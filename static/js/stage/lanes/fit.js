@@ -19,10 +19,10 @@ import { lossNote, replyLabel, requestLabel } from './labels.js';
 /** @typedef {Omit<Style, 'detail'> & {isSteady: boolean}} Options With `isSteady`, a column keeps its width. */
 
 /** @type {Record<Detail, {run: number, gap: number}>} */
-const SPACING = { full: { run: 18, gap: 12 }, brief: { run: 13, gap: 9 }, bare: { run: 9, gap: 5 } };
+const SPACING = { full: { run: 18, gap: 12 }, brief: { run: 13, gap: 9 }, bare: { run: 9, gap: 4 } };
 
 /** The width that a steady column keeps for verdicts that have yet to come. It holds a mark and a ballot. */
-const RESERVED_VERDICT = 46;
+const RESERVED_VERDICT = 44;
 
 /** The share of an arrow's run that keeps the replies clear of the request's label. */
 const REPLY_CLEARANCE = 0.6;
@@ -80,6 +80,9 @@ function extend(shown, more, detail, room, options) {
   return all;
 }
 
+/** @param {Column} a @param {Column} b */
+const byImportance = (a, b) => b.claim - a.claim || Number(b.isActive) - Number(a.isActive) || b.lastSeq - a.lastSeq;
+
 /**
  * Chooses the columns to show. If room is short, it gives up earlier columns, then the verdicts' words, then the
  * requests' contents, and finally the columns with the weakest claim.
@@ -89,7 +92,7 @@ function extend(shown, more, detail, room, options) {
  * @returns {MeasuredColumn[]} From left to right.
  */
 export function fitColumns(columns, room, options) {
-  const ranked = [...columns].sort((a, b) => b.claim - a.claim || b.lastSeq - a.lastSeq);
+  const ranked = [...columns].sort(byImportance);
   // The first column is wanted even without a claim, so that narrow lanes do not stay empty.
   const wanted = ranked.filter(({ claim }, i) => claim > CLAIM.none || i === 0);
   const fitted = fitWanted(wanted, options.isSteady ? ['brief'] : ['full', 'brief', 'bare'], room, options);

@@ -18,7 +18,7 @@ import { answerOf, entriesOf, newerTermOf, rangeOf } from '../messages/wording.j
 /** @typedef {Vocabulary & {detail: Detail, maxLines: number}} Style */
 
 /** The heights of a line of text and of a line with an entry, and the space around and between items. */
-const PLATE = Object.freeze({ line: 13, cellLine: 16, paddingX: 4, paddingY: 2, gap: 3 });
+const PLATE = Object.freeze({ line: 13, cellLine: 16, paddingX: 3, paddingY: 2, gap: 3 });
 
 /** A brief label spells out an entry of up to this many characters. */
 const SHORT_ENTRY = 6;

@@ -49,7 +49,7 @@ import { fitColumns, widthOf } from './fit.js';
 /** @typedef {Space & {scale: number}} ScaledSpace */
 
 /** The space before the first column, and the least room that the marks of links leave, px before scaling. */
-const ROOM = Object.freeze({ inset: 5, min: 60 });
+const ROOM = Object.freeze({ inset: 4, min: 60 });
 
 /** Narrower lanes let the strip overlap their last column, px before scaling. */
 const MIN_WIDTH_WITH_STRIP = 150;
@@ -148,7 +148,7 @@ function roomOf({ layout, marks }, scale) {
   const clear = Math.max(lanes.x, ...beside.map(({ x, width }) => x + width)) + ROOM.inset * scale;
   const left = Math.max(lanes.x + 2 * scale, Math.min(clear, edge - ROOM.min * scale));
   const hasStrip = edge - left >= MIN_WIDTH_WITH_STRIP * scale;
-  return { left, right: edge - (hasStrip ? STRIP_WIDTH + 2 : 2) * scale };
+  return { left, right: edge - (hasStrip ? STRIP_WIDTH + 2 : 1) * scale };
 }
 
 /**
