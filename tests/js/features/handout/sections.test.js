@@ -68,10 +68,10 @@ test.slow("a question's figure shows its step's end, without verdicts unless the
   for (const lesson of ['partition', 'figure-8', 'lying-node']) {
     const run = frozen(await openBareRoom({ lesson }));
     for (const { step, pictures } of lessonSections(run, run.model.lesson, 'ring', new Map())) {
-      const { seq, screen, violation, trail } = pictures[0].model;
+      const { seq, screen, violation, trail, isQuestionOpen } = pictures[0].model;
       assert.equal(seq, step.end);
       if (!step.ask && !step.predict) continue;
-      assert.deepEqual(trail.exchanges, [], 'an empty trail still docks the messages in flight');
+      assert.deepEqual([trail, isQuestionOpen], [null, true], 'neither the ring nor the lanes may show the past');
       const isShown = Boolean(step.shows?.includes('verdicts'));
       assert.equal(screen.hidden.includes('verdicts'), !isShown, `${lesson} ${step.title}`);
       assert.ok(isShown || violation === null);

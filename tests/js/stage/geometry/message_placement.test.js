@@ -2,9 +2,7 @@ import assert from 'node:assert/strict';
 import { overlap } from '../../../../static/js/stage/geometry/labels.js';
 import { placeMessages, routeUpTo } from '../../../../static/js/stage/geometry/message_placement.js';
 import { routePoint } from '../../../../static/js/stage/geometry/routes.js';
-import { computeLayout } from '../../../../static/js/stage/layout.js';
 import { test } from '../../suite.js';
-import { names } from './stages.js';
 
 const FORMS = [
   { width: 150, height: 32 },
@@ -22,20 +20,6 @@ function scene(gap) {
 /** @param {ReturnType<typeof scene>['route']} route @param {number[]} progresses In descending priority. */
 const travelers = (route, progresses) =>
   progresses.map((progress, id) => ({ id, route, progress, priority: -id, forms: FORMS }));
-
-test('in rows, each reply starts level with its sender', () => {
-  const layout = computeLayout(names(7), { width: 390, height: 335 });
-  const [candidate, ...voters] = layout.ids;
-  const forms = [{ width: 24, height: 24 }, FORMS[2]];
-  const replies = voters.map((voter, id) => {
-    const route = { ...layout.route(voter, candidate), startsLevel: true };
-    return { id, route, progress: 0, priority: 0, forms };
-  });
-  for (const [id, { box, form }] of placeMessages(replies, layout, [])) {
-    const [row, middle] = [layout.boxes[voters[id]], box.y + box.height / 2];
-    assert.ok(form === forms[0] && row.y < middle && middle < row.y + row.height, voters[id]);
-  }
-});
 
 test('messages at rest cover neither the cards nor each other', () => {
   for (const progress of [0, 0.5, 1]) {

@@ -48,7 +48,7 @@ test.slow('a wall crosses the cut links and touches no card', () => {
       for (const [a, b] of pairsOf(layout.ids)) {
         const parted = !sides.some((side) => side.includes(a) && side.includes(b));
         const path = routePoints(layout.link(a, b));
-        const crosses = wall.arms.some(({ points }) => firstCrossing(path, points) !== null);
+        const crosses = wall.arms.some(({ barrier }) => firstCrossing(path, barrier) !== null);
         assert.equal(crosses, parted, `${where}: ${a} to ${b}`);
         assert.equal(wall.blocked.has(`${a}>${b}`), parted);
       }
@@ -61,15 +61,18 @@ test.slow('a wall crosses the cut links and touches no card', () => {
 
 test('a message stops just short of the wall from either direction', () => {
   const sides = split('12|3');
-  const layout = stage(sides);
-  const wall = /** @type {Wall} */ (wallBetween(sides, links(sides), layout));
-  for (const [from, to, sign] of /** @type {const} */ ([
-    ['node1', 'node3', 1],
-    ['node3', 'node1', -1],
-  ])) {
-    const route = layout.route(from, to);
-    const short = sign * (wall.arms[0].points[0].x - routePoint(route, stopFraction(route, wall, 1)).x);
-    assert.ok(short > 5 && short < 20, `${from} stops ${short} before the wall`);
+  for (const arrangement of ARRANGEMENTS) {
+    const layout = stage(sides, arrangement);
+    const wall = /** @type {Wall} */ (wallBetween(sides, links(sides), layout));
+    const axis = arrangement === 'ring' ? 'x' : 'y';
+    for (const [from, to, sign] of /** @type {const} */ ([
+      ['node1', 'node3', 1],
+      ['node3', 'node1', -1],
+    ])) {
+      const route = layout.route(from, to);
+      const short = sign * (wall.arms[0].points[0][axis] - routePoint(route, stopFraction(route, wall, 1))[axis]);
+      assert.ok(short > 5 && short < 20, `${arrangement}: ${from} stops ${short} before the wall`);
+    }
   }
 });
 

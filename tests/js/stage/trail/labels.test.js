@@ -1,18 +1,13 @@
 /** Tests that a resting picture's words cannot be taken for those of another message. */
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { RANK } from '../../../../static/js/stage/trail/exchanges.js';
-import { sketchInRows } from '../../../../static/js/stage/trail/rows.js';
 import { createTrailCache } from '../../../../static/js/stage/trail/trail.js';
 import { composeStage } from '../../../../static/js/stage/composition.js';
 import { useHappyDom } from '../../happy_dom.js';
+import { CORE_LESSONS } from '../../lessons.js';
 import { all, openBareRoom } from '../../room_page.js';
 import { sampleOf, test } from '../../suite.js';
 import { modelsOf } from '../card/lesson_cards.js';
-
-const COURSE = readFileSync(new URL('../../../../raftviz/course/lessons/course.yaml', import.meta.url), 'utf8');
-const CORE_LESSONS = COURSE.match(/^core:[^]*?lessons:([^]*?)challenges:/m)[1].match(/[\w-]+(?=:)/g);
 
 const STAGES = {
   ring: { size: { width: 904, height: 480 }, screen: { arrangement: 'ring' } },
@@ -30,23 +25,42 @@ function draw(model, { size, screen }) {
   return { ...stage, layout };
 }
 
-/** Reads the labels of the trail, and the envelopes. */
+const textOf = (element) =>
+  all('text', element)
+    .map((each) => each.textContent)
+    .join(' ');
+
+/** Returns the label of the request that a label in the lanes answers, if its column has one. */
+function requestLabelOf(reply) {
+  const { type, from, to } = reply.dataset;
+  const selector = `.lane-label:not([data-verdict])[data-type="${type}"][data-from="${to}"][data-to~="${from}"]`;
+  return all(selector, reply.parentElement)[0];
+}
+
+/** Reads the labels of the lanes and of the trail, and the envelopes. A verdict in the lanes follows its request. */
 function labelsOn({ root }) {
   const past = all('.trail-labels .trail-exchange', root);
   const flying = all('.message', root).filter((each) => !each.classList.contains('dot'));
-  return [...past, ...flying].map((element) => {
-    const text = all('text', element)
-      .map((each) => each.textContent)
-      .join(' ');
+  const inLanes = all('.lane-label', root);
+  return [...past, ...flying, ...inLanes].map((element) => {
+    const { type, reply, verdict } = element.dataset;
+    const request = inLanes.includes(element) && verdict ? requestLabelOf(element) : null;
+    const parts = request ? [request, element] : [element];
+    const text = parts.map(textOf).join(' ');
+    const hasCell = parts.some((part) => all('.message-cell', part).length > 0);
     return {
       text,
-      type: element.getAttribute('data-type'),
-      isRequest: flying.includes(element) && !element.getAttribute('data-reply'),
+      type,
+      isRequest: !past.includes(element) && !reply && !verdict,
       hasVerdict: all('.message-mark', element).length > 0 || /granted|denied|rejected|OK/.test(text),
-      hasNoun: all('.message-cell', element).length > 0 || /vote|append|heartbeat|snapshot|read|message/i.test(text),
+      hasNoun: hasCell || /vote|append|heartbeat|snapshot|read|message/i.test(text),
     };
   });
 }
+
+/** Lists the receivers of the messages whose label in the lanes matches a pattern. */
+const receiversOf = ({ root }, pattern) =>
+  all('.lane-label', root).flatMap((label) => (pattern.test(textOf(label)) ? label.dataset.to.split(' ') : []));
 
 /** Returns whether a step could confuse two messages. Drawing the other steps would only take time. */
 function hasReplyAmongOthers({ trail }, flying) {
@@ -85,9 +99,9 @@ test.slow("a projector keeps the partition walkthrough's verdicts, and the term 
   const room = await openBareRoom({ lesson: 'partition' });
   const expected = {
     3: /vote.*granted/i,
-    15: /rejected.*term 3/,
+    15: /rejected t3/,
     18: /vote.*granted/i,
-    19: /append.*rejected/,
+    19: /heartbeat.*rejected/,
     20: /heartbeat.*rejected/,
   };
   for (const [number, pattern] of Object.entries(expected)) {
@@ -105,22 +119,23 @@ test.slow('messages keep their names beside a poll and beside the algorithm', as
   const poll = draw({ ...model, classroom: { question: { id: 1 }, dismissed: 0 } }, STAGES.projector);
   assert.ok(poll.layout.isPoll && model.flights.length > 0);
   for (const drawn of [poll, draw(model, halfScreen)])
-    assert.equal(labelsOn(drawn).filter(({ text }) => /Request ?Vote/.test(text)).length, model.flights.length);
+    assert.deepEqual(
+      receiversOf(drawn, /Request ?Vote/),
+      model.flights.map(({ message }) => message.to),
+    );
 });
 
 test.slow('a label that the text does not mention gives way to a message in flight', async () => {
-  const room = await openBareRoom({ lesson: 'partition' });
-  room.showStep(2);
+  const room = await openBareRoom({ sandbox: { nodes: 3, seed: 1 } });
+  await room.run({ option: { timers: 'manual' } });
+  await room.run({ timeout: 'node1' }, { settle: true }, { write: { key: 'x', value: 1 } });
   const model = withTrail(room.model());
-  const { layout } = draw(model, STAGES.rows);
-  const onRoutes = [{ x: 0, y: 0, ...STAGES.rows.size }];
-  const space = { layout, wall: null, scale: 1, obstacles: [], placeEnvelopes: () => ({ docked: [], onRoutes }) };
-  const labelWith = (rank) => sketchInRows([{ ...model.trail.exchanges[0], rank }], model, space)[0].label;
-  assert.ok(labelWith(RANK.linked));
-  assert.ok(!labelWith(RANK.plain));
+  const typesAt = (width) => new Set(labelsOn(draw(model, { size: { width, height: 370 } })).map(({ type }) => type));
+  assert.deepEqual(typesAt(1200), new Set(['RequestVote', 'AppendEntries']));
+  assert.deepEqual(typesAt(390), new Set(['AppendEntries']));
 });
 
-test.slow('an action in a paused run leaves the labels, on a phone beside their receivers', async () => {
+test.slow('an action in a paused run leaves the labels, and on a phone the dots beside their receivers', async () => {
   const room = await openBareRoom({ sandbox: { nodes: 5, seed: 1 } });
   await room.run({ run_until: { leader: true } }, { write: { key: 'x', value: 1 } });
   const writesIn = ({ flights }) => flights.filter(({ message, fade }) => fade === 0 && message.entries?.length);
@@ -130,9 +145,14 @@ test.slow('an action in a paused run leaves the labels, on a phone beside their 
     const model = withTrail(room.model());
     assert.deepEqual(model.trail.receded, []);
     const phone = draw(model, STAGES.phone);
-    for (const drawn of [phone, draw(model, STAGES.ring)]) {
-      assert.ok(labelsOn(drawn).filter(({ isRequest, text }) => isRequest && text.includes('x=1')).length >= 3);
-    }
+    const inRing = labelsOn(draw(model, STAGES.ring));
+    assert.ok(inRing.filter(({ isRequest, text }) => isRequest && text.includes('x=1')).length >= 3);
+    assert.ok(
+      receiversOf(phone, /x=1/).length >= 3,
+      labelsOn(phone)
+        .map(({ text }) => text)
+        .join(' | '),
+    );
     for (const { id, message } of writesIn(model)) {
       const row = phone.layout.boxes[message.to];
       const { y } = phone.messages.at(id);
@@ -173,8 +193,9 @@ test.slow("a promise's label has the ballot of the value that it reports", async
   await room.run({ option: { timers: 'manual' } });
   await room.run({ timeout: 'node1' }, { settle: true }, { write: { key: 'x', value: 1 } }, { deliver: 'all' });
   await room.run({ crash: 'node1' }, { settle: true }, { timeout: 'node2' }, { deliver: 'all' });
-  assertLabeled(room, /x=1 (from )?b11/);
+  const report = /x=1 (from )?b11|^Prepare b12 .*b11 x=1/;
+  assertLabeled(room, report);
   await room.run({ deliver: 'all' });
-  // On a phone, the past promise shares its row with the new Accept, and has room only for its slot.
-  assertLabeled(room, /x=1 (from )?b11/, ['ring', 'rows', 'projector', 'slide']);
+  // On a phone, the past promise may give way to the new Accept.
+  assertLabeled(room, report, ['ring', 'rows', 'projector', 'slide']);
 });

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { createTrailCache } from '../../../../static/js/stage/trail/trail.js';
+import { textWidth } from '../../../../static/js/stage/geometry/labels.js';
 import { composeStage } from '../../../../static/js/stage/composition.js';
 import { all, openBareRoom } from '../../room_page.js';
 import { test } from '../../suite.js';
@@ -13,34 +14,62 @@ async function atStep(lesson, number) {
   return { ...room.model(), trail: createTrailCache()(room.model()) };
 }
 
-function draw(model, arrangement, height = 480) {
+function draw(model, arrangement, size = {}) {
   const root = document.createElement('div');
   const stage = composeStage(root, () => '');
-  const { layout } = stage.draw({ ...model, screen: { ...model.screen, arrangement } }, { width: 904, height });
+  const screen = { ...model.screen, arrangement };
+  const { layout } = stage.draw({ ...model, screen }, { width: 904, height: 480, ...size });
   return { root, layout, messages: stage.messages };
+}
+
+/** Lists the numbers in an attribute. */
+const numbersIn = (element, name) =>
+  element
+    .getAttribute(name)
+    .match(/-?[\d.]+/g)
+    .map(Number);
+
+/** Returns whether a message's dot rests within a node's row. */
+function isLevel({ layout, messages }, id, node) {
+  const { y, height } = layout.boxes[node];
+  return messages.at(id).y > y && messages.at(id).y < y + height;
 }
 
 test.slow('during a question, each request rests level with its receiver', async () => {
   const model = await atStep('election', 4);
-  const { layout, messages } = draw(model, 'rows');
+  const drawn = draw(model, 'rows');
   assert.ok(model.isQuestionOpen && model.flights.length > 0);
+  for (const { id, message } of model.flights) assert.ok(isLevel(drawn, id, message.to), message.to);
+});
+
+test.slow('in rows, each reply starts level with its sender', async () => {
+  const room = await openBareRoom({ sandbox: { nodes: 7, seed: 1 } });
+  await room.run({ timeout: 'node1' }, { deliver: { type: 'RequestVote' } });
+  const model = room.model();
+  const { root, layout } = draw(model, 'rows', { width: 390, height: 335 });
+  assert.equal(model.flights.length, 6);
   for (const { id, message } of model.flights) {
-    const { y, height } = layout.boxes[message.to];
-    assert.ok(Math.abs(messages.at(id).y - y - height / 2) < 2, message.to);
+    const [, start] = numbersIn(all(`[data-leg="${id}"] .lane-shaft`, root)[0], 'd');
+    const { y, height } = layout.boxes[message.from];
+    assert.ok(Math.abs(start - y - height / 2) < 1, message.from);
   }
 });
 
-test.slow('unrelated messages appear only where the user can act on them', async () => {
+test.slow('unrelated messages appear only where the user can act on them, or in a gray column', async () => {
   const model = await atStep('log-repair', 5);
-  const count = (trying) => all('.message', draw({ ...model, trying }, 'rows').root).length;
+  const counts = (...stage) =>
+    [false, true].map((trying) => all('.message', draw({ ...model, trying }, ...stage).root).length);
   assert.ok(model.flights.length > 0);
-  assert.deepEqual([count(false), count(true)], [0, model.flights.length]);
+  assert.deepEqual(counts('ring', { width: 1200, height: 800 }), [0, model.flights.length]);
+  assert.deepEqual(counts('rows', { width: 390 }), [0, model.flights.length]);
+  const { root } = draw(model, 'rows', { width: 1600 });
+  assert.equal(all('.lane-column:not(.current) .lane-ahead', root).length, model.flights.length);
 });
 
 test.slow("in a low ring, node2's vote is never labeled on node3's side", async () => {
   const model = await atStep('partition', 18);
   for (const height of [350, 376, 480]) {
-    const { root, layout } = draw(model, 'ring', height);
+    const { root, layout } = draw(model, 'ring', { height });
     for (const label of all('[data-to=node2] .trail-label', root)) {
       const [x] = label.getAttribute('transform').match(/[\d.]+/);
       assert.ok(Number(x) < layout.center.x, `${height} px`);
@@ -48,14 +77,21 @@ test.slow("in a low ring, node2's vote is never labeled on node3's side", async 
   }
 });
 
-test.slow('the requests that a wall stopped on one trunk share a cross', async () => {
+test.slow('the requests that a wall stopped end in crosses on it', async () => {
   const { root } = draw(await atStep('two-sides', 2), 'rows');
-  const crosses = all('.trail-exchange .message-death', root).map((each) => each.getAttribute('d'));
-  assert.deepEqual([crosses.length, new Set(crosses).size], [3, 1]);
+  const [, wall] = numbersIn(all('.lane-wall', root)[0], 'd');
+  const crosses = all('.lane-arrow .message-death', root).map((each) => numbersIn(each, 'd'));
+  assert.equal(crosses.length, 3);
+  for (const [, top, , height] of crosses) assert.ok(Math.abs(top + height / 2 - wall) < 1);
 });
 
-test.slow("messages keep their arcs instead of covering a link's delay", async () => {
-  const model = await atStep('course-quiz', 11);
-  const arrows = (trail) => all('.message-arrows', draw({ ...model, trail }, 'rows').root)[0].innerHTML;
-  assert.equal(arrows(model.trail), arrows(null));
+test.slow("the columns of messages leave a link's delay uncovered", async () => {
+  const { root, layout } = draw(await atStep('course-quiz', 11), 'rows');
+  const starts = all('.lane-column', root).map((column) => numbersIn(column, 'style')[0]);
+  const notes = all('.lane-note', root);
+  assert.ok(starts.length > 0 && notes.length > 0);
+  for (const note of notes) {
+    const end = numbersIn(note, 'x')[0] + (textWidth(note.textContent, 12) * layout.scale) / 2;
+    assert.ok(end < Math.min(...starts), note.textContent);
+  }
 });

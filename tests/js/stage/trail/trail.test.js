@@ -6,7 +6,7 @@ import { lessonSections, momentSections } from '../../../../static/js/features/h
 import { MAX_EVENTS, exchangesSince } from '../../../../static/js/stage/trail/exchanges.js';
 import { labelForms, wordingOf } from '../../../../static/js/stage/trail/labels.js';
 import { selectExchanges } from '../../../../static/js/stage/trail/selection.js';
-import { EMPTY_TRAIL, createTrailCache, trailOf } from '../../../../static/js/stage/trail/trail.js';
+import { createTrailCache, trailOf } from '../../../../static/js/stage/trail/trail.js';
 import { LESSONS } from '../../lessons.js';
 import { openBareRoom } from '../../room_page.js';
 import { frozen, playSplitBrain } from '../../split_brain.js';
@@ -97,8 +97,8 @@ test.slow('a picture that moves or shows another view has no trail, and reads no
   assert.equal(trailIn(model), trailIn({ ...model, event }));
 });
 
-test.slow("a lesson's open question shows nothing of the past, but docks the messages in flight", async () => {
-  assert.equal(createTrailCache()(await atStep('election', 4)), EMPTY_TRAIL);
+test.slow("a lesson's open question shows nothing of the past", async () => {
+  assert.equal(createTrailCache()(await atStep('election', 4)), null);
 });
 
 test.slow('a poll or a prediction hides the trail of a sandbox', async () => {
