@@ -18,7 +18,7 @@ const LABEL = Object.freeze({ height: 24, fontSize: 12.5, padding: 11 });
 const EDGE = 14;
 
 /** The width that the label of a one-way wall leaves free for an arrow, px. */
-const ARROW_SPACE = Object.freeze({ ring: 64, rows: 44 });
+const ARROW_SPACE = Object.freeze({ ring: 64, rows: 38 });
 
 /** The side of the square in which a blocked message ends, px. */
 const STOP_SIZE = 24;
@@ -64,12 +64,12 @@ function placeWallLabel(arms, width, layout, taken, stops) {
   const lowest = Math.max(...points.map(({ y }) => y)) - 34 * layout.scale;
   // Between two cards, the label may sit off center as long as it touches the wall.
   const shifts = isRows ? [0] : [0, 0.15, -0.15, 0.35, -0.35];
-  // The arrow of a one-way wall is at the label's left.
-  const middle = card.x + (card.width + (arms[0].open ? ARROW_SPACE.rows * layout.scale : 0)) / 2;
+  // In rows, the arrow of a one-way wall is at the label's left.
+  const left = isRows ? card.x + (arms[0].open ? ARROW_SPACE.rows * layout.scale : 0) : EDGE;
   const positions = points.flatMap(({ x, y }) => shifts.map((shift) => ({ x: x + shift * width, y, shift })));
   const candidates = positions.map(({ x, y, shift }) => {
     const box = {
-      x: Math.max(EDGE, Math.min((layout.lanes?.x ?? layout.width - EDGE) - width, x - width / 2)),
+      x: Math.max(left, Math.min((layout.lanes?.x ?? layout.width - EDGE) - width, x - width / 2)),
       y: Math.max(2, Math.min(layout.height - height - 2, y - height / 2)),
       width,
       height,
@@ -77,7 +77,7 @@ function placeWallLabel(arms, width, layout, taken, stops) {
     const padded = { ...box, x: box.x - 6, width: width + 12 };
     const covered = taken.reduce((sum, each) => sum + sharedArea(each, padded), 0);
     const stopped = stops.reduce((sum, each) => sum + sharedArea(each, box), 0);
-    const away = isRows ? Math.abs(x - middle) : Math.abs(y - lowest) + 200 * Math.abs(shift);
+    const away = isRows ? Math.abs(x - card.x - card.width / 2) : Math.abs(y - lowest) + 200 * Math.abs(shift);
     return {
       box,
       covered,

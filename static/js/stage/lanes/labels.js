@@ -23,6 +23,9 @@ const PLATE = Object.freeze({ line: 13, cellLine: 16, paddingX: 3, paddingY: 2, 
 /** A brief label spells out an entry of up to this many characters. */
 const SHORT_ENTRY = 6;
 
+/** A bare label abbreviates a longer word. */
+const MAX_LETTERS = 9;
+
 /**
  * Arranges lines of items on a tight plate. The lines beyond the limit join the last one.
  * @param {Item[][]} wanted
@@ -50,11 +53,27 @@ function plate(wanted, maxLines) {
   return { width, height: y + PLATE.paddingY, items };
 }
 
-/** @param {string} text @param {Parameters<typeof label>[0]} [kind] @returns {Item[]} Empty if there is no text. */
-const words = (text, kind = 'word') => (text ? [label(kind, text)] : []);
+/** @param {string} text @param {RegExp} letters */
+const count = (text, letters) => text.match(letters)?.length ?? 0;
+
+/**
+ * Returns the item for a text, or none if the text is empty. A plate is tight, so wide and narrow letters count.
+ * @param {string} text
+ * @param {Parameters<typeof label>[0]} [kind]
+ * @returns {Item[]}
+ */
+function words(text, kind = 'word') {
+  if (!text) return [];
+  const item = label(kind, text);
+  const correction = 2 * count(text, /[A-Zmw]/g) - 1.5 * count(text, /[Ifijlrt]/g);
+  return [{ ...item, width: Math.ceil(item.width + correction) + 1 }];
+}
+
+/** @param {string} word */
+const abbreviate = (word) => (word.length > MAX_LETTERS ? `${word.slice(0, 5)}.` : word);
 
 /** Breaks a name such as "RequestVote" before its last word. @param {string} name @returns {Item[][]} */
-const stack = (name) => name.split(/ (?=\S+$)|(?=[A-Z][a-z]+$)/).map((part) => words(part));
+const stack = (name) => name.split(/(?=[A-Z][a-z]+$)/).map((part) => words(abbreviate(part)));
 
 /** Returns a tile for a message's entries, if it has any. @param {Message} message @param {Style} style */
 function entryTiles(message, { protocol, detail }) {
@@ -77,13 +96,12 @@ function nameOf(message, { protocol, screen }) {
   return isHeartbeat(message, protocol) ? t('message.heartbeat') : message.type;
 }
 
-/** Words a ZAB vote, whose candidate says more than its type. @param {Message} message @param {Style} style */
+/** Words a ZAB vote. Its sender's epoch would be mistaken for the vote's. @param {Message} message @param {Style} style */
 function voteLabel(message, style) {
   const { row, narrow } = factsOf(message, style);
-  const [[candidate, ...rest], short] = [row, narrow.slice(1).flat()];
-  if (style.detail === 'bare') return plate(stack(candidate.text), 2);
-  if (style.detail === 'brief') return plate([[candidate], short], style.maxLines);
-  return plate([words(nameOf(message, style)), [candidate], rest], style.maxLines);
+  const [[candidate, ...history], name] = [row, nameOf(message, style)];
+  if (style.detail === 'bare') return plate([words(abbreviate(name)), [candidate]], 2);
+  return plate([words(name), [candidate], style.detail === 'full' ? history : narrow.slice(1).flat()], style.maxLines);
 }
 
 /**

@@ -49,7 +49,7 @@ import { fitColumns, widthOf } from './fit.js';
 /** @typedef {Space & {scale: number}} ScaledSpace */
 
 /** The space before the first column, and the least room that the marks of links leave, px before scaling. */
-const ROOM = Object.freeze({ inset: 4, min: 60 });
+const ROOM = Object.freeze({ inset: 3, min: 60 });
 
 /** Narrower lanes let the strip overlap their last column, px before scaling. */
 const MIN_WIDTH_WITH_STRIP = 150;

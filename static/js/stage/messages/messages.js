@@ -48,6 +48,9 @@ const MAX_NAMED = Object.freeze({ busy: 6, all: 12 });
 /** With more messages in flight, all arrows are faint. */
 const MAX_STRONG_ARROWS = 24;
 
+/** With more messages in the strip beside the lanes, they recede. */
+const MAX_IN_STRIP = 8;
+
 /** With more messages in flight, heartbeats stay dots even in a paused lesson. */
 const MAX_LABELED_HEARTBEATS = 4;
 
@@ -137,6 +140,8 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
   let hasOnlyDots = false;
   /** Whether verdicts keep their nouns. In motion, it is clear which message carries one. */
   let keepsNouns = false;
+  /** Whether the messages without a column would distract from the columns. */
+  let isStripCrowded = false;
 
   /** @param {Layout} layout @param {Flight['message']} message @param {number|null} end Where to stop. */
   function routeOf(layout, { from, to }, end) {
@@ -198,6 +203,10 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
     Boolean(model.trail?.receded.includes(flight.id) || (flight.fade > 0 && model.trail?.exchanges.length)) &&
     !isSelected(flight, model);
 
+  /** Returns whether a message is drawn faintly, and without its arrow. @type {typeof isSelected} */
+  const isFaint = (flight, model) =>
+    isReceded(flight, model) || (isStripCrowded && !lanes?.shows(flight.id) && !isSelected(flight, model));
+
   /**
    * Returns whether a receded message is left out, because the picture is only being watched.
    * @param {Flight} flight
@@ -255,7 +264,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       style(element, 'opacity', fade > 0 ? opacityOf(flight).toFixed(2) : null);
       toggle(element, 'dead', fade > 0);
       toggle(element, 'dot', form === DOT);
-      toggle(element, 'receded', isReceded(flight, model) && id !== model.pointed);
+      toggle(element, 'receded', isFaint(flight, model) && id !== model.pointed);
       toggle(element, 'unloaded', unloaded);
       toggle(element, 'selected', isSelected(flight, model));
       toggle(element, 'pointed', id === model.pointed);
@@ -296,7 +305,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       // A random loss is not revealed before it happens.
       const end = flight.fade > 0 || flight.message.lost === 'cut' ? flight.dies : null;
       const isHighlighted = isSelected(flight, model) || flight.id === model.pointed;
-      if (isHighlighted || !isReceded(flight, model)) add(flight.message, end, opacityOf(flight), isHighlighted);
+      if (isHighlighted || !isFaint(flight, model)) add(flight.message, end, opacityOf(flight), isHighlighted);
     }
     const pointed = model.pointed === null || drawings.has(model.pointed) ? null : model.arrow(model.pointed)?.message;
     if (pointed && layout.boxes[pointed.from] && layout.boxes[pointed.to]) add(pointed, null, 1, true);
@@ -375,6 +384,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
           priority: isSelected(flight, model) ? Infinity : priorityOf(flight, model),
           forms: allowedForms(flight, model, moving, envelopes),
         }));
+      isStripCrowded = !moving && Boolean(lanes?.boxes.length) && travelers.length > MAX_IN_STRIP;
       placements = placeMessages(
         travelers,
         { width: layout.width, height: layout.height, obstacles: [...layout.obstacles, ...labels], scale },

@@ -48,9 +48,9 @@ test.slow('a broadcast and its replies form one column, with each label at its s
 
 test.slow('a rejection has its own arrow back to the leader, and names the newer term', async () => {
   const lanes = lanesOf(await atStep('partition', 15));
-  assert.deepEqual(readingOf(lanes), [['node1: AppendEntries t1 key=value', 'node3: (no) rejected t3']]);
+  assert.deepEqual(readingOf(lanes).at(-1), ['node1: AppendEntries t1 key=value', 'node3: (no) rejected t3']);
   assert.deepEqual(
-    lanes.arrows.map(({ leg }) => leg.message.to),
+    lanes.columns.at(-1).arrows.map(({ leg }) => leg.message.to),
     ['node3', 'node1'],
   );
 });

@@ -14,7 +14,7 @@ import { trailOf } from '../../../../static/js/stage/trail/trail.js';
 export const STAGES = {
   projector: { width: 1024, height: 418, scale: 19.2 / 11, minFontSize: 19.2, isProjected: true },
   laptop: { width: 904, height: 480 },
-  phone: { width: 390, height: 244 },
+  phone: { width: 390, height: 232 },
 };
 
 /** Returns a model as the stage gets it: in rows, and with its trail. */
