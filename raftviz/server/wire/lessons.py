@@ -176,6 +176,8 @@ class Longest(TypedDict):
     entries: list[Mapping[str, Any]]
     #: The longest value of each key.
     store: dict[str, object]
+    #: Whether the run violates a safety property, which widens the cell at stake.
+    violates: bool
 
 
 class LessonInfo(LessonCard, ClosingTexts, _Pacing):
@@ -267,13 +269,16 @@ def longest(run: Run) -> Longest:
         "store": {
             key: max(each, key=lambda value: len(value_text(value))) for key, each in values.items()
         },
+        "violates": bool(run.simulation.violations),
     }
 
 
 def _entry_length(entry: Mapping[str, Any]) -> tuple[int, int]:
-    """Rank an entry by its command, and then by its term. A no-op is shorter than a command."""
-    has_command = not entry.keys() & {"noop", "gap"}
-    length = len(entry_text(entry)) if has_command else int("noop" in entry and "bare" not in entry)
+    """Rank an entry by the length of its label, and then by its term."""
+    if entry.keys() & {"bare", "gap"}:
+        length = 0
+    else:
+        length = len("(set, no-op)" if "noop" in entry else entry_text(entry))
     return length, entry.get("term", 0)
 
 

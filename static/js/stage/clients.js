@@ -63,8 +63,9 @@ export function labelTexts(client, node) {
   const texts = [lastMessageText(client), briefText(client)];
   if (!node) return texts;
   const named = texts.map((each) => `${each} (${node})`);
-  // While the client waits, the node is all that there is to know. Afterward, the outcome matters more.
-  return client.outcome === 'waiting' ? [named[0], `→ ${node}`, node] : [...named, ...texts];
+  // Once there is an outcome, it matters more than the node.
+  if (client.outcome !== 'waiting') return [...named, ...texts];
+  return [...((client.attempt ?? 1) > 1 ? named : named.slice(0, 1)), `→ ${node}`, node];
 }
 
 /**

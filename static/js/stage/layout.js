@@ -109,10 +109,20 @@ export function computeLayout(ids, size, options = {}) {
   // A ring needs no height for walls, but it falls back to rows on a low stage.
   const walls = Math.min(groups.length - 1, isWide && arrangement === 'ring' ? 1 : Infinity);
   const { contents } = options;
-  const votes = !size.isProjected && contents?.fields[0].required.includes('votedFor');
-  const minHeight =
-    minRowsHeight(ids.length + vacancies, walls, width / baseScale, hasChosen) +
-    (votes ? voteLinesHeight(ids.length + vacancies, walls, width / baseScale) : 0);
+  const isSandbox = options.isSandbox && !size.isProjected;
+  /** @param {{width: number, height: number}} space */
+  const rowsIn = (space) =>
+    placeRows(counts, space, hasChosen, mayBeThin, (widest, least) =>
+      contents ? narrowestRow({ ...widest, isSandbox }, least, contents, Boolean(size.isProjected)) : widest.width,
+    );
+  const lowest = minRowsHeight(ids.length + vacancies, walls, width / baseScale, hasChosen);
+  const raised = lowest + voteLinesHeight(ids.length + vacancies, walls, width / baseScale);
+  /** @param {number} high */
+  const hasTwoColumns = (high) =>
+    Number(rowsIn({ width: width / baseScale, height: high }).lanes?.width) >= LANES.twoColumns;
+  // A phone's stage is a little higher if that makes room for a second column of messages.
+  const isRaised = raised > lowest && !size.isProjected && hasTwoColumns(raised) && !hasTwoColumns(lowest);
+  const minHeight = isRaised ? raised : lowest;
   const wantsRing = isWide && (arrangement === 'ring' || fit < 0.8);
   const keepsFields = options.isSandbox && !hasChosen && ids.length > SMALL_CLUSTER;
   const placed = wantsRing ? placeRing(ids.length + vacancies, stage(), hasChosen, keepsFields) : null;
@@ -120,17 +130,12 @@ export function computeLayout(ids, size, options = {}) {
   const prefersRows = size.isProjected || ids.length <= SMALL_CLUSTER;
   const ring = prefersRows && placed?.card.shape === 'mini' && fit === 1 ? null : placed;
   if (!ring) scale *= fit;
-  if (!ring) scale *= twoLinesFit(counts, stage(), hasChosen);
-  const isSandbox = options.isSandbox && !size.isProjected;
-  const rows = () =>
-    placeRows(counts, stage(), hasChosen, mayBeThin, (widest, least) =>
-      contents ? narrowestRow({ ...widest, isSandbox }, least, contents, Boolean(size.isProjected)) : widest.width,
-    );
-  let placement = ring ?? rows();
+  if (!ring) scale *= twoLinesFit(counts, stage(), hasChosen, mayBeThin);
+  let placement = ring ?? rowsIn(stage());
   if (placement.lanes && placement.lanes.width < LANES.min) {
     // The cards cannot give up any width, so everything shrinks a little.
     scale = width / MIN_FULL_WIDTH;
-    placement = rows();
+    placement = rowsIn(stage());
   }
   const { card, slots, center, clientArea, chosenArea, lanes } = placement;
 

@@ -69,8 +69,9 @@ import { isPresenting } from '../queries/screen/presenting.js';
  * @property {LessonLink[]} [builds] The prerequisite lessons.
  * @property {LessonLink|null} [challenge] The challenge that the summary offers.
  * @property {LessonStep[]} steps
- * @property {{entries: import('../types.js').Entry[], store: Record<string, any>}} [longest] The longest entry at each
- *   index and the longest value of each key, over all steps. Absent in a room that an earlier version stored.
+ * @property {{entries: import('../types.js').Entry[], store: Record<string, any>, violates: boolean}} [longest] The
+ *   longest entry at each index and the longest value of each key, over all steps, and whether any step shows a safety
+ *   violation. Absent in a room that an earlier version stored.
  * @property {string} [edition] The id of an earlier edition, if the room shows one.
  */
 

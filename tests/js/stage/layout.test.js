@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import { distanceToBox, overlap } from '../../../static/js/stage/geometry/labels.js';
 import { distance } from '../../../static/js/stage/geometry/message_path.js';
 import { linksBetween } from '../../../static/js/stage/geometry/node_drop.js';
+import { MIN_FULL_WIDTH } from '../../../static/js/stage/geometry/rows.js';
 import { pairsOf, routePoint, routePoints } from '../../../static/js/stage/geometry/routes.js';
+import { protocolNamed } from '../../../static/js/queries/cluster/protocol.js';
 import { ringOrder } from '../../../static/js/queries/cluster/sides.js';
 import { computeLayout, createLayoutCache } from '../../../static/js/stage/layout.js';
 import { linkFaults } from '../../../static/js/stage/links.js';
@@ -63,7 +65,12 @@ test.slow('nothing overlaps or is clipped, at any stage size and with any number
     assert.ok(card.width >= minWidth && card.width <= maxWidth, `${where}: ${card.width} wide`);
     assert.ok(card.height >= minHeight && card.height <= maxHeight, `${where}: ${card.height} high`);
     assert.equal(card.shape === 'row', layout.arrangement === 'rows', where);
-    if (card.shape === 'row') assert.ok(obstacles[0].y >= 18 * scale, `${where}: no room for the index header`);
+    if (!layout.lanes) continue;
+    assert.ok(obstacles[0].y >= 18 * scale, `${where}: no room for the index header`);
+    assert.ok(
+      layout.lanes.width >= 64 * scale && layout.lanes.x + layout.lanes.width < layout.width,
+      `${where}: lanes`,
+    );
   }
 });
 
@@ -84,7 +91,7 @@ test('a stage of the minimum height does not shrink its text, and the minimum do
           computeLayout(groups.flat(), { width, height: high, scale }, { arrangement: 'rows', groups, hasChosen });
         const { minHeight } = at(height);
         const where = `${groups.join('|')} in ${width} px at ${scale}, chosen ${hasChosen}`;
-        assert.ok(at(minHeight).scale >= Math.min(1, scale) - 1e-9, where);
+        assert.ok(at(minHeight).scale >= Math.min(1, scale, width / MIN_FULL_WIDTH) - 1e-9, where);
         assert.equal(at(minHeight).minHeight, minHeight, where);
       }
     }
@@ -129,9 +136,9 @@ test('nine rows fit above the drawer on a phone', () => {
   assert.ok(minHeight <= 340 && scale === 1, `${minHeight} px at scale ${scale}`);
 });
 
-test.slow('a route runs from card edge to card edge, on the stage and around other cards, in its own lane', () => {
+test.slow('a link runs from card edge to card edge, on the stage and around other cards, in its own lane', () => {
   for (const [layout, where] of layouts(STAGES)) {
-    const { boxes, route, scale, width, height } = layout;
+    const { boxes, oneWayLink: route, scale, width, height } = layout;
     for (const [a, b] of pairsOf(layout.ids)) {
       for (const [from, to] of [
         [a, b],
@@ -178,7 +185,7 @@ test('the layout is replaced only when its inputs change', () => {
   const model = (links, arrangement = 'ring') => ({
     nodes: names(3),
     roles: {},
-    protocol: {},
+    protocol: protocolNamed('raft'),
     screen: { arrangement },
     view: { nodes: {}, links },
   });
@@ -191,7 +198,13 @@ test('the layout is replaced only when its inputs change', () => {
 
 test('projected rows stay rows during an experiment, until the lesson resumes or the user asks for a ring', () => {
   const layoutOf = createLayoutCache();
-  const run = { nodes: names(3), roles: {}, protocol: {}, session: { kind: 'lesson' }, view: { nodes: {}, links: {} } };
+  const run = {
+    nodes: names(3),
+    roles: {},
+    protocol: protocolNamed('raft'),
+    session: { kind: 'lesson' },
+    view: { nodes: {}, links: {} },
+  };
   /** @param {object|null} lesson @param {number} width @param {string} [arrangement] */
   const shown = (lesson, width, arrangement = 'ring', isRequested = false) => {
     const model = /** @type {any} */ ({ ...run, lesson, screen: { arrangement, isRequested } });
@@ -206,7 +219,13 @@ test('rows are not kept off the projector or in a sandbox, and an experiment doe
   /** @param {string} kind @param {boolean} isProjected @param {number[]} widths */
   function shown(kind, isProjected, widths) {
     const layoutOf = createLayoutCache();
-    const run = { nodes: names(3), roles: {}, protocol: {}, session: { kind }, view: { nodes: {}, links: {} } };
+    const run = {
+      nodes: names(3),
+      roles: {},
+      protocol: protocolNamed('raft'),
+      session: { kind },
+      view: { nodes: {}, links: {} },
+    };
     const model = /** @type {any} */ ({ ...run, lesson: null, screen: { arrangement: 'ring' } });
     return widths.map((width) => layoutOf(model, { width, height: 580, scale: 1.36, isProjected }).arrangement);
   }
@@ -218,7 +237,7 @@ test('rows are not kept off the projector or in a sandbox, and an experiment doe
 test('a requested ring shrinks on the projector, unless it would lose fields', () => {
   /** @param {number} height @param {boolean} isRequested */
   function shown(height, isRequested, width = 1018, count = 3) {
-    const run = { nodes: names(count), roles: {}, protocol: {}, view: { nodes: {}, links: {} } };
+    const run = { nodes: names(count), roles: {}, protocol: protocolNamed('raft'), view: { nodes: {}, links: {} } };
     const model = /** @type {any} */ ({ ...run, screen: { arrangement: 'ring', isRequested } });
     const layout = createLayoutCache()(model, { width, height, scale: 1.36, isProjected: true });
     return [layout.arrangement, layout.card.shape, layout.isFixed];

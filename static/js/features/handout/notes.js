@@ -14,7 +14,7 @@ const WIDTH = 960;
 const RING_HEIGHTS = [MIN_RING_HEIGHT, 470, 570];
 
 /** The height of a stage in rows, px: for the clients and partitions, and for each node. */
-const ROWS = Object.freeze({ base: 130, each: 62 });
+const ROWS = Object.freeze({ base: 164, each: 62 });
 
 /**
  * Draws one of a section's pictures.

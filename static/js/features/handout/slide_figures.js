@@ -25,8 +25,8 @@ const MIN_NAME_SIZE = 16;
 /** A row whose header shows votedFor has the smallest name. */
 const WITH_VOTE = { ...NO_NEEDS, wanted: [/** @type {const} */ ('votedFor')] };
 
-/** The smallest row that shows all its fields, px before scaling. */
-const ROOMY_ROW = Object.freeze({ width: 480, height: 54 });
+/** The smallest row that shows all its fields, with its lanes, px before scaling. */
+const ROOMY_ROW = Object.freeze({ width: 610, height: 54 });
 
 /** The space across a ring that its messages' labels need, below five nodes and from five, px before scaling. */
 const RING_GAP = Object.freeze({ small: 250, large: 400 });
@@ -45,8 +45,8 @@ export function spaceOf(figure) {
 const isReadable = ({ card, scale }) => regionsOf(card, WITH_VOTE).name.size * scale >= MIN_NAME_SIZE;
 
 /** @param {Layout} layout */
-function isRoomy({ card, obstacles, scale, height }) {
-  if (card.shape === 'row') return card.width >= ROOMY_ROW.width && card.height >= ROOMY_ROW.height;
+function isRoomy({ card, lanes, obstacles, scale, height }) {
+  if (lanes) return card.width + lanes.width / scale >= ROOMY_ROW.width && card.height >= ROOMY_ROW.height;
   if (height / scale < MIN_RING_HEIGHT) return false;
   const lefts = obstacles.map(({ x }) => x / scale);
   const gap = Math.max(...lefts) - Math.min(...lefts) - card.width;

@@ -53,7 +53,7 @@ export function drawAlarm({ id, regions, columns, headroom, scene: { violation, 
     t(`card.alarm.${violation.verdict}.short`),
   ];
   const size = measure(verdicts[0], 13) <= tag.width - 6 && height >= 84 ? 13 : MIN_FONT_SIZE;
-  const verdict = height >= 38 ? firstFit(verdicts, tag.width - 2, size) : '';
+  const verdict = height >= 36 ? firstFit(verdicts, tag.width - 2, size) : '';
   const index = t(protocol.owned ? 'card.slot' : 'card.index', { index: entry.index });
   const places = [
     ...termLabels(entry, protocol)

@@ -9,23 +9,28 @@ import { hasLog } from '../../queries/cluster/protocol.js';
 import { paxosRolesOf } from '../../queries/cluster/quorums.js';
 import { termLabels } from './log.js';
 import { MIN_FONT_SIZE, measure } from './marks.js';
-import { linksOf, rankFields } from './priority.js';
+import { linksOf, mentionsProgress, rankFields } from './priority.js';
 
 /** @import { Entry, Model } from '../../types.js' */
 /** @import { LessonStep } from '../../store/lesson_texts.js' */
-/** @import { Priorities } from './priority.js' */
+/** @import { Field, Priorities } from './priority.js' */
 /**
  * @typedef {object} Contents Widths are in px, at the smallest font size.
  * @property {'log'|'decision'|'plain'} body What the cards show beside their headers.
  * @property {number[]} commands The width of the longest command at each index.
  * @property {number} term The width of the longest term label.
  * @property {number[]} pairs The width of each key of the store with its longest value, the widest first.
- * @property {Priorities[]} fields The different rankings of the fields.
- * @property {boolean} hasSeparateRoles Whether some Paxos node does not have all three roles.
+ * @property {Priorities[]} fields The different rankings of the fields. They want only fields that have a value.
+ * @property {boolean} citesCommit Whether some step links to commitIndex.
+ * @property {boolean} hasAlarm Whether a safety violation may cover a cell.
+ * @property {boolean} hasSeparateRoles Whether the options assign Paxos roles to the nodes.
  */
 
-/** The lengths to which a growing log is rounded up. A longer log takes all the width that it can get. */
+/** The lengths to which a growing log is rounded up. */
 const LOG_LENGTHS = [3, 6, 12];
+
+/** The length of any longer log. No row holds it, so it gets all the width that there is. */
+const ENDLESS = 40;
 
 /** The width of a growing log's commands is rounded up to a multiple of this, px. */
 const COMMAND_STEP = 34;
@@ -43,18 +48,23 @@ const termWidth = (entries, protocol) =>
 /**
  * @param {Model} model
  * @param {Array<LessonStep|undefined>} steps
- * @returns {Pick<Contents, 'body'|'fields'|'hasSeparateRoles'>}
+ * @param {boolean} hasKeys Whether a store has keys.
+ * @returns {Pick<Contents, 'body'|'fields'|'citesCommit'|'hasSeparateRoles'>}
  */
-function fieldsOf({ protocol, nodes, view, session }, steps) {
+function fieldsOf({ protocol, nodes, view, session }, steps, hasKeys) {
   const inLesson = session?.kind === 'lesson';
   const rankings = steps.map((step) => {
     const question = (step?.ask ?? step?.predict)?.question ?? '';
-    return rankFields({ protocol, hidden: [], links: linksOf(step), inLesson }, question, nodes.length);
+    const fields = rankFields({ protocol, hidden: [], links: linksOf(step), inLesson }, question, nodes.length);
+    /** @type {Partial<Record<Field, boolean>>} */
+    const hasValue = { nextIndex: mentionsProgress(step), phase: protocol.family === 'zab', stateMachine: hasKeys };
+    return { ...fields, wanted: fields.wanted.filter((name) => hasValue[name] ?? true) };
   });
   return {
     body: protocol.oneDecision ? 'decision' : hasLog(protocol) ? 'log' : 'plain',
-    fields: [...new Map(rankings.map((each) => [each.cited.join(), each])).values()],
-    hasSeparateRoles: nodes.some((id) => paxosRolesOf(protocol, view.options, id).length % 3 > 0),
+    fields: [...new Map(rankings.map((each) => [`${each.cited} ${each.wanted}`, each])).values()],
+    citesCommit: steps.flatMap(linksOf).some(({ field }) => field === 'commitIndex'),
+    hasSeparateRoles: nodes.some((id) => paxosRolesOf(protocol, view.options, id).length > 0),
   };
 }
 
@@ -63,27 +73,31 @@ function fieldsOf({ protocol, nodes, view, session }, steps) {
  * @param {Required<Pick<import('../../types.js').LessonInfo, 'steps'|'longest'>>} lesson
  * @returns {Contents}
  */
-function measureLesson(model, { steps, longest: { entries, store } }) {
+function measureLesson(model, { steps, longest: { entries, store, violates } }) {
   const pairs = Object.entries(store).map(([key, each]) => widthOf(`${key}: ${value(each)}`));
+  // A no-op asks for no width, and is spelled out only if every cell could hold it.
+  const least = Math.max(0, ...entries.filter(({ noop }) => noop).map(commandWidth));
   return {
-    ...fieldsOf(model, steps),
-    commands: entries.map(commandWidth),
+    ...fieldsOf(model, steps, pairs.length > 0),
+    commands: entries.map((entry) => Math.max(least, commandWidth(entry))),
     term: termWidth(entries, model.protocol),
     pairs: pairs.sort((a, b) => b - a),
+    hasAlarm: violates,
   };
 }
 
 /** @param {Model} model @param {number} last The highest index on any node. @returns {Contents} */
 function measureRun(model, last) {
-  const longestLog = Math.max(...LOG_LENGTHS);
-  const entries = Object.values(model.view.nodes).flatMap(({ log }) => log.slice(-longestLog));
+  const entries = Object.values(model.view.nodes).flatMap(({ log = [] }) => log.slice(-Math.max(...LOG_LENGTHS)));
   const command = COMMAND_STEP * Math.ceil(Math.max(1, ...entries.map(commandWidth)) / COMMAND_STEP);
-  const length = LOG_LENGTHS.find((each) => each >= last) ?? 100;
+  const length = LOG_LENGTHS.find((each) => each >= last) ?? ENDLESS;
+  const keys = new Set(entries.flatMap(({ set }) => Object.keys(set ?? {})));
   return {
-    ...fieldsOf(model, model.session?.lesson?.steps ?? [undefined]),
+    ...fieldsOf(model, model.session?.lesson?.steps ?? [undefined], true),
     commands: Array(model.protocol.oneDecision ? 1 : length).fill(command),
     term: termWidth(entries, model.protocol),
-    pairs: [command],
+    pairs: Array(keys.size > 1 ? 3 : 1).fill(command),
+    hasAlarm: Boolean(model.violation),
   };
 }
 

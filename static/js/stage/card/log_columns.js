@@ -26,7 +26,7 @@ const TWO_DIGIT_WIDTH = 16;
 const FEATURED_WIDTH = 76;
 
 /** How much wider a featured cell is than the others. */
-const FEATURED_FACTOR = 1.9;
+export const FEATURED_FACTOR = 1.9;
 
 /** A longer log is folded. */
 const MAX_UNFOLDED = 12;

@@ -13,7 +13,7 @@ import { drawStore, drawStoreRegion, drawVotes, voterCount } from './fields.js';
 import { hasCaptions, termChip } from './header.js';
 import { deletedAt, drawCell, drawCommitLabel, isMarked } from './log.js';
 import { MIN_FONT_SIZE, centered, field, firstFit, group, grow, label, measure, path, rect, round } from './marks.js';
-import { ROOMY_LINES_ROW, shareLine } from './regions.js';
+import { shareLine } from './regions.js';
 
 /** @import { Card } from './card.js' */
 /** @import { Box } from '../geometry/labels.js' */
@@ -37,7 +37,7 @@ export function paxosRegions({ shape, log: whole, store, foot, width, height }, 
     const high = Math.min(48, height - 12);
     const cell = { ...log, y: (height - high) / 2, height: high };
     if (!store) {
-      if (!foot || height < ROOMY_LINES_ROW) return { promised: null, accepted: cell, proposer: null };
+      if (!foot) return { promised: null, accepted: cell, proposer: null };
       const accepted = { ...log, y: 5, height: Math.max(26, Math.min(38, height - 32)) };
       return {
         promised: null,

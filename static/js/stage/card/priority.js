@@ -33,6 +33,9 @@ export function linksOf(step) {
   return (step?.predict?.field ? [step.predict.field, ...targets] : targets).map(parseTarget);
 }
 
+/** @param {import('../../store/lesson_texts.js').LessonStep} [step] */
+export const mentionsProgress = (step) => /nextIndex|matchIndex/.test(step?.html ?? '');
+
 /**
  * Ranks the fields for all cards on a stage, so that they can be compared.
  * @param {Pick<import('./scene.js').Scene, 'protocol'|'hidden'|'links'|'inLesson'>} scene
@@ -53,5 +56,5 @@ export function rankFields({ protocol, hidden, links, inLesson }, question, node
   if (protocol.family === 'zab' && !inLesson) basic.push('phase');
   const required = introduced([...cited, ...(nodeCount <= SMALL_CLUSTER ? basic : [])]);
   const wanted = introduced([...required, 'commitIndex', 'nextIndex', ...basic, 'phase', 'stateMachine']);
-  return { cited, required, wanted };
+  return { cited, required, wanted: isReplica ? wanted : [] };
 }

@@ -96,7 +96,7 @@ export function shareLine(log, count) {
  * @param {Needs} needs
  * @returns {Pick<Parts, 'log'|'foot'|'store'>}
  */
-function rowBody({ width, height }, head, { cited, required, storeWidth }) {
+function rowBody({ width, height }, head, { cited, required, wanted, storeWidth }) {
   const column = width >= WIDE_ROW ? Math.round(Math.min(width * 0.24, Math.max(width * 0.11, storeWidth))) : 0;
   const store = column ? box(width - column, 0, column, height) : undefined;
   const needsLine = (/** @type {string} */ name) => !store || name !== 'stateMachine';
@@ -105,7 +105,8 @@ function rowBody({ width, height }, head, { cited, required, storeWidth }) {
   const fit = (/** @type {number} */ room) => Math.min(store ? 48 : 38, Math.max(TWO_LINE_CELL, room));
   if (height < TWO_LINE_ROW) return { store, ...shareLine(cells(height - 8, 3), cited.filter(needsLine).length) };
   const isLow = height < ROOMY_LINES_ROW;
-  if (height < THREE_LINE_ROW && !required.some(needsLine)) return { store, log: cells(fit(height - 14), 3) };
+  const hasRoom = !isLow || (height >= THREE_LINE_ROW && wanted.length > 0);
+  if (!hasRoom && !required.some(needsLine)) return { store, log: cells(fit(height - 14), 3) };
   const log = isLow ? cells(Math.min(TWO_LINE_CELL, height - 20), 13) : cells(fit(height - 32), 16);
   return { store, log, foot: { x: log.x + 2, y: log.y + log.height + (isLow ? 13 : 18), width: log.width - 2 } };
 }

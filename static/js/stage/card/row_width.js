@@ -1,10 +1,12 @@
 /** Finds the narrowest row that shows as much as a wider one. */
 
-import { MIN_PHASES_WIDTH, FOOT_GAP } from './foot.js';
+import { t } from '../../lib/i18n.js';
+import { FOOT_GAP } from './foot.js';
 import { CELL_PADDING } from './log.js';
+import { FEATURED_FACTOR } from './log_columns.js';
 import { MIN_FONT_SIZE, measure } from './marks.js';
 import { paxosRegions } from './paxos.js';
-import { ROOMY_LINES_ROW, TWO_LINE_CELL, regionsOf } from './regions.js';
+import { ROOMY_LINES_ROW, TWO_LINE_CELL, regionsOf, shareLine } from './regions.js';
 
 /** @import { Contents } from './contents.js' */
 /** @import { Field, Priorities } from './priority.js' */
@@ -16,14 +18,14 @@ const MIN_CELL = 27;
 /** The width of a proposer's line, such as "Phase 1, needs 2 more" with its votes, px. */
 const PROPOSER_WIDTH = 190;
 
-/** The width of "has not learned a value" before a store's column, px. */
-const LEARNED_WIDTH = 146;
-
 /** The width of an acceptor's value while it says "nothing yet", px. */
 const MIN_VALUE_WIDTH = 84;
 
 /** The width of a body without a log, px. It holds a badge, a column of fields and the store. */
 const PLAIN_WIDTH = 288;
+
+/** The width of a violation's block, whose verdict may be "Committed too early", px. */
+const ALARM_WIDTH = 136;
 
 /** Examples of the fields on the line under a log, in full and with short names. */
 const EXAMPLES = Object.freeze({
@@ -32,6 +34,12 @@ const EXAMPLES = Object.freeze({
   lastApplied: ['lastApplied 0', 'applied 0'],
   nextIndex: ['nextIndex 0, matchIndex 0', 'next 0, match 0'],
 });
+
+/** The width of a store that says "empty" or has one short pair, px. */
+const MIN_STORE_WIDTH = 34;
+
+/** The width of ZAB's phase strip with its longest name, px. */
+const PHASES_WIDTH = 126;
 
 /** @param {number[]} widths @param {number} [gap] */
 const sum = (widths, gap = 0) => widths.reduce((total, each) => total + each + gap, -gap);
@@ -44,17 +52,21 @@ const sum = (widths, gap = 0) => widths.reduce((total, each) => total + each + g
  */
 function lineWidth(names, { pairs }, form) {
   const widths = names.map((name) => {
-    if (name === 'stateMachine') return sum(pairs.slice(0, 3), MIN_FONT_SIZE * 1.1) + 1;
-    return name === 'phase' ? MIN_PHASES_WIDTH : Math.ceil(measure(EXAMPLES[name][form], MIN_FONT_SIZE));
+    if (name === 'stateMachine') return Math.max(MIN_STORE_WIDTH, sum(pairs.slice(0, 3), MIN_FONT_SIZE * 1.1) + 1);
+    return name === 'phase' ? PHASES_WIDTH : Math.ceil(measure(EXAMPLES[name][form], MIN_FONT_SIZE));
   });
   return sum(widths, FOOT_GAP);
 }
 
 /** @param {Contents} contents @param {{height: number}} cell @param {number} fontSize @returns {number} px. */
-function logWidth({ commands, term }, { height }, fontSize) {
+function logWidth({ commands, term, hasAlarm }, { height }, fontSize) {
   const suffix = height < TWO_LINE_CELL ? term + measure(' ', MIN_FONT_SIZE, true) : 0;
   const textOf = (/** @type {number} */ command) => (command ? command + suffix : term) * (fontSize / MIN_FONT_SIZE);
-  return sum(commands.map((command) => Math.max(MIN_CELL, textOf(command) + CELL_PADDING)));
+  const cells = commands.map((command) => Math.max(MIN_CELL, textOf(command) + CELL_PADDING));
+  if (!hasAlarm) return sum(cells);
+  // The cell at stake is as wide as the block only if each of the others gets its share too.
+  const share = ALARM_WIDTH / FEATURED_FACTOR;
+  return sum(cells.map((each) => Math.max(each, share))) + ALARM_WIDTH - share;
 }
 
 /** @param {Regions} regions @param {Contents} contents @returns {boolean} Whether the body's values are whole. */
@@ -62,31 +74,42 @@ function holdsBody(regions, contents) {
   const { log, fontSize, width, band } = regions;
   if (contents.body === 'plain') return width - band.width >= PLAIN_WIDTH;
   if (contents.body === 'log') return log.width >= logWidth(contents, log, fontSize);
-  const { hasSeparateRoles } = contents;
-  const { accepted, proposer } = paxosRegions(regions, hasSeparateRoles);
-  // The value has room for its ballot on the same line, as in "winner=ann b11".
-  const needed = Math.max(MIN_VALUE_WIDTH, logWidth(contents, accepted, fontSize));
-  const line = proposer ?? (hasSeparateRoles ? log : null);
-  if (proposer && regions.store && regions.store.x - proposer.x < LEARNED_WIDTH) return false;
-  return accepted.width >= needed && (!line || line.width >= PROPOSER_WIDTH);
+  const { accepted, proposer } = paxosRegions(regions, contents.hasSeparateRoles);
+  const cell = shareLine(accepted, contents.citesCommit && !proposer ? 1 : 0).log;
+  const line = proposer ?? (contents.hasSeparateRoles ? log : null);
+  const note = proposer && regions.store ? regions.store.x - proposer.x - 6 : Infinity;
+  return (
+    cell.width >= Math.max(MIN_VALUE_WIDTH, logWidth(contents, cell, fontSize)) &&
+    (!line || line.width >= PROPOSER_WIDTH) &&
+    note >= measure(t('card.unlearned'), 12)
+  );
 }
 
 /**
- * @param {Regions} regions
+ * Returns the width that the line under the log needs, px: for the required fields, and for each other one that the
+ * widest row has room for.
  * @param {Regions} widest
  * @param {Contents} contents
  * @param {Priorities} fields
- * @returns {boolean} Whether the line under the log has room for its fields.
  */
-function holdsFields({ foot, commit, store, vote, facts, height }, widest, contents, { cited, required }) {
-  const [line, longest] = [foot ?? commit, widest.foot ?? widest.commit];
-  if (!line || !longest || contents.body !== 'log') return true;
-  const names = [...new Set(/** @type {Field[]} */ (['commitIndex', ...required]))];
-  const shared = names.filter((name) => name !== 'stateMachine' || !store);
-  const here = shared.filter((name) => name !== 'votedFor' || !(vote ?? facts));
-  // In a low row, a cited field may shorten the names, unless the widest row would have room for all on one line.
-  const isShort = cited.length > 0 && height < ROOMY_LINES_ROW && lineWidth(shared, contents, 0) > longest.width;
-  return line.width >= lineWidth(here, contents, isShort ? 1 : 0);
+function footWidth({ foot, commit, store, vote, facts, height }, contents, { cited, required, wanted }) {
+  const line = foot ?? commit;
+  if (!line || contents.body !== 'log') return 0;
+  // A low row is judged as if votedFor were on this line, so that moving it to the header widens the lanes.
+  const isLow = height < ROOMY_LINES_ROW;
+  const isElsewhere = (/** @type {Field} */ name) =>
+    (name === 'stateMachine' && store) || (name === 'votedFor' && (vote ?? facts));
+  const first = [...new Set(/** @type {Field[]} */ (['commitIndex', ...required]))];
+  const here = first.filter((name) => !isElsewhere(name));
+  const crowded = isLow && vote && first.includes('votedFor') ? [...here, /** @type {Field} */ ('votedFor')] : here;
+  const free = line.width - lineWidth(crowded, contents, 0);
+  const others = wanted.filter((name) => !first.includes(name) && !isElsewhere(name) && free >= MIN_STORE_WIDTH);
+  const forms = [here, ...others.map((name) => [...here, name])];
+  const needed = Math.max(
+    ...forms.map((names) => lineWidth(names, contents, isLow && cited.length > 0 && free < 0 ? 1 : 0)),
+  );
+  // On a line of its own, the commitIndex label follows its post, so another field needs room on either side.
+  return commit && forms.some((names) => names.length > 1) ? 2 * needed : needed;
 }
 
 /**
@@ -104,10 +127,11 @@ export function narrowestRow(size, least, contents, isProjected) {
     const regionsAt = (/** @type {number} */ width) =>
       regionsOf({ ...size, width }, { ...fields, storeWidth, hasLongRoles });
     const widest = regionsAt(size.width);
+    const foot = footWidth(widest, contents, fields);
     return (/** @type {number} */ width) => {
       const regions = regionsAt(width);
       const isAlike = regions.band.width === widest.band.width && Boolean(regions.store) === Boolean(widest.store);
-      return isAlike && holdsBody(regions, contents) && holdsFields(regions, widest, contents, fields);
+      return isAlike && holdsBody(regions, contents) && ((regions.foot ?? regions.commit)?.width ?? 0) >= foot;
     };
   });
   // Among alike rows, a wider one holds all that a narrower one does.

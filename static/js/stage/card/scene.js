@@ -10,7 +10,7 @@ import { nodeStatus } from '../node_description.js';
 import { iconDescriptions } from './node_icons.js';
 import { CELL_PADDING, commandForms, commandWidth, startsTerm, termLabels } from './log.js';
 import { MIN_FONT_SIZE, measure } from './marks.js';
-import { linksOf, rankFields } from './priority.js';
+import { linksOf, mentionsProgress, rankFields } from './priority.js';
 import { progressOf } from './progress.js';
 import { STACKED_CELL, TWO_LINE_CELL, regionsOf } from './regions.js';
 import { explainViolation } from './violation.js';
@@ -58,7 +58,6 @@ export function createSceneCache() {
       const violation = event ? explainViolation(model, event) : null;
       // A violation must be visible even if the lesson has not introduced the log.
       const hidden = violation?.entry ? screen.hidden.filter((each) => each !== 'logs') : screen.hidden;
-      const text = step?.html ?? '';
       const voterCount = votersOf(model).length;
       const predicted = step?.predict?.field ?? '';
       const links = linksOf(step);
@@ -77,7 +76,7 @@ export function createSceneCache() {
         fields,
         inLesson,
         hidesTimers,
-        aboutProgress: fields.cited.includes('nextIndex') || /nextIndex|matchIndex/.test(text),
+        aboutProgress: fields.cited.includes('nextIndex') || mentionsProgress(step),
         options: view.options,
         voterCount,
         hasNonVoters: voterCount < nodes.length,

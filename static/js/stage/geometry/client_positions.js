@@ -35,11 +35,11 @@ const lastActivity = ({ sent, done }) => Math.max(sent, done ?? 0);
 
 /**
  * @param {Record<string, ClientView>} clients
- * @param {{clientArea: Box, width: number, scale: number}} stage
+ * @param {{clientArea: Box, width: number, scale: number, lanes?: Box|null}} stage
  * @returns {PlacedClient[]} The clients that fit in the area. The least recently active client is dropped first,
  *   because lessons refer to recent events.
  */
-export function placeClients(clients, { clientArea: area, width, scale }) {
+export function placeClients(clients, { clientArea: area, width, scale, lanes }) {
   const wanted = Math.max(1, Math.min(MAX_CLIENTS, Object.keys(clients).length));
   const { slot, rows, count } = SLOTS.map((each) => {
     const fitting = Math.floor(area.height / (each.height * scale));
@@ -74,7 +74,8 @@ export function placeClients(clients, { clientArea: area, width, scale }) {
       const box = { ...pill, x: x + (slotWidth - pillWidth) / 2, y: y + status.height };
       return { id, client, box, status, anchor: 'middle' };
     }
-    const rest = Math.max(0, Math.min(slotWidth - pillWidth - 2 * gap, 150 * scale));
+    // Below rows, the status also names the node.
+    const rest = Math.max(0, Math.min(slotWidth - pillWidth - 2 * gap, lanes ? Infinity : 150 * scale));
     const box = { ...pill, x: isOnLeft ? x + rest + gap : x, y };
     const status = { x: isOnLeft ? x : x + pillWidth + gap, y, width: rest, height: pillHeight };
     return { id, client, box, status, anchor: isOnLeft ? 'end' : 'start' };

@@ -25,19 +25,22 @@ const WIDE_STAGE = 760;
 /** The stage width below which the margin is as small as a card's outline allows, px. */
 const NARROW_STAGE = 400;
 
-/**
- * The width of the lanes, px: the barest column, what full rows leave on other stages and on a wide one, and the most
- * that is useful. `edge` stays free after them.
- */
-export const LANES = Object.freeze({ min: 64, narrow: 130, wide: 258, max: 480, edge: 2 });
+/** The width of the widest phone's stage, px. */
+const PHONE_STAGE = 440;
+
+/** The lanes' width for the barest column, for two, and the most that is useful, px. `edge` stays free after them. */
+export const LANES = Object.freeze({ min: 64, twoColumns: 120, max: 480, edge: 1 });
+
+/** The most of a stage that lanes take beside logs. */
+const LANE_SHARE = 0.45;
 
 /**
- * The lanes' share of a stage: beside full rows, beside full rows with enlarged text, and at most beside logs. An
- * audience cannot point at a mark to read its label, so enlarged text gets more.
+ * What the widest row leaves to the margins and lanes: the limits in px, and the share between them. Enlarged text gets
+ * a larger share, because an audience cannot point at a mark to read its label.
  */
-const LANE_SHARE = Object.freeze({ least: 0.16, enlarged: 0.21, most: 0.45 });
+const BESIDE_ROW = Object.freeze({ min: 70, max: 142, wide: 284, margin: 10, share: 0.16, enlargedShare: 0.21 });
 
-/** The width that a full row keeps, px: on any stage, and before the lanes of enlarged text get their share. */
+/** The width that the widest row keeps, px: on any stage, and before enlarged text gets its share. */
 const FULL_ROW = Object.freeze({ min: 270, enlarged: 320 });
 
 /** The width of the arcs that stand for links, and what they leave to the messages if they can, px. */
@@ -47,7 +50,7 @@ const LINK_ARCS = Object.freeze({ min: 56, max: 132, leaves: 80 });
 const MIN_WIDTH = 320;
 
 /** The stage width that has room for a full row beside the barest column, px. */
-export const MIN_FULL_WIDTH = 344;
+export const MIN_FULL_WIDTH = 342;
 
 /** @param {boolean} hasChosen @returns {number} The height of the strips below the rows, px. */
 const stripHeight = (hasChosen) => STRIP.clients + (hasChosen ? STRIP.chosen : 0);
@@ -89,13 +92,15 @@ export function rowsFit(groups, { width, height }, hasChosen, mayBeThin = false)
  * @param {number[]} groups The number of cards on each side of the partition.
  * @param {{width: number, height: number}} stage
  * @param {boolean} hasChosen
+ * @param {boolean} mayBeThin
  */
-export function twoLinesFit(groups, { width, height }, hasChosen) {
+export function twoLinesFit(groups, { width, height }, hasChosen, mayBeThin) {
   const count = groups.reduce((sum, each) => sum + each, 0);
-  const walls = Math.max(1, groups.length - 1);
+  if (width < WIDE_STAGE || minRowHeight(count, width, mayBeThin) > THIN_ROW) return 1;
+  const walls = Math.max(groups.length - 1, Math.min(1, count - 1));
   const rows = count * ROW.minHeight + (count - 1 - walls) * ROW_GAP.tight + walls * ROW_GAP.wall;
   const needed = MARGIN.top + rows + stripHeight(hasChosen) + MARGIN.bottom + 1;
-  return width >= WIDE_STAGE && needed <= height + STRIP.clients ? Math.min(1, height / needed) : 1;
+  return needed <= height + STRIP.clients ? Math.min(1, height / needed) : 1;
 }
 
 /**
@@ -106,7 +111,7 @@ export function twoLinesFit(groups, { width, height }, hasChosen) {
  * @param {number} width The stage width.
  */
 export function voteLinesHeight(count, walls, width) {
-  if (count > 3 || width >= NARROW_STAGE + 50) return 0;
+  if (count > 3 || width > PHONE_STAGE) return 0;
   return count * (THREE_LINE_ROW - ROW.minHeight) + (walls > 0 ? 0 : ROW_GAP.wall - ROW_GAP.min);
 }
 
@@ -118,14 +123,18 @@ export function voteLinesHeight(count, walls, width) {
  * @returns {{margin: number, least: number, most: number}}
  */
 function rowWidths(width, hasChosen, isEnlarged) {
-  const margin = width >= WIDE_STAGE ? 24 : width >= NARROW_STAGE ? 10 : 6;
-  const spare = width - margin - LANES.edge;
-  const enlarged = isEnlarged ? Math.min(width * LANE_SHARE.enlarged, spare - FULL_ROW.enlarged + LANES.edge) : 0;
-  const share = Math.min(LANES.narrow, Math.max(width * LANE_SHARE.least, enlarged) - LANES.edge);
-  const narrowest = width >= WIDE_STAGE ? LANES.wide : Math.max(LANES.min, share);
-  const widest = Math.min(LANES.max, hasChosen ? Infinity : width * LANE_SHARE.most);
-  const most = Math.floor(Math.min(ROW.maxWidth, Math.max(FULL_ROW.min, spare - narrowest)));
-  return { margin, least: Math.max(ROW.minWidth, spare - widest), most };
+  const isWide = width >= WIDE_STAGE;
+  const margin = isWide ? 24 : width >= NARROW_STAGE ? BESIDE_ROW.margin : 5;
+  const withShare = (/** @type {number} */ share) => BESIDE_ROW.margin + width * share;
+  const enlarged = isEnlarged ? Math.min(withShare(BESIDE_ROW.enlargedShare), width - FULL_ROW.enlarged) : 0;
+  const shared = Math.max(BESIDE_ROW.min, withShare(BESIDE_ROW.share), enlarged);
+  const beside = isWide ? BESIDE_ROW.wide : Math.min(BESIDE_ROW.max, shared);
+  const lanes = Math.min(LANES.max, hasChosen ? Infinity : width * LANE_SHARE);
+  return {
+    margin,
+    least: Math.max(ROW.minWidth, width - margin - lanes - LANES.edge),
+    most: Math.floor(Math.min(ROW.maxWidth, Math.max(FULL_ROW.min, width - beside))),
+  };
 }
 
 /**

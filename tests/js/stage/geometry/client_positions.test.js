@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { clientRoute, placeClients, placeClientLabel } from '../../../../static/js/stage/geometry/client_positions.js';
+import { labelTexts } from '../../../../static/js/stage/clients.js';
 import { overlap } from '../../../../static/js/stage/geometry/labels.js';
 import { routePoint } from '../../../../static/js/stage/geometry/routes.js';
 import { test } from '../../suite.js';
@@ -47,6 +48,18 @@ test("shortens or hides a client's text to avoid overlaps", () => {
 test('three clients on a phone each have room for their outcome', () => {
   const labels = placeClients(FOUR, stageOf(370, 32)).map((each) => placeClientLabel(each, ['unknown'], 12)?.text);
   assert.deepEqual(labels, Array(3).fill('unknown'));
+});
+
+test('below rows, a waiting client gives up its request before its node', () => {
+  const request = { op: 'set', key: 'winner', value: 'ann' };
+  const texts = labelTexts(/** @type {any} */ ({ request, outcome: 'waiting' }), 'node2');
+  const labelsIn = (/** @type {number} */ width) => {
+    const stage = { ...stageOf(width, 30), lanes: { x: 0, y: 0, width: 64, height: 100 } };
+    const list = placeClients(clientsOf({ ann: [1, null], bob: [2, null] }), stage);
+    return list.map((each) => placeClientLabel(each, texts, 12)?.text);
+  };
+  assert.deepEqual(labelsIn(570), Array(2).fill('winner=ann … (node2)'));
+  for (const width of [306, 376]) assert.deepEqual(labelsIn(width), Array(2).fill('→ node2'));
 });
 
 test("a client's arrow bends around a card that is in the way", () => {
