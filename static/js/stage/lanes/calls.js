@@ -45,7 +45,8 @@ function startOfPast(model) {
   if (lesson && !aside && !(step && (step.trail ?? step.index > 0))) return null;
   if (followsStep(model)) return aside ? aside.from + 1 : (step?.start ?? null);
   // A challenge's setup is not the student's doing.
-  return (session.challenge?.start ?? 0) + 1;
+  const start = session.challenge?.start ?? 0;
+  return model.seq > start ? start + 1 : null;
 }
 
 /** @param {Sent} sent @param {Model} model */

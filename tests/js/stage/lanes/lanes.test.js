@@ -117,7 +117,10 @@ test.slow("a sandbox's heartbeats leave no column, and its earlier columns are g
   const write = { write: { key: 'x', value: 1, to: 'node1' } };
   const room = await sandbox({}, ...ELECT, { heartbeat: 'node1' }, { settle: true }, write);
   const lanes = lanesOf(inRows(room.model()), WIDE);
-  assert.deepEqual(readingOf(lanes), [['node1: RequestVote t1', 'node2: (yes)', 'node3: (yes)'], ['node1: AppendEntries t1 x=1']]);
+  assert.deepEqual(readingOf(lanes), [
+    ['node1: RequestVote t1', 'node2: (yes)', 'node3: (yes)'],
+    ['node1: AppendEntries t1 x=1'],
+  ]);
   assert.deepEqual(
     lanes.columns.map(({ isCurrent }) => isCurrent),
     [false, true],
@@ -195,7 +198,12 @@ const FAULTS = [
   { advance: 100 },
 ];
 
-for (const [protocol, nodes] of [['raft', 9], ['paxos', 5], ['multipaxos', 5], ['zab', 5]]) {
+for (const [protocol, nodes] of [
+  ['raft', 9],
+  ['paxos', 5],
+  ['multipaxos', 5],
+  ['zab', 5],
+]) {
   test.slow(`the lanes keep their rules throughout a run of ${protocol} with faults`, async () => {
     const room = await sandbox({ protocol, nodes }, ...FAULTS);
     const { last, pOf } = room.model();
