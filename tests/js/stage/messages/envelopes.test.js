@@ -47,7 +47,7 @@ test('an Accept shrinks to its slot only in Multi-Paxos', () => {
   assert.deepEqual(['paxos', 'multipaxos'].map(smallest), ['winner=bob', '#1']);
 });
 
-test("a message keeps a name in a phone's gutter", () => {
+test('a message keeps a name in a narrow gap between cards', () => {
   const narrow = (/** @type {any} */ flight, protocol = 'raft') =>
     forms(flight, [], protocol)
       .named.filter(({ width }) => width <= 56)

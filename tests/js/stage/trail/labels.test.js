@@ -8,12 +8,13 @@ import { CORE_LESSONS } from '../../lessons.js';
 import { all, openBareRoom } from '../../room_page.js';
 import { sampleOf, test } from '../../suite.js';
 import { modelsOf } from '../card/lesson_cards.js';
+import { STAGES as SIZES } from '../lanes/rules.js';
 
 const STAGES = {
   ring: { size: { width: 904, height: 480 }, screen: { arrangement: 'ring' } },
   rows: { size: { width: 904, height: 480 } },
   phone: { size: { width: 390, height: 370 } },
-  projector: { size: { width: 1024, height: 400, scale: 1.745, isProjected: true } },
+  projector: { size: SIZES.projector },
   slide: { size: { width: 720, height: 300 }, screen: { isSlide: true } },
 };
 
