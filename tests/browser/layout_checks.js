@@ -13,15 +13,20 @@ window.layoutChecks = (() => {
   const LEADING = 0.16;
 
   /** The objects on a stage. Each may cover its own text, but no other. */
-  const OBJECTS = '.card-alarm, .card-badge, .node, .message, .client, .wall-label, .chosen, .trail-label';
-  const SHAPES =
-    '.card-frame, .alarm-box, .badge-box, .message-frame, .client-box, .wall-sign, .chosen-frame, .trail-plate';
+  const OBJECTS = [
+    '.card-alarm, .card-badge, .node, .client, .wall-label, .chosen',
+    '.message, .trail-label, .lane-label, .lane-loss',
+  ].join();
+  const SHAPES = [
+    '.card-frame, .alarm-box, .badge-box, .client-box, .wall-sign, .chosen-frame',
+    '.message-frame, .trail-plate, .lane-plate, .lane-loss > rect',
+  ].join();
 
   const CONTROLS = 'button, a[href], input, select, textarea, summary, [role=button], [role=slider]';
 
   /** Clickable content, the scrubber's own marks, the site's navigation, and the hidden skip link. */
   const NOT_CONTROLS = [
-    ':is(.stage-picture, .stage-air, .trail-labels, .state-line, .choices, .lesson-text, .lesson-body p) *',
+    ':is(.stage-picture, .stage-air, .trail-labels, .lanes, .state-line, .choices, .lesson-text, .lesson-body p) *',
     '.scrub-dot',
     '.story-text', // The list of moments counts once, by its Why?.
     '.site-nav *, .header[data-section] .brand',

@@ -6,7 +6,7 @@
  * - subject: what a step links to or asks about is drawn, and a prediction's outcome is at most one press away.
  * - reading: a step opens at its title, and an answer is in view without scrolling. Except on a phone, a mistake also
  *   keeps its question in view.
- * - labels: no message, not even a dot, touches the label of a partition's wall or of its sides.
+ * - labels: no message, not even a dot or its label in the lanes, touches the label of a wall or of its sides.
  * - crashed: a crashed card shows nothing that its node did not know, and changes only with its disk.
  */
 
@@ -161,7 +161,7 @@
   }
 
   function labelFaults() {
-    const messages = visible(document, '.message > svg');
+    const messages = visible(document, '.message > svg, .lane-plate');
     return visible(document, '.wall-sign, .side-name').flatMap((label) =>
       messages
         .filter((message) => intersects(message.getBoundingClientRect(), inkOf(label.getBoundingClientRect())))

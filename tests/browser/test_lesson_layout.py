@@ -49,13 +49,20 @@ BROKEN_STYLES = [
 ]
 """Style sheets that break the layout, each with a pattern for the fault that it must cause."""
 
+BROKEN_LANES = [
+    ("clipped text: message-word .* leaves its frame", ".lane-label text { translate: 60px }"),
+    ("clipped text: message-word .* leaves the stage", ".lane-column { translate: 100vw }"),
+    ("overlapping text: .* and lane-plate", ".lane-plate { scale: 9 }"),
+    ("small text: message-word", "#stage .lane-label text { font-size: 8px }"),
+]
+"""The same for the labels beside rows."""
 
-def test_walk_detects_each_kind_of_fault(open_room: Open) -> None:
-    room = open_room("/lesson/partition", viewport=LAPTOP)
-    steps = (0, 2)  # The second one ends with vote requests in flight.
+
+def undetected(room: Room, steps: tuple[int, int], styles: list[tuple[str, str]]) -> list[str]:
+    """Apply each style sheet in turn, and return those whose fault a walk does not find."""
     assert walk(room, steps) == []
     missed = []
-    for pattern, css in BROKEN_STYLES:
+    for pattern, css in styles:
         room.page.evaluate(
             """(css) => {
               document.adoptedStyleSheets = [new CSSStyleSheet()];
@@ -67,7 +74,16 @@ def test_walk_detects_each_kind_of_fault(open_room: Open) -> None:
         faults = (fault for visited in (steps[1:], steps) for fault in walk(room, visited))
         if not any(re.search(pattern, fault) for fault in faults):
             missed.append(css)
-    assert missed == []
+    room.page.evaluate("void (document.adoptedStyleSheets = [])")
+    return missed
+
+
+def test_walk_detects_each_kind_of_fault(open_room: Open) -> None:
+    room = open_room("/lesson/partition", viewport=LAPTOP)
+    steps = (0, 2)  # The second one ends with vote requests in flight.
+    assert undetected(room, steps, BROKEN_STYLES) == []
+    room.arrange("Rows")
+    assert undetected(room, steps, BROKEN_LANES) == []
 
 
 def test_walk_waits_for_a_late_step_that_resizes_the_stage(open_room: Open) -> None:
