@@ -90,7 +90,7 @@ def test_offline_page_opens_at_the_violation_and_passes_nothing_unchecked(
     room.page.goto(file.as_uri())
     expect(room.page.locator("#violation")).to_contain_text("node2")
     assert room.model("seq") == puppets.sim.violations[0].seq
-    expect(room.page.locator(".message[data-to=node3]")).to_contain_text("constructor")
+    expect(room.page.locator(".lane-label[data-to~=node3]")).to_contain_text("constructor")
     safety = room.inspect("Safety")
     expect(safety.get_by_label("Log Matching: not checked")).to_contain_text("not checked")
     expect(safety.get_by_label("Terms never decrease: holds")).to_be_visible()

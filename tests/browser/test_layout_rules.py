@@ -66,7 +66,7 @@ def test_phone_experiment_moves_the_raw_state_to_inspect(context, server) -> Non
     expect(room.inspect("Raw state").locator("[data-node-line]").first).to_be_visible()
 
 
-def test_small_projector_keeps_the_votes_beside_the_gutter(context, server) -> None:
+def test_small_projector_keeps_the_votes_beside_the_lanes(context, server) -> None:
     assert broken_rules(open_lesson(context, server, "figure-8", "small_projector"), [11]) == []
 
 

@@ -31,13 +31,14 @@ def test_exchanges_are_described_and_explained_and_go_with_their_step(open_room)
 
 def test_link_to_a_past_message_outlines_its_exchange(open_room):
     room = open_room("/lesson/figure-8?step=12", viewport=LAPTOP)
-    label = room.page.locator(".trail-label")
-    expect(label).to_have_count(1)
-    room.page.locator(".lesson-text [data-link^=message]").hover()
-    room.wait_for(
-        """Math.abs(document.querySelector('.link-overlay[data-shown] rect')?.getBoundingClientRect().x
-          - document.querySelector('.trail-label').getBoundingClientRect().x) < 8"""
-    )
+    for arrangement, label in (("Rows", ".lane-label[data-cited]"), ("Ring", ".trail-label")):
+        room.arrange(arrangement)
+        expect(room.page.locator(label)).to_have_count(1)
+        room.page.locator(".lesson-text [data-link^=message]").hover()
+        room.wait_for(
+            f"""Math.abs(document.querySelector('.link-overlay[data-shown] rect')?.getBoundingClientRect().x
+              - document.querySelector('{label}').getBoundingClientRect().x) < 8"""
+        )
 
 
 def test_embedded_lesson_shows_the_trail(context, server):
@@ -50,7 +51,7 @@ def test_embedded_lesson_shows_the_trail(context, server):
 def test_small_projector_has_room_for_words_and_for_an_experiment(open_room):
     size = {"width": 1024, "height": 768}
     room = open_room("/lesson/partition?step=7&screen=projector", viewport=size)
-    expect(room.page.locator(".trail-label")).to_contain_text(["RequestVote"] * 2)
+    expect(room.page.locator(".lane-label")).to_contain_text(["RequestVote", "denied", "denied"])
     expect(room.page.locator(".lesson-body")).to_have_css("--fit", "1")
     room.do_to_node("node1", "Crash")
     room.wait_for("!model.lesson")
@@ -59,6 +60,7 @@ def test_small_projector_has_room_for_words_and_for_an_experiment(open_room):
 
 def test_unrelated_messages_appear_only_with_the_tools(open_room):
     room = open_room("/lesson/log-repair?step=5", viewport=LAPTOP)
+    room.arrange("Ring")  # Lanes that have room to spare give them a gray column.
     room.wait_for("model.trail?.receded.length")
     messages = room.page.locator("#stage .message")
     expect(messages).to_have_count(0)
