@@ -14,10 +14,14 @@ function* restingModels(model) {
   if (model.isQuestionOpen) yield inRows({ ...model, isQuestionOpen: false });
 }
 
-function* linkFaults(lanes, model, stage) {
+/** Narrower lanes may hold only one column, px before scaling. */
+const TWO_COLUMNS = 140;
+
+function* linkFaults(lanes, model) {
   const missing = undrawnLinks(lanes, model);
-  // Narrow lanes hold one exchange, which must be one that the text links to.
-  const mayChoose = stage === 'phone' && missing.length < messageLinksIn(model.lesson.steps[model.step].html).length;
+  const links = messageLinksIn(model.lesson.steps[model.step].html);
+  // The cards come first. If they leave room for only one exchange, it must be one that the text links to.
+  const mayChoose = lanes.layout.lanes.width / lanes.scale < TWO_COLUMNS && missing.length < links.length;
   if (!mayChoose) for (const link of missing) yield `the link to ${Object.values(link)} has no arrow`;
 }
 
@@ -27,7 +31,7 @@ async function lessonFaults(lesson) {
     for (const model of restingModels(step)) {
       for (const [stage, size] of Object.entries(STAGES)) {
         const lanes = lanesOf(model, size);
-        const found = lanes ? [...faultsOf(lanes, model), ...linkFaults(lanes, model, stage)] : [];
+        const found = lanes ? [...faultsOf(lanes, model), ...linkFaults(lanes, model)] : [];
         if (model.isQuestionOpen && lanes?.arrows.some(({ leg }) => !leg.isFlying && !leg.loss))
           found.push('a question shows the past');
         faults.push(...found.map((fault) => `${lesson}, step ${model.step + 1}, ${stage}: ${fault}`));
