@@ -84,7 +84,7 @@ def describe_pages(
 def fingerprint(given: object) -> str:
     """Return a hash of all that a file is rendered from, so that a check need not render it."""
     assets = read_manifest(ROOT / "static")
-    code = [assets["offline"], assets["js/pages/opening.js"], RENDERER.read_text("utf-8")]
+    code = [assets["offline"], assets["js/pages/opening_messages.js"], RENDERER.read_text("utf-8")]
     return hashlib.sha256(Json.dumps([given, code]).encode()).hexdigest()[:16]
 
 

@@ -50,7 +50,7 @@ _LINKS = {
 class _Entry(TypedDict):
     edition: str
     markup: str
-    still: object
+    still: dict[str, object]
 
 
 class _Prerendered(TypedDict):
@@ -72,6 +72,7 @@ class Opening:
         # The proxy's path prefix is not known at build time.
         link = Markup(' href="{}/').format(flask.request.script_root)
         self.markup = Markup(entry["markup"].replace(' href="/', link))
+        self.has_messages = bool(entry["still"]["flights"])
         self.picture = json.dumps(
             {"words": words, "still": entry["still"]}, ensure_ascii=False, separators=(",", ":")
         )

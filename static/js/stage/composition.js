@@ -7,15 +7,13 @@ import { attr, html, style, svg } from '../lib/dom.js';
 import { createChosen } from './chosen.js';
 import { createClients } from './clients.js';
 import { drawFastForward } from './fast_forward.js';
-import { createLanes } from './lanes/lanes.js';
+import { createLifelines } from './lanes/lifelines.js';
 import { createLayoutCache } from './layout.js';
 import { createLinks } from './links.js';
-import { createMessages } from './messages/messages.js';
 import { createNodes } from './nodes.js';
 import { createSides, sideLayers } from './sides.js';
-import { createWallStops } from './wall.js';
+import { createTraffic } from './traffic.js';
 
-/** @import { Trail } from './trail/trail.js' */
 /** @import { Model } from '../types.js' */
 /** @import { Layout, Size } from './layout.js' */
 
@@ -25,7 +23,8 @@ import { createWallStops } from './wall.js';
  * @property {(id: string) => void} onLink
  * @property {(id: string) => void} onClient
  * @property {(id: string) => void} onMessage
- * @property {(air: HTMLElement) => ReturnType<typeof createMessages>} createMessages
+ * @property {(id: number|null) => void} [onPoint] Called when the pointer enters or leaves a message.
+ * @property {typeof import('./messages/message_canvas.js').createMessageCanvas} [createCanvas]
  */
 
 const noop = () => {};
@@ -62,12 +61,11 @@ export function composeStage(root, nameOf, interaction) {
   const links = createLinks(layers.links, layers.marks, interaction?.onLink ?? noop);
   const nodes = createNodes(layers.nodes, dials, interaction?.onNode ?? noop, nameOf);
   const clients = createClients(layers.clientLines, layers.clients, interaction?.onClient ?? noop);
-  const messages = interaction?.createMessages(air) ?? createMessages(air, noop, noop);
+  /** @type {ReturnType<typeof createTraffic>} */
+  let messages;
+  WITH_MESSAGES: messages = createTraffic(layers.trail, air, interaction);
   const chosen = createChosen(layers.chosen);
-  const stops = createWallStops();
-  const drawLanes = createLanes(layers.lifelines, air, interaction?.onMessage);
-  /** Created by the first trail, whose code loads late. @type {ReturnType<Trail['createLayer']>|undefined} */
-  let drawTrail;
+  const drawLifelines = createLifelines(layers.lifelines);
   /** @type {Layout|null} */
   let fitted = null;
 
@@ -106,18 +104,15 @@ export function composeStage(root, nameOf, interaction) {
       ...partition.wallAreas,
       ...links.boxes(),
     ];
-    const { wall } = partition;
-    const lanes = drawLanes(model, { layout, wall, marks: links.boxes() });
-    if (lanes) obstacles.push(...lanes.boxes);
-    const drawMessages = () =>
-      messages.update(stops(model, wall, layout), layout, obstacles, nodes.cellAt, partition.boxes, lanes);
-    function placeEnvelopes() {
-      drawMessages();
-      return messages.envelopes();
-    }
-    drawTrail ??= model.trail?.createLayer(layers.trail, air, Boolean(interaction));
-    if (drawTrail) obstacles.push(...drawTrail(model, { layout, wall, obstacles, placeEnvelopes }));
-    drawMessages();
+    let lanes;
+    WITH_MESSAGES: lanes = messages.draw(model, {
+      layout,
+      partition,
+      obstacles,
+      marks: links.boxes(),
+      cellAt: nodes.cellAt,
+    });
+    drawLifelines(layout, partition.wall, lanes?.wallStart);
     return { layout, partition };
   }
 

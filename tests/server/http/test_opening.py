@@ -61,6 +61,16 @@ def test_opening_is_in_the_language_of_the_page(app: flask.Flask) -> None:
     assert "跟随者" in picture["words"].values()
 
 
+@pytest.mark.parametrize(("lesson", "has_messages"), [("partition", False), ("promises", True)])
+def test_only_a_picture_with_messages_gets_their_code(
+    app: flask.Flask, lesson: str, has_messages: bool
+) -> None:
+    page = app.test_client().get(f"/lesson/{lesson}").text
+    scripts = "".join(re.findall(r"<script>(.*?)</script>", page, re.DOTALL))
+    assert "lifeline" in scripts
+    assert ("lane-column" in scripts) == has_messages
+
+
 def test_step_with_a_question_is_not_prerendered(app: flask.Flask) -> None:
     assert TEXT not in app.test_client().get("/lesson/course-quiz").text
 

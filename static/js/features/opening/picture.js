@@ -7,7 +7,6 @@ import { acceptanceEvents } from '../../queries/cluster/chosen_value.js';
 import { protocolOf } from '../../queries/cluster/protocol.js';
 import { createContentsCache } from '../../stage/card/contents.js';
 import { composeStage } from '../../stage/composition.js';
-import { createMessages } from '../../stage/messages/messages.js';
 
 /** @import { Model } from '../../types.js' */
 
@@ -23,7 +22,6 @@ export const createInertStage = (root) =>
     onLink: noop,
     onClient: noop,
     onMessage: noop,
-    createMessages: (air) => createMessages(air, noop, noop),
   });
 
 /**

@@ -1,9 +1,8 @@
-/** Draws the lanes beside rows, and finds the positions of the dots that travel on their arrows. */
+/** Draws the columns of the lanes, and finds the positions of the dots that travel on their arrows. */
 
 import { attr, keyed, style, svg, toggle } from '../../lib/dom.js';
 import { isInMotion } from '../../queries/run/between_events.js';
 import { prefersReducedMotion } from '../../ui/when_visible.js';
-import { centerOf } from '../geometry/labels.js';
 import { lerp } from '../geometry/message_path.js';
 import { createLabelFocus } from '../label_focus.js';
 import { callsOf, legsOf } from './calls.js';
@@ -27,6 +26,7 @@ import { sketchLanes } from './sketch.js';
  * @property {Map<number, Dot>} dots By message id.
  * @property {(id: number) => boolean} shows Returns whether a message has an arrow in a column.
  * @property {Box[]} boxes The areas of the labels.
+ * @property {number} [wallStart] Where the walls go on.
  */
 
 /** @param {unknown[]} a @param {unknown[]} b */
@@ -58,28 +58,16 @@ function createSketchCache() {
   };
 }
 
-/** Returns the lifelines, and the dashed continuation of each wall. @param {Space} space @param {number} wallStart */
-function drawLifelines({ layout, wall }, wallStart) {
-  const { x, width } = /** @type {Box} */ (layout.lanes);
-  /** @param {string} name @param {number} from @param {number} y */
-  const across = (name, from, y) => svg('path', { class: name, d: linePath({ x: from, y }, { x: x + width, y }) });
-  return [
-    ...layout.obstacles.map((card) => across('lifeline', x, centerOf(card).y)),
-    ...(wall?.arms ?? []).map(({ points }) => across('lane-wall', wallStart, points[0].y)),
-  ];
-}
-
 /** Returns how far a message has come on its arrow. @param {Flight} flight @param {LaneArrow} arrow */
 const progressOf = ({ fraction, dies }, { leg }) => Math.min(1, fraction / (dies || (leg.loss ? 0.5 : 1)));
 
 /**
  * Creates the lanes.
- * @param {SVGGElement} background A layer of the picture, behind the links.
  * @param {HTMLElement} air The layer of the messages in flight, which is just in front of the columns.
  * @param {(id: string) => void} [onMessage] Called when the label of a message in flight is clicked.
  * @returns {(model: Model, space: Space) => Lanes|null} A function that draws the lanes, or clears them beside a ring.
  */
-export function createLanes(background, air, onMessage) {
+export function createLanes(air, onMessage) {
   // The columns have their own element, so that a moving message does not repaint the cards.
   const root = svg('svg', { class: 'lanes', role: 'none' });
   air.before(root);
@@ -89,8 +77,8 @@ export function createLanes(background, air, onMessage) {
   let arrows = new Map();
   /** @type {WeakMap<Element, unknown[]>} */
   const drawnFrom = new WeakMap();
-  /** @type {{sketch: Sketch|null, background: unknown[], frame: unknown[], highlights: unknown[]}} */
-  const drawn = { sketch: null, background: [], frame: [], highlights: [] };
+  /** @type {{sketch: Sketch|null, frame: unknown[], highlights: unknown[]}} */
+  const drawn = { sketch: null, frame: [], highlights: [] };
   /** @type {Lanes} */
   let lanes = { dots: new Map(), shows: (id) => arrows.has(id), boxes: [] };
 
@@ -123,12 +111,8 @@ export function createLanes(background, air, onMessage) {
     style(root, '--k', scale);
     keepFocus(() => drawColumns(columns.map((column) => ({ column, model, space, scale }))));
     const boxes = columns.flatMap(({ x, labels }) => labels.map(({ box }) => ({ ...box, x: x + box.x })));
-    lanes = { ...lanes, boxes };
-
-    const inputs = sketch ? [space.layout, space.wall, sketch.wallStart] : [];
-    if (!isSameList(inputs, drawn.background))
-      background.replaceChildren(...(sketch ? drawLifelines(space, sketch.wallStart) : []));
-    Object.assign(drawn, { sketch, background: inputs, frame: [], highlights: [] });
+    lanes = { ...lanes, boxes, wallStart: sketch?.wallStart };
+    Object.assign(drawn, { sketch, frame: [], highlights: [] });
   }
 
   /** Draws each arrow in flight solid up to its dot, and returns the dots. @param {Model} model */

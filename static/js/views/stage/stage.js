@@ -11,7 +11,6 @@ import { composeStage } from '../../stage/composition.js';
 import { createGestures } from './gestures.js';
 import { createStageKeyboard } from './keyboard.js';
 import { createMessageCanvas } from '../../stage/messages/message_canvas.js';
-import { createMessages } from '../../stage/messages/messages.js';
 import { accessibleName } from '../../stage/node_description.js';
 import { createSummary } from '../../stage/summary.js';
 
@@ -56,13 +55,8 @@ export function createStage(root, dispatch) {
     onLink: (id) => select({ kind: 'link', id }),
     onClient: (id) => select({ kind: 'client', id }),
     onMessage: (id) => select({ kind: 'message', id }),
-    createMessages: (air) =>
-      createMessages(
-        air,
-        (id) => select({ kind: 'message', id }),
-        (message) => dispatch({ type: 'point', message }),
-        createMessageCanvas(air),
-      ),
+    onPoint: (message) => dispatch({ type: 'point', message }),
+    createCanvas: createMessageCanvas,
   });
   const { picture: svgRoot, air: messageLayer, layers, clients, messages } = stage;
   attr(svgRoot, 'role', 'group');

@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 
 import { composeStage } from '../../../../static/js/stage/composition.js';
-import { createMessages } from '../../../../static/js/stage/messages/messages.js';
 import { modelOfOtherRun } from '../../../../static/js/features/compare/other_model.js';
 import { all, openBareRoom } from '../../room_page.js';
 import { test } from '../../suite.js';
@@ -32,7 +31,7 @@ function draw(model, size = WIDE) {
   const root = document.body.appendChild(document.createElement('div'));
   const selected = [];
   const onMessage = (id) => selected.push(Number(id));
-  const stage = composeStage(root, () => '', { onMessage, createMessages: (air) => createMessages(air, onMessage) });
+  const stage = composeStage(root, () => '', { onMessage });
   stage.draw(model, size);
   return { root, selected, stage };
 }
