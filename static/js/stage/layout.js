@@ -134,8 +134,8 @@ export function computeLayout(ids, size, options = {}) {
   let placement = ring ?? rowsIn(stage());
   if (placement.lanes && placement.lanes.width < LANES.min) {
     // The cards cannot give up any width, so everything shrinks a little.
+    placement = rowsIn({ ...stage(), width: MIN_FULL_WIDTH });
     scale = width / MIN_FULL_WIDTH;
-    placement = rowsIn(stage());
   }
   const { card, slots, center, clientArea, chosenArea, lanes } = placement;
 

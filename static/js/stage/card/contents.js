@@ -53,12 +53,15 @@ const termWidth = (entries, protocol) =>
  */
 function fieldsOf({ protocol, nodes, view, session }, steps, hasKeys) {
   const inLesson = session?.kind === 'lesson';
-  const rankings = steps.map((step) => {
+  const rankings = steps.flatMap((step) => {
     const question = (step?.ask ?? step?.predict)?.question ?? '';
-    const fields = rankFields({ protocol, hidden: [], links: linksOf(step), inLesson }, question, nodes.length);
     /** @type {Partial<Record<Field, boolean>>} */
     const hasValue = { nextIndex: mentionsProgress(step), phase: protocol.family === 'zab', stateMachine: hasKeys };
-    return { ...fields, wanted: fields.wanted.filter((name) => hasValue[name] ?? true) };
+    // The reader may reveal what a step hides. Until then, other fields take its place.
+    return [[], step?.hides ?? []].map((hidden) => {
+      const fields = rankFields({ protocol, hidden, links: linksOf(step), inLesson }, question, nodes.length);
+      return { ...fields, wanted: fields.wanted.filter((name) => hasValue[name] ?? true) };
+    });
   });
   return {
     body: protocol.oneDecision ? 'decision' : hasLog(protocol) ? 'log' : 'plain',
