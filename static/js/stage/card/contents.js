@@ -38,6 +38,9 @@ const COMMAND_STEP = 34;
 /** @param {string} text */
 const widthOf = (text) => Math.ceil(measure(text, MIN_FONT_SIZE, true));
 
+/** @param {number} width */
+const roundUp = (width) => COMMAND_STEP * Math.ceil(width / COMMAND_STEP);
+
 /** @param {Entry} entry */
 const commandWidth = (entry) => (entry.bare || entry.gap ? 0 : widthOf(entryLabel(entry)));
 
@@ -92,14 +95,14 @@ function measureLesson(model, { steps, longest: { entries, store, violates } }) 
 /** @param {Model} model @param {number} last The highest index on any node. @returns {Contents} */
 function measureRun(model, last) {
   const entries = Object.values(model.view.nodes).flatMap(({ log = [] }) => log.slice(-Math.max(...LOG_LENGTHS)));
-  const command = COMMAND_STEP * Math.ceil(Math.max(1, ...entries.map(commandWidth)) / COMMAND_STEP);
+  const command = Math.max(1, ...entries.map(commandWidth));
   const length = LOG_LENGTHS.find((each) => each >= last) ?? ENDLESS;
   const keys = new Set(entries.flatMap(({ set }) => Object.keys(set ?? {})));
   return {
     ...fieldsOf(model, model.session?.lesson?.steps ?? [undefined], true),
-    commands: Array(model.protocol.oneDecision ? 1 : length).fill(command),
+    commands: Array(model.protocol.oneDecision ? 1 : length).fill(roundUp(command)),
     term: termWidth(entries, model.protocol),
-    pairs: Array(keys.size > 1 ? 3 : 1).fill(command),
+    pairs: Array(keys.size > 1 ? 3 : 1).fill(roundUp(command + widthOf(' '))),
     hasAlarm: Boolean(model.violation),
   };
 }
