@@ -164,7 +164,10 @@ export function placeRows(groups, stage, hasChosen, mayBeThin, widthOf) {
     Math.min(ROW.maxHeight, heightWith(reserved, wallGap, isRoomy ? 6 : ROW_GAP.tight)),
   );
   const { margin, least, most } = rowWidths(stage.width, hasChosen, mayBeThin);
-  const width = widthOf({ shape: 'row', width: most, height }, least);
+  // A second wall makes the rows lower, which must not make them narrower.
+  const usual = walls > 1 ? Math.min(ROW.maxHeight, heightWith(1, wallGap, ROW_GAP.tight)) : height;
+  const heights = [...new Set([height, Math.max(height, usual)])];
+  const width = Math.max(...heights.map((each) => widthOf({ shape: 'row', width: most, height: each }, least)));
   const spare = stage.width - margin - width - LANES.edge;
   const laneWidth = Math.min(LANES.max, spare);
   const x = margin + Math.floor((spare - laneWidth) / 2);
