@@ -234,9 +234,8 @@ def test_stage_text_is_large_enough_in_projector_mode(
     room.wait_for("model.flights.some(({ fraction }) => fraction > 0.2)")
     room.wait_until_idle()
     seen = measure(room, "fontSizes")
-    # With nine nodes, envelopes show only their entries.
-    envelope = "message-cell" if nodes == 9 else "message-name"
-    assert {"card-name", "card-role", "chip-text", "client-name", envelope} <= dict(seen).keys()
+    labels = {"message-word", "message-cell"}  # A request's name and its entry, in the lanes.
+    assert {"card-name", "card-role", "chip-text", "client-name", *labels} <= dict(seen).keys()
     sides = [["node1", "node2"], [f"node{n}" for n in range(3, nodes + 1)]]
     room.page.evaluate(act, {"partition": sides})
     expect(room.button("Heal the partition")).to_be_visible()
