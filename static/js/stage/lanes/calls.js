@@ -1,8 +1,8 @@
 /** Selects the messages that the lanes may show, and pairs each request with its reply. */
 
 import { isQuiet } from '../../queries/cluster/message_weight.js';
-import { messageLinksIn, messagesOfLink } from '../../queries/lesson/link_target.js';
 import { requestOf } from '../../queries/run/requests.js';
+import { CLAIM, claimsOf, followsStep, toldIds } from './claims.js';
 
 /** @import { Arrow, Flight, Message, Model } from '../../types.js' */
 
@@ -19,18 +19,11 @@ import { requestOf } from '../../queries/run/requests.js';
 /** @typedef {{request: Leg, reply: Leg|null}|{request: null, reply: Leg}} Call A reply may come without its request. */
 /** @typedef {Flight|Arrow} Sent */
 
-/** The claims to room, from a message that only gives context to one that the text links to. */
-export const CLAIM = Object.freeze({ none: 0, flying: 1, told: 2, linked: 3 });
-
 /** How many of the latest messages are searched, and how many of them are kept. No stage has room for more. */
 const HISTORY = Object.freeze({ searched: 600, kept: 160 });
 
 /** Lists the messages of a call. @param {Call} call @returns {Leg[]} */
 export const legsOf = ({ request, reply }) => [request ?? [], reply ?? []].flat();
-
-/** Returns whether the lanes follow a lesson's step. Both stages of Compare show their latest messages instead. */
-export const followsStep = (/** @type {Model} */ { lesson, compare, screen }) =>
-  Boolean(lesson) && !compare && !screen.beside;
 
 /**
  * Returns the event from which ended messages are shown; null if only the messages in flight are.
@@ -62,37 +55,8 @@ function legOf(sent, model, claims) {
   return { message, sentSeq, endSeq: Infinity, isFlying: true, loss, claim };
 }
 
-/** Lists the ids of the messages that the text beside the stage is about. @param {Model} model */
-const toldIds = ({ trail }) =>
-  (trail?.exchanges ?? []).flatMap(({ request, reply }) => [request.message.id, reply?.message.id ?? []].flat());
-
-/**
- * Gives a claim to each message in flight, and to each one that the text is about.
- * @param {Model} model
- * @param {Sent[]} past The ended messages that may be shown.
- * @returns {Map<number, number>} The claims by message id.
- */
-function claimsOf(model, past) {
-  const { lesson, protocol, trail } = model;
-  const restsAtStep = followsStep(model) && (!model.playing || Boolean(model.waiting));
-  const flying = model.flights.filter(({ fade }) => fade === 0).map(({ message }) => message);
-  const claims = new Map();
-  for (const message of flying) {
-    const isRoutine = isQuiet(message, protocol) && !restsAtStep;
-    if (!isRoutine && !trail?.receded.includes(message.id)) claims.set(message.id, CLAIM.flying);
-  }
-  for (const id of toldIds(model)) claims.set(id, CLAIM.told);
-
-  const html = restsAtStep && !model.partway && !model.aside ? (lesson?.steps[model.step]?.html ?? '') : '';
-  const ended = html ? past.map(({ message }) => message) : [];
-  for (const link of messageLinksIn(html)) {
-    // A link may match many heartbeats, of which one is enough.
-    const meant = messagesOfLink(link, flying, ended);
-    const chosen = meant.findLast(({ id }) => claims.has(id)) ?? meant.at(-1);
-    if (chosen) claims.set(chosen.id, CLAIM.linked);
-  }
-  return claims;
-}
+/** @param {Leg} leg @returns {Call} */
+const loneCall = (leg) => (leg.message.reply ? { request: null, reply: leg } : { request: leg, reply: null });
 
 /**
  * Lists the latest messages that were sent up to the cursor, and any older ones that are in flight or told.
@@ -111,36 +75,51 @@ function recentArrows(model) {
   return [...older.flatMap((id) => model.arrow(id) ?? []), ...recent];
 }
 
-/** Returns a key that the copies of one broadcast share. @param {Arrow} arrow */
-const broadcastOf = ({ message: { from, type, sent } }) => `${from} ${type} ${sent}`;
+/** Returns a key for what a request says, whenever it was sent. @param {Message} message */
+const contentOf = ({ from, type, term, entries }) =>
+  `${from} ${type} ${term} ${entries?.[0]?.index} ${entries?.length}`;
+
+/** Returns whether a fault of the network or of its receiver dooms a message. @param {Arrow} arrow @param {Model} model */
+function isFutile(arrow, model) {
+  if (!isFlying(arrow, model)) return arrow.why === 'cut' || arrow.why === 'crash';
+  return model.view.messages[arrow.id]?.lost === 'cut' || Boolean(model.view.nodes[arrow.message.to]?.crashed);
+}
 
 /**
- * Returns the calls of the messages that matter since an event, together with the other copies of their broadcasts.
+ * Leaves out heartbeats, and the futile retries that a leader sends in their place. Either would soon push all other
+ * columns out.
+ * @param {Arrow[]} arrows In the order in which they were sent.
  * @param {Model} model
- * @param {number} since
+ */
+function withoutRoutine(arrows, model) {
+  const failed = new Set();
+  return arrows.filter((arrow) => {
+    if (isQuiet(arrow.message, model.protocol)) return false;
+    if (arrow.message.reply || !isFutile(arrow, model)) return true;
+    const attempt = `${contentOf(arrow.message)} ${arrow.message.to}`;
+    const isRetry = failed.has(attempt);
+    failed.add(attempt);
+    return !isRetry;
+  });
+}
+
+/**
+ * Pairs some messages with their requests and replies, and completes their broadcasts.
+ * @param {Arrow[]} chosen
+ * @param {Arrow[]} arrows All recent messages, in the order in which they were sent.
+ * @param {Model} model
+ * @param {Map<number, number>} claims
  * @returns {Call[]}
  */
-function callsSince(model, since) {
-  const arrows = recentArrows(model);
-  const told = toldIds(model);
-  const past = arrows.filter(
-    (each) => !isFlying(each, model) && (Number(each.endSeq) >= since || told.includes(each.id)),
-  );
-  const claims = claimsOf(model, past);
-  const isNotable = (/** @type {Arrow} */ each) =>
-    (isFlying(each, model) || Number(each.endSeq) >= since) && !isQuiet(each.message, model.protocol);
-  const notable = arrows.filter(isNotable).slice(-HISTORY.kept);
-  // Without a text to follow, the picture is about the latest arrival.
-  const latest = model.trail ? null : lastToEnd(notable.filter((each) => !isFlying(each, model)));
-  if (latest && !claims.has(latest.id)) claims.set(latest.id, CLAIM.told);
-
+function pairUp(chosen, arrows, model, claims) {
   const rootOf = (/** @type {Arrow} */ arrow) => requestOf(model, arrow) ?? arrow;
-  const roots = [...notable, ...arrows.filter(({ id }) => claims.has(id))].map(rootOf);
+  const broadcastOf = (/** @type {Arrow} */ { message }) => `${contentOf(message)} ${message.sent}`;
+  const roots = chosen.map(rootOf);
   const times = new Set(roots.map(({ message }) => message.sent));
   const broadcasts = new Set(roots.map(broadcastOf));
   /** @type {Map<number, Call>} By the id of the first message. */
   const calls = new Map();
-  for (const arrow of roots.length > 0 ? arrows : []) {
+  for (const arrow of chosen.length > 0 ? arrows : []) {
     const root = rootOf(arrow);
     // Comparing the times first saves building a key for each heartbeat.
     if (!times.has(root.message.sent) || !broadcasts.has(broadcastOf(root))) continue;
@@ -152,18 +131,25 @@ function callsSince(model, since) {
   return [...calls.values()];
 }
 
-/** @param {Arrow[]} arrows @returns {Arrow|null} */
-const lastToEnd = (arrows) =>
-  arrows.reduce((last, each) => (Number(each.endSeq) > Number(last.endSeq) ? each : last), arrows[0] ?? null);
-
-/** @param {Leg} leg @returns {Call} */
-const loneCall = (leg) => (leg.message.reply ? { request: null, reply: leg } : { request: leg, reply: null });
+/** Returns the calls of the messages that matter since an event. @param {Model} model @param {number} since */
+function callsSince(model, since) {
+  const arrows = recentArrows(model);
+  const told = toldIds(model);
+  const current = arrows.filter(
+    (each) => isFlying(each, model) || Number(each.endSeq) >= since || told.includes(each.id),
+  );
+  const notable = withoutRoutine(current, model).slice(-HISTORY.kept);
+  const ended = current.filter((each) => !isFlying(each, model));
+  const claims = claimsOf(model, notable, ended);
+  return pairUp([...notable, ...current.filter(({ id }) => claims.has(id))], arrows, model, claims);
+}
 
 /** Returns a call for each message in flight that matters. A lost one stays while it fades. @param {Model} model */
 function callsInFlight(model) {
-  const claims = claimsOf(model, []);
+  const notable = model.flights.filter(({ message }) => !isQuiet(message, model.protocol));
+  const claims = claimsOf(model, notable, []);
   return model.flights
-    .filter(({ id, message }) => claims.has(id) || !isQuiet(message, model.protocol))
+    .filter((flight) => claims.has(flight.id) || notable.includes(flight))
     .map((flight) => loneCall(legOf(flight, model, claims)));
 }
 

@@ -1,6 +1,6 @@
 /** Chooses the columns that fit in the lanes, and how much their labels say. Lengths are px before scaling. */
 
-import { CLAIM } from './calls.js';
+import { CLAIM } from './claims.js';
 import { lossNote, replyLabel, requestLabel } from './labels.js';
 
 /** @import { Form } from '../messages/envelopes.js' */
@@ -80,19 +80,8 @@ function extend(shown, more, detail, room, options) {
   return all;
 }
 
-/**
- * Sorts columns by their claim to room, strongest first.
- * @param {Column[]} columns
- * @param {Options} options
- */
-function rank(columns, { isSteady }) {
-  // Outside a lesson's script, the user may have to act on a message in flight, so a finished exchange gives way.
-  const claimOf = (/** @type {Column} */ { claim, isActive }) =>
-    isSteady && !isActive ? Math.min(claim, CLAIM.flying) : claim;
-  return [...columns].sort(
-    (a, b) => claimOf(b) - claimOf(a) || Number(b.isActive) - Number(a.isActive) || b.lastSeq - a.lastSeq,
-  );
-}
+/** @param {Column} a @param {Column} b */
+const byClaim = (a, b) => b.claim - a.claim || Number(b.isActive) - Number(a.isActive) || b.lastSeq - a.lastSeq;
 
 /**
  * Chooses the columns to show. If room is short, it gives up earlier columns, then the verdicts' words, then the
@@ -103,7 +92,7 @@ function rank(columns, { isSteady }) {
  * @returns {MeasuredColumn[]} From left to right.
  */
 export function fitColumns(columns, room, options) {
-  const ranked = rank(columns, options);
+  const ranked = [...columns].sort(byClaim);
   // The first column is wanted even without a claim, so that narrow lanes do not stay empty.
   const wanted = ranked.filter(({ claim }, i) => claim > CLAIM.none || i === 0);
   const fitted = fitWanted(wanted, options.isSteady ? ['brief'] : ['full', 'brief', 'bare'], room, options);

@@ -100,8 +100,10 @@ function nameOf(message, { protocol, screen }) {
 function voteLabel(message, style) {
   const { row, narrow } = factsOf(message, style);
   const [[candidate, ...history], name] = [row, nameOf(message, style)];
-  if (style.detail === 'bare') return plate([words(abbreviate(name)), [candidate]], 2);
-  return plate([words(name), [candidate], style.detail === 'full' ? history : narrow.slice(1).flat()], style.maxLines);
+  const { detail, maxLines } = style;
+  const rest = detail === 'full' ? history : narrow.slice(1).flat();
+  if (detail === 'bare') return plate([words(abbreviate(name)), [candidate], maxLines > 2 ? rest : []], Infinity);
+  return plate([words(name), [candidate], rest], maxLines);
 }
 
 /**
@@ -117,13 +119,14 @@ export function requestLabel(message, isLate, style) {
   const name = nameOf(message, style);
   const term = words(message.term > 0 && !screen.hidden.includes('term') ? termText(protocol, message.term, true) : '');
   const entries = entryTiles(message, style);
+  const facts = factsOf(message, style).row;
   if (detail === 'bare') {
     // Even beside the lowest rows, a name on two lines clears the neighbors' marks.
     const nameLines = name ? stack(name) : [];
-    const extras = (protocol.owned ? [term, entries] : [entries, term]).filter((line) => line.length > 0);
+    const extras = (protocol.owned ? [term, entries] : [facts, entries, term]).filter((line) => line.length > 0);
     return plate([...nameLines, ...extras.slice(0, Math.max(0, maxLines - nameLines.length))], Infinity);
   }
-  const load = requestLoad(factsOf(message, style).row, entries);
+  const load = requestLoad(facts, entries);
   const fields = detail === 'full' && !hasLog(protocol) ? messageContents(message, false).join(' · ') : '';
   const late = words(isLate ? t('lanes.late') : '', 'reason');
   return plate([words(name), [...term, ...load, ...words(fields, 'detail')], late], maxLines);

@@ -7,7 +7,7 @@ import { distance, lerp } from '../geometry/message_path.js';
 import { drawItem } from '../messages/envelopes.js';
 import { crossPath, headPath } from '../messages/message_arrows.js';
 import { describeMessage, lossReasonText } from '../messages/wording.js';
-import { CLAIM } from './calls.js';
+import { CLAIM } from './claims.js';
 
 /** @import { Point } from '../geometry/message_path.js' */
 /** @import { Vocabulary } from '../messages/wording.js' */

@@ -7,7 +7,7 @@
 import { centerOf } from '../geometry/labels.js';
 import { lerp } from '../geometry/message_path.js';
 import { STRIP_WIDTH } from '../geometry/routes.js';
-import { CLAIM, followsStep } from './calls.js';
+import { CLAIM, followsStep } from './claims.js';
 import { columnsOf } from './columns.js';
 import { fitColumns, widthOf } from './fit.js';
 

@@ -126,6 +126,19 @@ test.slow("a sandbox's heartbeats leave no column, and its earlier columns are g
   );
 });
 
+test.slow('a retry to a node that is cut off gets a column only once it can arrive', async () => {
+  const round = [{ heartbeat: 'node1' }, { settle: true }];
+  const write = { write: { key: 'x', value: 1, to: 'node1' } };
+  const room = await sandbox({}, ...ELECT, { isolate: 'node3' }, write, { settle: true }, ...round, ...round);
+  const attempts = () =>
+    lanesOf({ ...inRows(room.model()), trail: null }, WIDE).arrows.filter(
+      ({ leg: { message } }) => message.to === 'node3' && message.entries?.length,
+    );
+  assert.equal(attempts().length, 1);
+  await room.run({ heal: true }, { heartbeat: 'node1' });
+  assert.equal(attempts().length, 2);
+});
+
 test.slow("a sandbox's column keeps its width when its verdicts appear", async () => {
   const room = await sandbox({ protocol: 'paxos' }, { write: { key: 'x', value: 1, to: 'node1' } });
   const before = lanesOf(inRows(room.model()), WIDE).columns[0];
