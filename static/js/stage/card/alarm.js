@@ -35,6 +35,16 @@ export function drawOverwrite({ id, node, regions, scene: { violation, protocol 
 }
 
 /**
+ * @param {import('./violation.js').Violation} violation
+ * @param {Card['scene']['protocol']} protocol
+ * @returns {string[]} Labels for what happened to the entry at stake, longest first.
+ */
+export function verdictLabels({ verdict, nodes }, protocol) {
+  const kind = protocol.owned && verdict === 'lost' ? 'chosen' : verdict;
+  return [t(`card.alarm.${kind}`, { node: String(nodes.at(-1)) }), t(`card.alarm.${verdict}.short`)];
+}
+
+/**
  * @param {Card} card
  * @param {Box} cell The box of the entry at stake.
  * @returns {import('./marks.js').Mark|null}
@@ -47,11 +57,7 @@ export function drawAlarm({ id, regions, columns, headroom, scene: { violation, 
   const { x, width } = spanOver(cell, regions.log, protocol.oneDecision ? [] : columns);
   const height = bottom - top;
   const tag = { x: x + 4, y: top + 4, width: width - 8, height: height >= 84 ? 22 : 16 };
-  const kind = protocol.owned && violation.verdict === 'lost' ? 'chosen' : violation.verdict;
-  const verdicts = [
-    t(`card.alarm.${kind}`, { node: String(violation.nodes.at(-1)) }),
-    t(`card.alarm.${violation.verdict}.short`),
-  ];
+  const verdicts = verdictLabels(violation, protocol);
   const size = measure(verdicts[0], 13) <= tag.width - 6 && height >= 84 ? 13 : MIN_FONT_SIZE;
   const verdict = height >= 36 ? firstFit(verdicts, tag.width - 2, size) : '';
   const index = t(protocol.owned ? 'card.slot' : 'card.index', { index: entry.index });

@@ -140,11 +140,13 @@ export function drawHeader(card, withChip, reserved) {
   const indent = measure(shown, name.size) + (shape === 'mini' ? 4 : 7);
   const line = regions.role ?? { x: name.x + indent, y: name.y, width: free - indent };
   const rest = { ...line, x: line.x + badges.start, width: line.width - badges.start };
-  const role = firstFit(roles, rest.width - reserved, roleSize);
+  // A smaller font is better than a shorter role, such as "Leader" for "Leader, leaving".
+  const role = firstFit(roles, rest.width - reserved, regions.role ? MIN_FONT_SIZE : roleSize);
+  const size = measure(role, roleSize) <= rest.width - reserved ? roleSize : MIN_FONT_SIZE;
   const hatched = roleStyle(status).endsWith('candidate');
   // In a low header, stripes above and below the text would run into its letters.
   const beside = { x: 7, y: 0, width: band.width - 11, height: band.height };
-  const end = line.x + measure(role, roleSize);
+  const end = line.x + measure(role, size);
   const plate =
     shape !== 'row' ? { ...band, x: name.x - 4, width: end - name.x + 9 } : name.y < 18 ? beside : grow(band, -6);
   // A tall row has room for the stripes under its text and its timer.
@@ -161,7 +163,7 @@ export function drawHeader(card, withChip, reserved) {
     group('name', {}, [shown !== id && title(id), label('card-name', shown, name.x, name.y, { size: name.size })]),
 
     group('state', { 'data-field': 'state', 'data-ask': whyTopic('node', id) }, [
-      label('card-role', role, rest.x, rest.y, { size: roleSize }),
+      label('card-role', role, rest.x, rest.y, { size }),
     ]),
     chip,
   ];

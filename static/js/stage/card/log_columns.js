@@ -28,6 +28,9 @@ const FEATURED_WIDTH = 76;
 /** How much wider a featured cell is than the others. */
 export const FEATURED_FACTOR = 1.9;
 
+/** The largest share of a log that one cell may ask for. */
+const MAX_SHARE = Object.freeze({ cell: 0.6, featured: 0.8 });
+
 /** A longer log is folded. */
 const MAX_UNFOLDED = 12;
 
@@ -139,7 +142,10 @@ function cellsOf(minimums, width, order, featured, widthsOf) {
   const spans = minimums.map(
     (each, i) => /** @type {Span} */ ({ kind: 'cell', first: i + 1, last: i + 1, width: each }),
   );
-  const wanted = order.map((index) => widthsOf(index).map((each) => Math.min(each, 0.6 * width)));
+  const wanted = order.map((index) => {
+    const most = width * (featured.includes(index) ? MAX_SHARE.featured : MAX_SHARE.cell);
+    return widthsOf(index).map((each) => Math.min(each, most));
+  });
   for (const form of wanted[0]?.keys() ?? []) {
     order.forEach((index, i) => {
       const span = spans[index - 1];

@@ -20,6 +20,9 @@ const EXCLAMATION = 'M0 -4.5V1M0 4.2V4.5';
 /** The size of a badge without a label, and the space after it, px. */
 const BADGE = Object.freeze({ width: 17, height: 15, gap: 2 });
 
+/** The least height of a badge, between the lines of a low row's header, px. */
+const MIN_BADGE_HEIGHT = 12;
+
 /** How much a buggy node's badge is enlarged above a card, if it then leaves room for the others. */
 const BUGGY_SCALE = 1.7;
 
@@ -99,6 +102,8 @@ export function placeBadges(card) {
     clock !== 1 && { kind: 'clock', icon: CLOCK, text: clockRate(clock), hint: clockRateText(node) },
   ].flatMap((badge) => (badge ? [badge] : []));
   const { x, y, width: available, beside } = badgeSpace(card);
+  const { role, vote } = card.regions;
+  const height = beside && role && vote && vote.y - role.y < BADGE.height ? MIN_BADGE_HEIGHT : BADGE.height;
   let used = 0;
   const badges = kinds.map((badge, i) => {
     const wanted = measure(badge.text, MIN_FONT_SIZE) + BADGE.width + 4;
@@ -107,8 +112,8 @@ export function placeBadges(card) {
     const labeled = used + wanted + (kinds.length - i - 1) * (BADGE.width + BADGE.gap) <= available + extra;
     const width = labeled ? wanted : BADGE.width;
     const scale = badge.kind === 'buggy' && y < 0 && wanted * 3 < available ? BUGGY_SCALE : 1;
-    const top = scale > 1 ? y - BUGGY_RISE : y;
-    const box = { x: beside === 'end' ? x - used - width : x + used, y: top, width, height: BADGE.height };
+    const top = scale > 1 ? y - BUGGY_RISE : y + (BADGE.height - height) / 3;
+    const box = { x: beside === 'end' ? x - used - width : x + used, y: top, width, height };
     used += width * scale + BADGE.gap;
     return { ...badge, labeled, box, scale };
   });
@@ -125,7 +130,8 @@ export function drawBadges(card) {
       title(hint),
       rect('badge-box', box, box.height / 2),
       group('icon', { transform: `translate(${center}) scale(0.85)` }, [path('badge-icon', icon)]),
-      labeled && label('badge-text', text, box.x + BADGE.width - 1, box.y + 11.4, { size: MIN_FONT_SIZE }),
+      labeled &&
+        label('badge-text', text, box.x + BADGE.width - 1, box.y + box.height / 2 + 3.9, { size: MIN_FONT_SIZE }),
     ]);
   });
   return group('badges', {}, marks);

@@ -51,8 +51,9 @@ const sum = (widths, gap = 0) => widths.reduce((total, each) => total + each + g
  * @returns {number} The width of a line with these fields, px.
  */
 function lineWidth(names, { pairs }, form) {
+  const shown = pairs.length > 3 ? [...pairs.slice(0, 3), measure('…', MIN_FONT_SIZE, true)] : pairs;
   const widths = names.map((name) => {
-    if (name === 'stateMachine') return Math.max(MIN_STORE_WIDTH, sum(pairs.slice(0, 3), MIN_FONT_SIZE * 1.1) + 1);
+    if (name === 'stateMachine') return Math.max(MIN_STORE_WIDTH, sum(shown, MIN_FONT_SIZE * 1.1) + 1);
     return name === 'phase' ? PHASES_WIDTH : Math.ceil(measure(EXAMPLES[name][form], MIN_FONT_SIZE));
   });
   return sum(widths, FOOT_GAP);

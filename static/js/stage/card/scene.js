@@ -1,6 +1,7 @@
 /** Derives from the model what all cards on a stage share, and what each of them shows. */
 
 import { isDeparture } from '../../queries/run/departures.js';
+import { verdictLabels } from './alarm.js';
 import { firstConflict, logColumns } from './log_columns.js';
 import { entryLabel, value } from '../../queries/words/format.js';
 import { entryAt, lastIndex, snapshotIndex } from '../../queries/cluster/log.js';
@@ -38,6 +39,9 @@ import { explainViolation } from './violation.js';
 
 /** The number of recent entries whose commands determine the width of a cell. */
 const MEASURED_ENTRIES = 6;
+
+/** The space around a violation's verdict, including the gap to the next cell, px. */
+const VERDICT_PADDING = 14;
 
 /** @returns {(model: Model) => Scene} A function that reuses a scene until its inputs change. */
 export function createSceneCache() {
@@ -212,7 +216,10 @@ export function columnsFor(nodes, scene, { log, shape, fontSize }) {
       });
       const [least, whole] = deletedWidths(index);
       const [short, full] = [0, 1].map((form) => Math.max(0, ...widths.map((each) => each[form])));
-      return [least, short, full, whole];
+      // A row is only as wide as its log needs, so empty slots give way to a violation's verdict.
+      const violation = shape === 'row' && index === atStake && scene.violation;
+      const verdict = violation ? measure(verdictLabels(violation, scene.protocol)[0], MIN_FONT_SIZE) : 0;
+      return [least, short, full, whole, verdict && verdict + VERDICT_PADDING];
     },
   });
 }
