@@ -2,15 +2,7 @@
 
 import { placeRing } from './geometry/ring.js';
 import { loopRoute, ringRoute, rowLink, stripRoute } from './geometry/routes.js';
-import {
-  LANES,
-  MIN_FULL_WIDTH,
-  minRowsHeight,
-  placeRows,
-  rowsFit,
-  twoLinesFit,
-  voteLinesHeight,
-} from './geometry/rows.js';
+import { LANES, MIN_FULL_WIDTH, minRowsHeight, placeRows, rowsFit, voteLinesHeight } from './geometry/rows.js';
 import { connectedGroups, ringOrder } from '../queries/cluster/sides.js';
 import { ARRIVAL_GAP } from '../queries/run/presentation_gaps.js';
 import { hasOnlyTimePassed } from '../queries/run/between_events.js';
@@ -130,14 +122,7 @@ export function computeLayout(ids, size, options = {}) {
   const prefersRows = size.isProjected || ids.length <= SMALL_CLUSTER;
   const ring = prefersRows && placed?.card.shape === 'mini' && fit === 1 ? null : placed;
   if (!ring) scale *= fit;
-  if (!ring) scale *= twoLinesFit(counts, stage(), hasChosen, mayBeThin);
-  let placement = ring ?? rowsIn(stage());
-  if (placement.lanes && placement.lanes.width < LANES.min) {
-    // The cards cannot give up any width, so everything shrinks a little.
-    placement = rowsIn({ ...stage(), width: MIN_FULL_WIDTH });
-    scale = width / MIN_FULL_WIDTH;
-  }
-  const { card, slots, center, clientArea, chosenArea, lanes } = placement;
+  const { card, slots, center, clientArea, chosenArea, lanes } = ring ?? rowsIn(stage());
 
   /** @param {Box} box @returns {Box} */
   const scaled = (box) => ({

@@ -67,10 +67,9 @@ test.slow('nothing overlaps or is clipped, at any stage size and with any number
     assert.equal(card.shape === 'row', layout.arrangement === 'rows', where);
     if (!layout.lanes) continue;
     assert.ok(obstacles[0].y >= 18 * scale, `${where}: no room for the index header`);
-    assert.ok(
-      layout.lanes.width >= 64 * scale && layout.lanes.x + layout.lanes.width < layout.width,
-      `${where}: lanes`,
-    );
+    const { lanes, width } = layout;
+    assert.ok(lanes.width >= (width / scale < MIN_FULL_WIDTH ? 42 : 62) * scale, `${where}: narrow lanes`);
+    assert.ok(lanes.x + lanes.width < width && !overlap(lanes, clientArea), `${where}: lanes`);
   }
 });
 

@@ -19,7 +19,10 @@ const MARGIN = Object.freeze({ top: 22, bottom: 2 });
 /** The height of the strips below the rows, px. */
 const STRIP = Object.freeze({ clients: 36, chosen: 62 });
 
-/** The stage width from which margins and walls get more room, px. */
+/** The column after the lanes that clients may take instead of their strip, and the gap before it, px. */
+const CLIENT_COLUMN = Object.freeze({ width: 116, gap: 6 });
+
+/** The stage width from which margins and walls get more room, and clients may have a column, px. */
 const WIDE_STAGE = 760;
 
 /** The stage width below which the margin is as small as a card's outline allows, px. */
@@ -28,8 +31,8 @@ const NARROW_STAGE = 400;
 /** The width of the widest phone's stage, px. */
 const PHONE_STAGE = 440;
 
-/** The lanes' width for the barest column, for two, and the most that is useful, px. `edge` stays free after them. */
-export const LANES = Object.freeze({ min: 64, twoColumns: 120, max: 480, edge: 1 });
+/** The lanes' width for two columns, and the most that is useful, px. `edge` stays free after them. */
+export const LANES = Object.freeze({ twoColumns: 120, max: 480, edge: 1 });
 
 /** The most of a stage that lanes take beside logs. */
 const LANE_SHARE = 0.45;
@@ -52,8 +55,8 @@ const MIN_WIDTH = 320;
 /** The stage width that has room for a full row beside the barest column, px. */
 export const MIN_FULL_WIDTH = 342;
 
-/** @param {boolean} hasChosen @returns {number} The height of the strips below the rows, px. */
-const stripHeight = (hasChosen) => STRIP.clients + (hasChosen ? STRIP.chosen : 0);
+/** @param {boolean} hasClients @param {boolean} hasChosen @returns {number} The height of the strips, px. */
+const stripHeight = (hasClients, hasChosen) => (hasClients ? STRIP.clients : 0) + (hasChosen ? STRIP.chosen : 0);
 
 /** @param {number} count @param {number} width The stage width. @param {boolean} mayBeThin @returns {number} px. */
 const minRowHeight = (count, width, mayBeThin) =>
@@ -71,7 +74,7 @@ const minRowHeight = (count, width, mayBeThin) =>
 export function minRowsHeight(count, walls, width, hasChosen, mayBeThin = false) {
   const rows = count * minRowHeight(count, width, mayBeThin) + (count - 1 - walls) * ROW_GAP.min + walls * ROW_GAP.wall;
   // The extra pixel absorbs rounding.
-  return MARGIN.top + rows + stripHeight(hasChosen) + MARGIN.bottom + 1;
+  return MARGIN.top + rows + stripHeight(width < WIDE_STAGE, hasChosen) + MARGIN.bottom + 1;
 }
 
 /**
@@ -85,22 +88,6 @@ export function minRowsHeight(count, walls, width, hasChosen, mayBeThin = false)
 export function rowsFit(groups, { width, height }, hasChosen, mayBeThin = false) {
   const count = groups.reduce((sum, each) => sum + each, 0);
   return Math.min(1, width / MIN_WIDTH, height / minRowsHeight(count, groups.length - 1, width, hasChosen, mayBeThin));
-}
-
-/**
- * Returns the factor, at most 1, by which a wide stage shrinks so that the clients' strip does not make its rows thin.
- * @param {number[]} groups The number of cards on each side of the partition.
- * @param {{width: number, height: number}} stage
- * @param {boolean} hasChosen
- * @param {boolean} mayBeThin
- */
-export function twoLinesFit(groups, { width, height }, hasChosen, mayBeThin) {
-  const count = groups.reduce((sum, each) => sum + each, 0);
-  if (width < WIDE_STAGE || minRowHeight(count, width, mayBeThin) > THIN_ROW) return 1;
-  const walls = Math.max(groups.length - 1, Math.min(1, count - 1));
-  const rows = count * ROW.minHeight + (count - 1 - walls) * ROW_GAP.tight + walls * ROW_GAP.wall;
-  const needed = MARGIN.top + rows + stripHeight(hasChosen) + MARGIN.bottom + 1;
-  return needed <= height + STRIP.clients ? Math.min(1, height / needed) : 1;
 }
 
 /**
@@ -120,11 +107,12 @@ export function voteLinesHeight(count, walls, width) {
  * @param {number} width The stage width.
  * @param {boolean} hasChosen A single value needs no share of the stage.
  * @param {boolean} isEnlarged
+ * @param {number} after The width that stays free after the lanes, px.
  * @returns {{margin: number, least: number, most: number}}
  */
-function rowWidths(width, hasChosen, isEnlarged) {
+function rowWidths(width, hasChosen, isEnlarged, after) {
   const isWide = width >= WIDE_STAGE;
-  const margin = isWide ? 24 : width >= NARROW_STAGE ? BESIDE_ROW.margin : 5;
+  const margin = isWide ? 24 : width >= NARROW_STAGE ? BESIDE_ROW.margin : 6;
   const withShare = (/** @type {number} */ share) => BESIDE_ROW.margin + width * share;
   const enlarged = isEnlarged ? Math.min(withShare(BESIDE_ROW.enlargedShare), width - FULL_ROW.enlarged) : 0;
   const shared = Math.max(BESIDE_ROW.min, withShare(BESIDE_ROW.share), enlarged);
@@ -132,7 +120,7 @@ function rowWidths(width, hasChosen, isEnlarged) {
   const lanes = Math.min(LANES.max, hasChosen ? Infinity : width * LANE_SHARE);
   return {
     margin,
-    least: Math.max(ROW.minWidth, width - margin - lanes - LANES.edge),
+    least: Math.max(ROW.minWidth, width - margin - lanes - after),
     most: Math.floor(Math.min(ROW.maxWidth, Math.max(FULL_ROW.min, width - beside))),
   };
 }
@@ -150,25 +138,32 @@ export function placeRows(groups, stage, hasChosen, mayBeThin, widthOf) {
   const count = groups.reduce((sum, each) => sum + each, 0);
   const walls = groups.length - 1;
   const isWide = stage.width >= WIDE_STAGE;
-  const strip = stripHeight(hasChosen);
-  const room = stage.height - MARGIN.top - MARGIN.bottom - strip;
-  /** @param {number} wallCount @param {number} wallGap @param {number} rowGap */
-  const heightWith = (wallCount, wallGap, rowGap) =>
+  const minHeight = minRowHeight(count, stage.width, mayBeThin);
+  const roomWith = (/** @type {boolean} */ hasClients) =>
+    stage.height - MARGIN.top - MARGIN.bottom - stripHeight(hasClients, hasChosen);
+  /** @param {number} room @param {number} wallCount @param {number} wallGap @param {number} rowGap */
+  const heightIn = (room, wallCount, wallGap, rowGap) =>
     Math.floor((room - wallCount * wallGap - Math.max(0, count - 1 - wallCount) * rowGap) / count);
   // Leave room for one wall even without a partition, so that the cards keep their size when it appears.
   const reserved = Math.max(walls, Math.min(1, count - 1));
-  const isRoomy = isWide && heightWith(reserved, ROW_GAP.labeledWall, 6) >= ROW.goodHeight;
+  const [lower, higher] = [true, false].map((each) => heightIn(roomWith(each), reserved, ROW_GAP.wall, ROW_GAP.tight));
+  // The clients take width from the lanes only if their strip would take a line of text from the rows.
+  const costsLine = lower < minHeight || [ROW.minHeight, THREE_LINE_ROW].some((each) => lower < each && each <= higher);
+  const hasColumn = isWide && costsLine;
+  const room = roomWith(!hasColumn);
+  const isRoomy = isWide && heightIn(room, reserved, ROW_GAP.labeledWall, 6) >= ROW.goodHeight;
   const wallGap = isRoomy ? ROW_GAP.labeledWall : ROW_GAP.wall;
   const height = Math.max(
-    minRowHeight(count, stage.width, mayBeThin),
-    Math.min(ROW.maxHeight, heightWith(reserved, wallGap, isRoomy ? 6 : ROW_GAP.tight)),
+    minHeight,
+    Math.min(ROW.maxHeight, heightIn(room, reserved, wallGap, isRoomy ? 6 : ROW_GAP.tight)),
   );
-  const { margin, least, most } = rowWidths(stage.width, hasChosen, mayBeThin);
+  const after = LANES.edge + (hasColumn ? CLIENT_COLUMN.gap + CLIENT_COLUMN.width : 0);
+  const { margin, least, most } = rowWidths(stage.width, hasChosen, mayBeThin, after);
   // A second wall makes the rows lower, which must not make them narrower.
-  const usual = walls > 1 ? Math.min(ROW.maxHeight, heightWith(1, wallGap, ROW_GAP.tight)) : height;
+  const usual = walls > 1 ? Math.min(ROW.maxHeight, heightIn(room, 1, wallGap, ROW_GAP.tight)) : height;
   const heights = [...new Set([height, Math.max(height, usual)])];
   const width = Math.max(...heights.map((each) => widthOf({ shape: 'row', width: most, height: each }, least)));
-  const spare = stage.width - margin - width - LANES.edge;
+  const spare = stage.width - margin - width - after;
   const laneWidth = Math.min(LANES.max, spare);
   const x = margin + Math.floor((spare - laneWidth) / 2);
 
@@ -187,9 +182,11 @@ export function placeRows(groups, stage, hasChosen, mayBeThin, widthOf) {
   );
   const bottom = y - wallGap;
   const right = x + width;
-  const below = { x, width: stage.width - 2 * x };
+  const below = { x, width: hasColumn ? width + laneWidth : stage.width - 2 * x };
   const chosenArea = hasChosen ? { ...below, y: bottom + 6, height: STRIP.chosen - 6 } : null;
-  const clientArea = { ...below, y: bottom + strip - STRIP.clients + 6, height: STRIP.clients - 6 };
+  const clientArea = hasColumn
+    ? { x: right + laneWidth + CLIENT_COLUMN.gap, y: top, width: CLIENT_COLUMN.width, height: bottom - top }
+    : { ...below, y: bottom + stripHeight(false, hasChosen) + 6, height: STRIP.clients - 6 };
   const lanes = { x: right, y: top, width: laneWidth, height: bottom - top };
   const arcs = Math.max(LINK_ARCS.min, Math.min(LINK_ARCS.max, lanes.width - LINK_ARCS.leaves));
   const center = { x: right + arcs / 2, y: (top + bottom) / 2 };

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { stillOf } from '../../../../static/js/features/opening/picture.js';
 import { drawCard } from '../../../../static/js/stage/card/card.js';
 import { cardOf, columnsFor, createSceneCache, regionsFor } from '../../../../static/js/stage/card/scene.js';
-import { createLayoutCache } from '../../../../static/js/stage/layout.js';
+import { computeLayout, createLayoutCache } from '../../../../static/js/stage/layout.js';
 import { LESSONS, TYPICAL_LESSONS } from '../../lessons.js';
 import { openBareRoom } from '../../room_page.js';
 import { sampleOf, test } from '../../suite.js';
@@ -14,6 +14,7 @@ import { flatten, modelsOf } from './lesson_cards.js';
 const PROJECTOR = { width: 1019, height: 418, scale: 1.745, isProjected: true };
 const TALL_PROJECTOR = { ...PROJECTOR, height: 640 };
 const BESIDE_ALGORITHM = { ...TALL_PROJECTOR, width: 512 };
+const POLL = { ...PROJECTOR, width: 508, height: 670 };
 const PHONE = { width: 390, height: 205 };
 
 /** Lays out rows on a stage that is at least as high as they ask for. */
@@ -89,6 +90,41 @@ test.slow("a sandbox's rows widen in a few steps as its logs grow", async () => 
     widths.toSorted((a, b) => a - b),
   );
   assert.ok([2, 3].includes(new Set(widths).size), String(widths));
+});
+
+test('the clients leave their strip only if it would cost the rows a line or shrink their text', () => {
+  const size = { width: 1280, height: 470, scale: 18 / 11, isProjected: true };
+  for (const [count, isBeside] of [
+    [3, false],
+    [9, true],
+  ]) {
+    const ids = Array.from({ length: count }, (_, i) => `node${i + 1}`);
+    const groups = [ids.slice(0, 2), ids.slice(2)];
+    const { scale, clientArea, lanes } = computeLayout(ids, size, { arrangement: 'rows', groups });
+    assert.equal(scale, size.scale);
+    assert.equal(clientArea.x > lanes.x, isBeside);
+  }
+});
+
+test.slow('a narrow poll narrows the lanes, and keeps its text size and a long role', async () => {
+  const model = (await stepsOf('joint-consensus')).find(({ step }) => step === 3);
+  const polled = { ...model, classroom: { question: { id: 1 }, dismissed: 0 } };
+  assert.ok(rowsOf(polled, POLL).minFontSize > 17.4);
+  assert.match(textOf(polled, POLL, 'node1'), /Leader, leaving/);
+});
+
+test.slow("a violation's verdict is whole in a narrow row", async () => {
+  const model = (await stepsOf('lying-node')).find(({ step }) => step === 4);
+  assert.match(textOf(model, { ...TALL_PROJECTOR, width: 671 }, 'node2'), /Conflicting entry/);
+});
+
+test.slow('a lesson that was stored without its longest entries keeps its fields', async () => {
+  const model = (await stepsOf('partition')).find(({ step }) => step === 18);
+  const session = { ...model.session, lesson: { ...model.session.lesson, longest: undefined } };
+  for (const size of [PROJECTOR, PHONE]) {
+    const text = textOf({ ...model, session }, size, 'node1');
+    for (const field of ['votedFor node1', 'key=value', 'commitIndex 1']) assert.ok(text.includes(field), text);
+  }
 });
 
 test.slow('a Paxos value stays whole beside the algorithm', async () => {
