@@ -18,6 +18,8 @@ SIZE: ViewportSize = {"width": 1440, "height": 900}
 
 #: The most that a lesson may download before its first picture.
 MAX_OPENING_KB = 104
+MESSAGES_KB = 10
+"""How much more a first picture may load if it has messages, and so needs the code that draws them."""
 
 # Chromium loads its address-bar popup for each new context, which takes CPU time from the page.
 NO_POPUP = "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup"

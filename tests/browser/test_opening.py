@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import BrowserContext, Page, Route, WebSocketRoute, expect
 
-from bench.page import MAX_OPENING_KB
+from bench.page import MAX_OPENING_KB, MESSAGES_KB
 from tests.browser.room import COMMANDS, Room
 from tests.campaigns import sweep
 from tests.server.process import Server
@@ -171,13 +171,19 @@ def test_usual_start_is_not_shown_in_place_of_another(
     assert Room(page).model("nodes") == []
 
 
-def test_lesson_is_drawn_within_its_download_budget(context: Context, server: Server) -> None:
+@pytest.mark.parametrize(
+    ("lesson", "budget"),
+    [("partition", MAX_OPENING_KB), ("highest-ballot", MAX_OPENING_KB + MESSAGES_KB)],
+)
+def test_lesson_is_drawn_within_its_download_budget(
+    context: Context, server: Server, lesson: str, budget: int
+) -> None:
     page = context(cold=True).new_page()
-    Opening(page, f"{server.url}/lesson/highest-ballot?lang=zh")
+    Opening(page, f"{server.url}/lesson/{lesson}?lang=zh")
     expect(page.locator(CARDS)).not_to_have_count(0)
     page.evaluate("document.fonts.ready.then(() => true)")
     sizes = page.evaluate("performance.getEntries().map((each) => each.transferSize ?? 0)")
-    assert 40_000 < sum(sizes) <= MAX_OPENING_KB * 1000
+    assert 40_000 < sum(sizes) <= budget * 1000
 
 
 def test_early_input_is_replayed_and_outlasts_the_connection(

@@ -18,7 +18,7 @@ const LABEL = Object.freeze({ height: 24, fontSize: 12.5, padding: 11 });
 const EDGE = 14;
 
 /** The width that the label of a one-way wall leaves free for an arrow, px. */
-const ARROW_SPACE = Object.freeze({ ring: 64, rows: 38 });
+const ARROW_SPACE = Object.freeze({ ring: 64, rows: 34 });
 
 /** The side of the square in which a blocked message ends, px. */
 const STOP_SIZE = 24;
@@ -64,12 +64,13 @@ function placeWallLabel(arms, width, layout, taken, stops) {
   const lowest = Math.max(...points.map(({ y }) => y)) - 34 * layout.scale;
   // Between two cards, the label may sit off center as long as it touches the wall.
   const shifts = isRows ? [0] : [0, 0.15, -0.15, 0.35, -0.35];
-  // In rows, the arrow of a one-way wall is at the label's left.
-  const left = isRows ? card.x + (arms[0].open ? ARROW_SPACE.rows * layout.scale : 0) : EDGE;
+  // In rows, the arrow of a one-way wall is at its right end, if the label leaves no other room.
+  const arrowSpace = arms[0].open ? ARROW_SPACE.rows * layout.scale : 0;
+  const [left, right] = isRows ? [card.x, card.x + card.width - arrowSpace] : [EDGE, layout.width - EDGE];
   const positions = points.flatMap(({ x, y }) => shifts.map((shift) => ({ x: x + shift * width, y, shift })));
   const candidates = positions.map(({ x, y, shift }) => {
     const box = {
-      x: Math.max(left, Math.min((layout.lanes?.x ?? layout.width - EDGE) - width, x - width / 2)),
+      x: Math.max(left, Math.min(right - width, x - width / 2)),
       y: Math.max(2, Math.min(layout.height - height - 2, y - height / 2)),
       width,
       height,

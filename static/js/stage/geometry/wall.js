@@ -271,7 +271,8 @@ export function wallPath({ points, open }, scale, taken = []) {
   const evenGaps = Array.from({ length: count - 1 }, (_, i) => ((i + 1) * total) / count);
   const isClear = (/** @type {number} */ along) => taken.every((box) => distanceToBox(at(along), box) > halfGap);
   const anyGap = lengths.filter((along) => along > halfGap && along < total - halfGap && isClear(along)).slice(0, 1);
-  const gaps = [evenGaps.filter(isClear), anyGap].find(({ length }) => length > 0) ?? evenGaps;
+  const endGap = [total - halfGap - scale].filter(isClear);
+  const gaps = [evenGaps.filter(isClear), anyGap, endGap].find(({ length }) => length > 0) ?? evenGaps;
   let [line, arrows] = ['', ''];
   for (let i = 0; i <= gaps.length; i += 1) {
     const from = i > 0 ? gaps[i - 1] + halfGap : 0;

@@ -60,11 +60,10 @@ function claimsInRun(model, flying, ended) {
   const latest = ended.reduce((last, each) => (Number(each.endSeq) > Number(last.endSeq) ? each : last), ended[0]);
   // Without a text to follow, the latest arrival is still news.
   if (latest && !model.trail) claims.set(latest.id, CLAIM.flying);
-  const told = toldMessages(model);
-  const isOutdated = latest !== undefined && !told.some(({ id }) => id === latest.id || id in model.view.messages);
-  for (const message of told) {
-    const isMinor = isOutdated || isQuiet(message, model.protocol);
-    claims.set(message.id, isMinor ? CLAIM.mentioned : CLAIM.told);
+  // The user may have to act on the messages in flight, so only the newest part of the text outranks them.
+  for (const message of toldMessages(model)) {
+    const isNew = message.id === latest?.id || message.id in model.view.messages;
+    claims.set(message.id, isNew && !isQuiet(message, model.protocol) ? CLAIM.told : CLAIM.mentioned);
   }
   return claims;
 }

@@ -120,15 +120,17 @@ export function requestLabel(message, isLate, style) {
   const term = words(message.term > 0 && !screen.hidden.includes('term') ? termText(protocol, message.term, true) : '');
   const entries = entryTiles(message, style);
   const facts = factsOf(message, style).row;
+  const late = words(isLate ? t('lanes.late') : '', 'reason');
   if (detail === 'bare') {
     // Even beside the lowest rows, a name on two lines clears the neighbors' marks.
     const nameLines = name ? stack(name) : [];
-    const extras = (protocol.owned ? [term, entries] : [facts, entries, term]).filter((line) => line.length > 0);
+    const extras = (protocol.owned ? [term, late, entries] : [facts, late, entries, term]).filter(
+      (line) => line.length > 0,
+    );
     return plate([...nameLines, ...extras.slice(0, Math.max(0, maxLines - nameLines.length))], Infinity);
   }
   const load = requestLoad(facts, entries);
   const fields = detail === 'full' && !hasLog(protocol) ? messageContents(message, false).join(' · ') : '';
-  const late = words(isLate ? t('lanes.late') : '', 'reason');
   return plate([words(name), [...term, ...load, ...words(fields, 'detail')], late], maxLines);
 }
 
@@ -161,12 +163,17 @@ export function replyLabel(reply, request, style) {
   const { message } = reply;
   const mark = markOf(verdictOf(message, protocol));
   const [fact = [], ...moreFacts] = factsOf(message, style).narrow;
-  // Without a request in its column, a verdict needs its noun.
-  const nouns = request ? null : verdictLayouts(message, protocol);
-  if (detail === 'bare') return plate([...(nouns?.at(-1) ?? [mark]), fact], maxLines);
+  // Without a request in its column, a label must say what it answers, and that it is an answer.
+  const layouts = request ? null : verdictLayouts(message, protocol);
+  if (detail === 'bare') {
+    const noun = layouts?.at(-1)?.[0];
+    // Replies may stand on neighboring lifelines, so the lowest rows have no room for a second line.
+    const replyWord = noun && maxLines > 1 ? words(t('lanes.reply')) : [];
+    return plate([noun ?? [], [...mark, ...replyWord], fact], maxLines);
+  }
   const newerTerm = words(request ? newerTermOf(request.message, message, style, true) : '');
   const rest = [...moreFacts.flat(), ...entryTiles(message, style), ...lossWords(reply)];
-  if (detail === 'brief') return plate([[...(nouns?.at(-2)?.[0] ?? mark), ...newerTerm, ...fact], rest], maxLines);
-  const verdict = nouns?.[0][0] ?? [...mark, ...words(answerOf(message, style).replace(' · ', ' '))];
+  if (detail === 'brief' && !layouts) return plate([[...mark, ...newerTerm, ...fact], rest], maxLines);
+  const verdict = layouts?.[0][0] ?? [...mark, ...words(answerOf(message, style).replace(' · ', ' '))];
   return plate([verdict, [...newerTerm, ...fact, ...rest]], maxLines);
 }

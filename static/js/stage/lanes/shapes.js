@@ -98,6 +98,7 @@ const drawNote = (note, { scale }) =>
 /** Returns a column's shapes, from back to front. @param {LaneColumn} column @param {Pen} pen */
 export const drawColumn = ({ arrows, notes, labels }, pen) => [
   ...notes.map((note) => drawNote(note, pen)),
-  ...arrows.map((arrow) => drawArrow(arrow, pen)),
+  // Replies share their end, where a hollow arrowhead must not hide a solid one.
+  ...[...arrows].sort((a, b) => Number(b.leg.isFlying) - Number(a.leg.isFlying)).map((arrow) => drawArrow(arrow, pen)),
   ...labels.map((label) => drawLabel(label, pen)),
 ];

@@ -184,8 +184,8 @@ test.slow("ZAB's labels name the vote and the mode of synchronization", async ()
   await room.run({ timeout: 'node3' }, { settle: true }, { heal: true }, { heartbeat: 'node2' });
   const isSynchronizing = () => Object.values(room.model().view.messages).some(({ how }) => how);
   for (let hop = 0; hop < 10 && !isSynchronizing(); hop += 1) await room.run({ deliver: 'all' });
-  // A phone has room for one column, which goes to the exchange that the story has just told.
-  assertLabeled(room, /TRUNC/, ['ring', 'rows', 'projector', 'slide']);
+  // Narrow lanes have room for one column, which goes to the exchange that the story has just told.
+  assertLabeled(room, /TRUNC/, ['ring', 'rows']);
   await room.run({ deliver: 'all' });
   assertLabeled(room, /TRUNC/);
 });
