@@ -151,8 +151,8 @@ function rowParts(size, needs) {
   const isLow = rest < 48;
   const y = Math.max(15, Math.min(24, rest / 2 - 6));
   const isTight = hasVote && height < ROOMY_LINES_ROW;
-  const role = { x: 10, y: y + (isLow ? 13 : 17), width: head - 19 };
-  const vote = hasVote ? { x: 10, y: role.y + (isTight ? 11.5 : 15), width: head - 12 } : undefined;
+  const role = { x: 10, y: y + (isTight ? 12 : isLow ? 13 : 17), width: head - 19 };
+  const vote = hasVote ? { x: 10, y: role.y + (isTight ? 12.5 : 15), width: head - 12 } : undefined;
   return {
     ...body,
     name: { x: 10, y, width: head - 17, size: isLow ? 13 : 14 },
