@@ -3,16 +3,16 @@
 import { attr, keyed, style, svg, toggle } from '../../lib/dom.js';
 import { isInMotion } from '../../queries/run/between_events.js';
 import { prefersReducedMotion } from '../../ui/when_visible.js';
-import { lerp } from '../geometry/message_path.js';
 import { createLabelFocus } from '../label_focus.js';
 import { callsOf, legsOf } from './calls.js';
-import { drawColumn, linePath } from './shapes.js';
+import { drawProgress, shapesOf } from './shapes.js';
 import { sketchLanes } from './sketch.js';
 
 /** @import { Flight, Model } from '../../types.js' */
 /** @import { Box } from '../geometry/labels.js' */
 /** @import { Point } from '../geometry/message_path.js' */
 /** @import { Call, Leg } from './calls.js' */
+/** @import { Pen, Shape } from './shapes.js' */
 /** @import { LaneArrow, LaneColumn, Sketch, Space } from './sketch.js' */
 
 /**
@@ -73,46 +73,56 @@ export function createLanes(air, onMessage) {
   air.before(root);
   const keepFocus = createLabelFocus(root, '.lane-label.ask');
   const sketchOf = createSketchCache();
-  /** @type {Map<number, {arrow: LaneArrow, column: LaneColumn, behind: SVGElement|null}>} By message id. */
+  /** @type {Map<number, {arrow: LaneArrow, offset: number, track: Point[], element: Element}>} By message id. */
   let arrows = new Map();
-  /** @type {WeakMap<Element, unknown[]>} */
-  const drawnFrom = new WeakMap();
-  /** @type {{sketch: Sketch|null, frame: unknown[], highlights: unknown[]}} */
-  const drawn = { sketch: null, frame: [], highlights: [] };
+  /** @type {{sketch: Sketch|null, looks: unknown[], frame: unknown[], highlights: unknown[]}} */
+  const drawn = { sketch: null, looks: [], frame: [], highlights: [] };
   /** @type {Lanes} */
   let lanes = { dots: new Map(), shows: (id) => arrows.has(id), boxes: [] };
 
-  /** @typedef {{column: LaneColumn, model: Model, space: Space, scale: number}} Item */
+  /** The function that draws each column's shapes. @type {WeakMap<Element, (shapes: Item[]) => void>} */
+  const painters = new WeakMap();
+  /** @typedef {Shape & {offset: number}} Item */
+  function createColumn() {
+    const group = svg('g', { class: 'lane-column' });
+    const paint = keyed(
+      group,
+      (/** @type {Item} */ { key }) => key,
+      ({ draw }) => draw(),
+      (element, { arrow, offset }) => {
+        if (arrow) arrows.set(arrow.leg.message.id, { arrow, offset, track: [arrow.bend, arrow.end], element });
+      },
+    );
+    painters.set(group, paint);
+    return group;
+  }
+
   const drawColumns = keyed(
     root,
-    (/** @type {Item} */ { column }) => column.key,
-    () => svg('g', { class: 'lane-column' }),
-    (group, { column, model, space, scale }) => {
+    (/** @type {{column: LaneColumn, pen: Pen}} */ { column }) => column.key,
+    createColumn,
+    (group, { column, pen }) => {
       style(group, 'transform', `translateX(${column.x.toFixed(1)}px)`);
       toggle(group, 'current', column.isCurrent);
-      const sizes = column.labels.map(({ box }) => `${box.width} ${box.height}`).join();
-      const state = stateOf(column.arrows.map(({ leg }) => leg));
-      const inputs = [state, sizes, column.width, model.screen, model.branch, space.layout, space.wall];
-      if (!isSameList(inputs, drawnFrom.get(group) ?? [])) {
-        drawnFrom.set(group, inputs);
-        group.replaceChildren(...drawColumn(column, { vocabulary: model, scale, onMessage }));
-      }
-      for (const arrow of column.arrows) {
-        const { id } = arrow.leg.message;
-        arrows.set(id, { arrow, column, behind: group.querySelector(`[data-leg="${id}"] .lane-behind`) });
-      }
+      painters.get(group)?.(shapesOf(column, pen).map((shape) => ({ ...shape, offset: column.x })));
     },
   );
 
-  /** @param {Sketch|null} sketch @param {Model} model @param {Space} space */
-  function drawSketch(sketch, model, space) {
+  /** @param {Sketch|null} sketch @param {Model} model */
+  function drawSketch(sketch, model) {
     const { columns = [], scale = 1 } = sketch ?? {};
+    const pen = { vocabulary: model, scale, onMessage };
+    // Another branch uses the same ids for other messages.
+    const looks = [scale, model.screen.hidden.join(), model.branch, model.protocol.name];
     arrows = new Map();
     style(root, '--k', scale);
-    keepFocus(() => drawColumns(columns.map((column) => ({ column, model, space, scale }))));
+    keepFocus(() => {
+      if (!isSameList(looks, drawn.looks)) drawColumns([]);
+      drawColumns(columns.map((column) => ({ column, pen })));
+    });
     const boxes = columns.flatMap(({ x, labels }) => labels.map(({ box }) => ({ ...box, x: x + box.x })));
     lanes = { ...lanes, boxes, wallStart: sketch?.wallStart };
-    Object.assign(drawn, { sketch, frame: [], highlights: [] });
+    Object.assign(drawn, { sketch, looks, frame: [], highlights: [] });
   }
 
   /** Draws each arrow in flight solid up to its dot, and returns the dots. @param {Model} model */
@@ -121,28 +131,27 @@ export function createLanes(air, onMessage) {
     /** @type {Map<number, Dot>} */
     const dots = new Map();
     for (const flight of model.flights) {
-      const { arrow, column, behind } = arrows.get(flight.id) ?? {};
-      if (!arrow || !column || !behind) continue;
-      const { start, bend, end, rest } = arrow;
-      const at = isMoving ? progressOf(flight, arrow) : rest;
-      attr(behind, 'd', linePath(start, bend, lerp(bend, end, at)));
-      dots.set(flight.id, { offset: column.x, track: [bend, end], at });
+      const found = arrows.get(flight.id);
+      if (!found?.arrow.leg.isFlying) continue;
+      const { arrow, offset, track, element } = found;
+      const at = isMoving ? progressOf(flight, arrow) : arrow.rest;
+      drawProgress(element, arrow, at);
+      dots.set(flight.id, { offset, track, at });
     }
     return dots;
   }
 
   /** Highlights the arrow of the message that is selected, or pointed at in any view. @param {Model} model */
   function highlight({ pointed, selection }) {
-    const ids = [String(pointed), selection?.kind === 'message' ? selection.id : null];
+    const ids = [pointed, selection?.kind === 'message' ? Number(selection.id) : null];
     if (isSameList(ids, drawn.highlights)) return;
     drawn.highlights = ids;
-    for (const each of root.querySelectorAll('[data-leg]'))
-      toggle(each, 'highlighted', ids.includes(each.getAttribute('data-leg')));
+    for (const [id, { element }] of arrows) toggle(element, 'highlighted', ids.includes(id));
   }
 
   return (model, space) => {
     const sketch = space.layout.lanes && model.nodes.length > 0 ? sketchOf(model, space) : null;
-    if (sketch !== drawn.sketch) drawSketch(sketch, model, space);
+    if (sketch !== drawn.sketch) drawSketch(sketch, model);
     if (!sketch) return null;
     // An export must not catch a column halfway.
     attr(air.parentElement ?? air, 'data-sliding', onMessage !== undefined && Boolean(model.playing));

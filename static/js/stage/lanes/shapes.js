@@ -1,6 +1,6 @@
 /** Creates the SVG shapes of a column in the lanes. */
 
-import { svg } from '../../lib/dom.js';
+import { attr, svg } from '../../lib/dom.js';
 import { verdictOf } from '../../queries/cluster/messages.js';
 import { whyTopic } from '../../queries/run/why_topic.js';
 import { distance, lerp } from '../geometry/message_path.js';
@@ -15,12 +15,13 @@ import { CLAIM } from './claims.js';
 /** @import { LaneArrow, LaneColumn, LaneLabel } from './sketch.js' */
 
 /** @typedef {{vocabulary: Vocabulary, scale: number, onMessage?: (id: string) => void}} Pen No `onMessage` if static. */
+/** @typedef {{key: string, draw: () => SVGElement, arrow?: LaneArrow}} Shape */
 
 /** The length of an arrowhead, and the radius of a cross, px before scaling. */
 const TIP = Object.freeze({ head: 7.5, cross: 4 });
 
 /** Returns the path data of a polyline. @param {Point[]} points */
-export const linePath = (...points) => `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;
+const linePath = (...points) => `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;
 
 /** @param {Leg} leg @param {Pen} pen */
 const describe = ({ message, loss, isFlying }, { vocabulary }) =>
@@ -46,25 +47,32 @@ function drawArrow({ leg, start, bend, end }, pen) {
   return svg('g', attributes, [svg('title', { text: describe(leg, pen) }), shaft, behind, tip]);
 }
 
+/**
+ * Draws the arrow of a message in flight solid up to its dot.
+ * @param {Element} element The result of `drawArrow`.
+ * @param {LaneArrow} arrow
+ * @param {number} at From 0 to 1.
+ */
+export function drawProgress(element, { start, bend, end }, at) {
+  attr(element.children[2], 'd', linePath(start, bend, lerp(bend, end, at)));
+}
+
 /** @param {LaneLabel} label @param {number} scale */
 const transformOf = ({ box }, scale) => `translate(${box.x.toFixed(1)} ${box.y.toFixed(1)}) scale(${scale})`;
 
+/** Returns the message that a label's click is about: an ended one if there is any. @param {Leg[]} legs */
+const subjectOf = (legs) => [...legs].sort((a, b) => Number(a.isFlying) - Number(b.isFlying) || b.claim - a.claim)[0];
+
 /**
- * Returns the attributes that make a label a button. It asks Why? about an ended message, and otherwise opens the menu
- * of a message in flight.
- * @param {Leg[]} legs
+ * Returns the attributes that make a label a button. It asks Why? about an ended message, or opens the menu of a
+ * message in flight.
+ * @param {Leg} subject
  * @param {NonNullable<Pen['onMessage']>} onMessage
  */
-function actionsOf(legs, onMessage) {
-  const ranked = [...legs].sort((a, b) => b.claim - a.claim);
-  const ended = ranked.find(({ isFlying }) => !isFlying);
-  if (ended) return { class: 'lane-label ask', role: 'button', 'data-ask': whyTopic('message', ended.message.id) };
+function actionsOf({ message: { id }, isFlying }, onMessage) {
+  if (!isFlying) return { class: 'lane-label ask', role: 'button', 'data-ask': whyTopic('message', id) };
   // The keyboard and a screen reader reach a message in flight through its dot.
-  return {
-    class: 'lane-label lane-open',
-    'aria-hidden': 'true',
-    onclick: () => onMessage(String(ranked[0].message.id)),
-  };
+  return { class: 'lane-label lane-open', 'aria-hidden': 'true', onclick: () => onMessage(String(id)) };
 }
 
 /** Draws a label with the attributes that a link in a lesson's text looks for. @param {LaneLabel} label @param {Pen} pen */
@@ -73,7 +81,7 @@ function drawLabel(label, pen) {
   const { message } = legs[0];
   const attributes = {
     class: 'lane-label',
-    ...(pen.onMessage && actionsOf(legs, pen.onMessage)),
+    ...(pen.onMessage && actionsOf(subjectOf(legs), pen.onMessage)),
     transform: transformOf(label, pen.scale),
     'data-type': message.type,
     'data-from': message.from,
@@ -95,10 +103,30 @@ const drawNote = (note, { scale }) =>
     ...note.form.items.map(drawItem),
   ]);
 
-/** Returns a column's shapes, from back to front. @param {LaneColumn} column @param {Pen} pen */
-export const drawColumn = ({ arrows, notes, labels }, pen) => [
-  ...notes.map((note) => drawNote(note, pen)),
+/** @param {LaneArrow} arrow */
+const arrowKey = ({ leg, start, bend, end }) =>
+  `${leg.message.id} ${leg.isFlying} ${leg.loss} ${start.x} ${start.y} ${bend.x} ${end.x} ${end.y}`;
+
+/** @param {LaneLabel} label */
+function labelKey({ legs, form, box }) {
+  const messages = legs.map((leg) => `${leg.message.id} ${!leg.isFlying && leg.loss} ${leg.claim === CLAIM.linked}`);
+  const subject = subjectOf(legs);
+  return `${messages} ${subject.message.id} ${subject.isFlying} ${box.x} ${box.y} ${form.width} ${form.items.length}`;
+}
+
+/**
+ * Lists a column's shapes, from back to front. A shape's key changes whenever its looks would, so that each event
+ * redraws only the shapes that it concerns.
+ * @param {LaneColumn} column
+ * @param {Pen} pen
+ * @returns {Shape[]}
+ */
+export function shapesOf({ arrows, notes, labels }, pen) {
   // Replies share their end, where a hollow arrowhead must not hide a solid one.
-  ...[...arrows].sort((a, b) => Number(b.leg.isFlying) - Number(a.leg.isFlying)).map((arrow) => drawArrow(arrow, pen)),
-  ...labels.map((label) => drawLabel(label, pen)),
-];
+  const flyingFirst = [...arrows].sort((a, b) => Number(b.leg.isFlying) - Number(a.leg.isFlying));
+  return [
+    ...notes.map((note) => ({ key: `note ${labelKey(note)}`, draw: () => drawNote(note, pen) })),
+    ...flyingFirst.map((arrow) => ({ key: `arrow ${arrowKey(arrow)}`, draw: () => drawArrow(arrow, pen), arrow })),
+    ...labels.map((label) => ({ key: `label ${labelKey(label)}`, draw: () => drawLabel(label, pen) })),
+  ];
+}
