@@ -16,7 +16,7 @@ import { lossNote, replyLabel, requestLabel } from './labels.js';
  * @property {number} gap The space after the column.
  */
 /** @typedef {Column & Measures} MeasuredColumn */
-/** @typedef {Omit<Style, 'detail'> & {isSteady: boolean}} Options With `isSteady`, a column keeps its width. */
+/** @typedef {Omit<Style, 'detail'|'maxWidth'> & {room: number, isSteady: boolean}} Options With `isSteady`, a column keeps its width. */
 
 /** @type {Record<Detail, {run: number, gap: number}>} */
 const SPACING = { full: { run: 18, gap: 12 }, brief: { run: 13, gap: 9 }, bare: { run: 9, gap: 4 } };
@@ -24,13 +24,22 @@ const SPACING = { full: { run: 18, gap: 12 }, brief: { run: 13, gap: 9 }, bare: 
 /** The width that a steady column keeps for verdicts that have yet to come. It holds a mark and a ballot. */
 const RESERVED_VERDICT = 44;
 
+/** The widest bare label, and the least run of an arrow in the narrowest lanes. */
+const MAX_BARE_WIDTH = 68;
+const MIN_RUN = 4;
+
 /** The share of an arrow's run that keeps the replies clear of the request's label. */
 const REPLY_CLEARANCE = 0.6;
 
 /** @param {Column} column @param {Detail} detail @param {Options} options @returns {MeasuredColumn} */
 function measure(column, detail, options) {
-  const style = { ...options, detail };
-  const { run, gap } = SPACING[detail];
+  const { run: fullRun, gap } = SPACING[detail];
+  const hasReplies = column.calls.some(({ reply }) => reply);
+  const style = {
+    ...options,
+    detail,
+    maxWidth: Math.min(MAX_BARE_WIDTH, options.room - (hasReplies ? MIN_RUN + 1 : 0)),
+  };
   const { request: first } = column.calls[0];
   const label = first && requestLabel(first.message, column.isLate, style);
   const answers = column.calls.map(({ request, reply }) =>
@@ -38,8 +47,11 @@ function measure(column, detail, options) {
   );
   const reserved = options.isSteady && detail === 'brief' ? RESERVED_VERDICT : 0;
   const widest = Math.max(reserved, ...answers.map((each) => each?.width ?? 0));
-  const clearance = reserved > 0 || column.calls.some(({ reply }) => reply) ? REPLY_CLEARANCE * run : 0;
-  const width = label ? Math.max(label.width + clearance, widest + 2 * run + 2) : widest + run + 1;
+  const clearance = reserved > 0 || hasReplies ? REPLY_CLEARANCE : 0;
+  const widthWith = (/** @type {number} */ run) =>
+    label ? Math.max(label.width + clearance * run, widest + 2 * run + 2) : widest + run + 1;
+  const run = detail === 'bare' && widthWith(fullRun) > options.room ? MIN_RUN : fullRun;
+  const width = widthWith(run);
   return { ...column, label, answers, run, width, gap };
 }
 
@@ -52,12 +64,11 @@ export const widthOf = (columns) =>
  * column is kept even if it is too wide.
  * @param {Column[]} wanted
  * @param {Detail[]} details The choices, richest first.
- * @param {number} room
  * @param {Options} options
  * @returns {MeasuredColumn[]}
  */
-function fitWanted(wanted, details, room, options) {
-  const counts = details.map((detail) => extend([], wanted, detail, room, options));
+function fitWanted(wanted, details, options) {
+  const counts = details.map((detail) => extend([], wanted, detail, options));
   const best = counts.reduce((most, each) => (each.length > most.length ? each : most));
   return best.length > 0 ? best : wanted.slice(0, 1).map((column) => measure(column, 'bare', options));
 }
@@ -67,14 +78,13 @@ function fitWanted(wanted, details, room, options) {
  * @param {MeasuredColumn[]} shown
  * @param {Column[]} more
  * @param {Detail} detail
- * @param {number} room
  * @param {Options} options
  */
-function extend(shown, more, detail, room, options) {
+function extend(shown, more, detail, options) {
   const all = [...shown];
   for (const column of more) {
     const next = measure(column, detail, options);
-    if (widthOf([...all, next]) > room) break;
+    if (widthOf([...all, next]) > options.room) break;
     all.push(next);
   }
   return all;
@@ -87,16 +97,15 @@ const byClaim = (a, b) => b.claim - a.claim || Number(b.isActive) - Number(a.isA
  * Chooses the columns to show. If room is short, it gives up earlier columns, then the verdicts' words, then the
  * requests' contents, and finally the columns with the weakest claim.
  * @param {Column[]} columns From left to right.
- * @param {number} room
  * @param {Options} options
  * @returns {MeasuredColumn[]} From left to right.
  */
-export function fitColumns(columns, room, options) {
+export function fitColumns(columns, options) {
   const ranked = [...columns].sort(byClaim);
   // The first column is wanted even without a claim, so that narrow lanes do not stay empty.
   const wanted = ranked.filter(({ claim }, i) => claim > CLAIM.none || i === 0);
-  const fitted = fitWanted(wanted, options.isSteady ? ['brief'] : ['full', 'brief', 'bare'], room, options);
+  const fitted = fitWanted(wanted, options.isSteady ? ['brief'] : ['full', 'brief', 'bare'], options);
   const earlier = fitted.length === wanted.length ? ranked.slice(wanted.length) : [];
   const keys = columns.map(({ key }) => key);
-  return extend(fitted, earlier, 'brief', room, options).sort((a, b) => keys.indexOf(a.key) - keys.indexOf(b.key));
+  return extend(fitted, earlier, 'brief', options).sort((a, b) => keys.indexOf(a.key) - keys.indexOf(b.key));
 }

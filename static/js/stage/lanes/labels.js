@@ -15,7 +15,7 @@ import { answerOf, entriesOf, newerTermOf, rangeOf } from '../messages/wording.j
  * How much the labels of a column say. A brief one leaves out the verdicts' words, and a bare one also the contents.
  * @typedef {'full'|'brief'|'bare'} Detail
  */
-/** @typedef {Vocabulary & {detail: Detail, maxLines: number}} Style */
+/** @typedef {Vocabulary & {detail: Detail, maxLines: number, maxWidth: number}} Style Only bare labels obey `maxWidth`. */
 
 /** The heights of a line of text and of a line with an entry, and the space around and between items. */
 const PLATE = Object.freeze({ line: 13, cellLine: 16, paddingX: 3, paddingY: 2, gap: 3 });
@@ -23,8 +23,8 @@ const PLATE = Object.freeze({ line: 13, cellLine: 16, paddingX: 3, paddingY: 2, 
 /** A brief label spells out an entry of up to this many characters. */
 const SHORT_ENTRY = 6;
 
-/** A bare label abbreviates a longer word. */
-const MAX_LETTERS = 9;
+/** An abbreviation keeps at least this many letters. */
+const MIN_LETTERS = 3;
 
 /**
  * Arranges lines of items on a tight plate. The lines beyond the limit join the last one.
@@ -69,11 +69,21 @@ function words(text, kind = 'word') {
   return [{ ...item, width: Math.ceil(item.width + correction) + 1 }];
 }
 
-/** @param {string} word */
-const abbreviate = (word) => (word.length > MAX_LETTERS ? `${word.slice(0, 5)}.` : word);
+/** Returns a word for a bare label, abbreviated if it is too wide. @param {string} word @param {Style} style */
+function fitted(word, { maxWidth }) {
+  const fits = (/** @type {Item[]} */ [item]) => !item || item.width + 2 * PLATE.paddingX <= maxWidth;
+  let items = words(word);
+  for (let length = word.length - 2; length >= MIN_LETTERS && !fits(items); length -= 1)
+    items = words(`${word.slice(0, length)}.`);
+  return items;
+}
 
-/** Breaks a name such as "RequestVote" before its last word. @param {string} name @returns {Item[][]} */
-const stack = (name) => name.split(/(?=[A-Z][a-z]+$)/).map((part) => words(abbreviate(part)));
+/** Breaks a name such as "RequestVote" before its last word. @param {string} name @param {Style} style */
+const stack = (name, style) => name.split(/(?=[A-Z][a-z]+$)/).map((part) => fitted(part, style));
+
+/** Keeps the lines that a bare label has room for. @param {Item[][]} lines @param {Style} style */
+const narrowLines = (lines, style) =>
+  lines.filter((line) => line.length > 0 && plate([line], 1).width <= style.maxWidth);
 
 /** Returns a tile for a message's entries, if it has any. @param {Message} message @param {Style} style */
 function entryTiles(message, { protocol, detail }) {
@@ -102,7 +112,11 @@ function voteLabel(message, style) {
   const [[candidate, ...history], name] = [row, nameOf(message, style)];
   const { detail, maxLines } = style;
   const rest = detail === 'full' ? history : narrow.slice(1).flat();
-  if (detail === 'bare') return plate([words(abbreviate(name)), [candidate], maxLines > 2 ? rest : []], Infinity);
+  if (detail === 'bare')
+    return plate(
+      [fitted(name, style), ...narrowLines([[candidate], narrow[0]], style).slice(0, 1), maxLines > 2 ? rest : []],
+      Infinity,
+    );
   return plate([words(name), [candidate], rest], maxLines);
 }
 
@@ -123,10 +137,8 @@ export function requestLabel(message, isLate, style) {
   const late = words(isLate ? t('lanes.late') : '', 'reason');
   if (detail === 'bare') {
     // Even beside the lowest rows, a name on two lines clears the neighbors' marks.
-    const nameLines = name ? stack(name) : [];
-    const extras = (protocol.owned ? [term, late, entries] : [facts, late, entries, term]).filter(
-      (line) => line.length > 0,
-    );
+    const nameLines = name ? stack(name, style) : [];
+    const extras = narrowLines(protocol.owned ? [term, late, entries] : [facts, late, entries, term], style);
     return plate([...nameLines, ...extras.slice(0, Math.max(0, maxLines - nameLines.length))], Infinity);
   }
   const load = requestLoad(facts, entries);
@@ -166,10 +178,11 @@ export function replyLabel(reply, request, style) {
   // Without a request in its column, a label must say what it answers, and that it is an answer.
   const layouts = request ? null : verdictLayouts(message, protocol);
   if (detail === 'bare') {
-    const noun = layouts?.at(-1)?.[0];
+    if (!layouts) return plate([mark, fact], maxLines);
+    const noun = fitted(layouts.at(-1)?.[0][0].text ?? '', style);
     // Replies may stand on neighboring lifelines, so the lowest rows have no room for a second line.
-    const replyWord = noun && maxLines > 1 ? words(t('lanes.reply')) : [];
-    return plate([noun ?? [], [...mark, ...replyWord], fact], maxLines);
+    const [verdict = mark] = maxLines > 1 ? narrowLines([[...mark, ...words(t('lanes.reply'))]], style) : [];
+    return plate([noun, verdict, fact], maxLines);
   }
   const newerTerm = words(request ? newerTermOf(request.message, message, style, true) : '');
   const rest = [...moreFacts.flat(), ...entryTiles(message, style), ...lossWords(reply)];

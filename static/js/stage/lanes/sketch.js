@@ -49,7 +49,7 @@ import { fitColumns, widthOf } from './fit.js';
 /** @typedef {Space & {scale: number}} ScaledSpace */
 
 /** The space before the first column, and the least room that the marks of links leave, px before scaling. */
-const ROOM = Object.freeze({ inset: 3, min: 60 });
+const ROOM = Object.freeze({ inset: 3, min: 42 });
 
 /** Narrower lanes let the strip overlap their last column, px before scaling. */
 const MIN_WIDTH_WITH_STRIP = 150;
@@ -163,14 +163,15 @@ export function sketchLanes(calls, model, space) {
   const textScale = Math.max(layout.scale, layout.minFontSize / 11);
   const { left, right } = roomOf(space, textScale);
   const rowHeight = layout.obstacles[0].height / textScale;
-  const fitted = fitColumns(columnsOf(calls), (right - left) / textScale, {
+  const fitted = fitColumns(columnsOf(calls), {
+    room: (right - left) / textScale,
     protocol: model.protocol,
     screen: model.screen,
     maxLines: 1 + LINE_STEPS.filter((step) => rowHeight >= step).length,
     // In a sandbox, columns come and go all the time, and would jump if their widths changed too.
     isSteady: !followsStep(model),
   });
-  // A single column with a very long name shrinks instead of leaving the stage.
+  // A column that is too wide even with abbreviations shrinks instead of leaving the stage.
   const scale = fitted.length > 0 ? Math.min(textScale, (right - left) / widthOf(fitted)) : textScale;
 
   let x = left;

@@ -10,9 +10,10 @@ import { sketchLanes } from '../../../../static/js/stage/lanes/sketch.js';
 import { createLayoutCache } from '../../../../static/js/stage/layout.js';
 import { trailOf } from '../../../../static/js/stage/trail/trail.js';
 
-/** The stages of a lesson at 1024×768 on a projector, at 1366×650, and at 390×664. */
+/** The stages of a lesson at 1024×768 on a projector, also beside a question, at 1366×650, and at 390×664. */
 export const STAGES = {
   projector: { width: 1024, height: 418, scale: 19.2 / 11, minFontSize: 19.2, isProjected: true },
+  poll: { width: 512, height: 620, scale: 19.2 / 11, minFontSize: 19.2, isProjected: true },
   laptop: { width: 904, height: 480 },
   phone: { width: 390, height: 232 },
 };
@@ -50,12 +51,13 @@ const nameOf = ({ message: { type, reply, from, to } }) => `${type}${reply ? ' r
 const isNear = (a, b) => Math.abs(a - b) < 0.01;
 const shrunk = ({ x, y, width, height }) => ({ x: x + 0.5, y: y + 0.5, width: width - 1, height: height - 1 });
 
-function* labelFaults({ labels, notes, layout }) {
+function* labelFaults({ labels, notes, layout, scale }) {
   const { lanes, boxes } = layout;
   for (const { legs, box } of labels) {
     const isOnLifeline = legs.every(({ message }) => isNear(centerOf(box).y, centerOf(boxes[message.from]).y));
     if (!isOnLifeline) yield `the label of ${nameOf(legs[0])} is not on its sender's lifeline`;
   }
+  if (labels.length > 0 && 11 * scale < layout.minFontSize - 0.01) yield 'the labels are too small';
   const all = [...labels, ...notes];
   for (const [i, { legs, box }] of all.entries()) {
     if (box.x < lanes.x || box.x + box.width > lanes.x + lanes.width) yield `${nameOf(legs[0])} leaves the lanes`;
