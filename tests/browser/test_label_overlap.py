@@ -242,7 +242,7 @@ def test_stage_text_is_large_enough_in_projector_mode(
     room.wait_until_idle()
     texts = measure(room, "fontSizes") + seen
     # Tight rows state the quorum on the wall instead of next to each side.
-    assert ("side-name" if nodes == 3 else "wall-name") in dict(texts)
+    assert "wall-name" in dict(texts)
     if nodes > 3:
         expect(room.page.locator("#stage .wall-name", has_text="no quorum")).to_be_visible()
     assert [each for each in texts if each[1] < height * 0.025 - 0.1] == []

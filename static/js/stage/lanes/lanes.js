@@ -5,7 +5,7 @@ import { isInMotion } from '../../queries/run/between_events.js';
 import { prefersReducedMotion } from '../../ui/when_visible.js';
 import { createLabelFocus } from '../label_focus.js';
 import { callsOf, legsOf } from './calls.js';
-import { drawProgress, shapesOf } from './shapes.js';
+import { progressPath, shapesOf } from './shapes.js';
 import { sketchLanes } from './sketch.js';
 
 /** @import { Flight, Model } from '../../types.js' */
@@ -28,6 +28,8 @@ import { sketchLanes } from './sketch.js';
  * @property {Box[]} boxes The areas of the labels.
  * @property {number} [wallStart] Where the walls go on.
  */
+
+/** @typedef {{arrow: LaneArrow, column: LaneColumn, track: Point[], element: Element}} DrawnArrow */
 
 /** @param {unknown[]} a @param {unknown[]} b */
 const isSameList = (a, b) => a.length === b.length && a.every((each, i) => each === b[i]);
@@ -61,6 +63,12 @@ function createSketchCache() {
 /** Returns how far a message has come on its arrow. @param {Flight} flight @param {LaneArrow} arrow */
 const progressOf = ({ fraction, dies }, { leg }) => Math.min(1, fraction / (dies || (leg.loss ? 0.5 : 1)));
 
+/** Gives an element its column's position and color. @param {LaneColumn} column @param {Element} element */
+function placeIn({ x, isCurrent }, element) {
+  style(element, 'transform', `translateX(${x.toFixed(1)}px)`);
+  toggle(element, 'current', isCurrent);
+}
+
 /**
  * Creates the lanes.
  * @param {HTMLElement} air The layer of the messages in flight, which is just in front of the columns.
@@ -68,12 +76,13 @@ const progressOf = ({ fraction, dies }, { leg }) => Math.min(1, fraction / (dies
  * @returns {(model: Model, space: Space) => Lanes|null} A function that draws the lanes, or clears them beside a ring.
  */
 export function createLanes(air, onMessage) {
-  // The columns have their own element, so that a moving message does not repaint the cards.
+  // Each has its own element, so that a moving message repaints neither the cards nor the labels.
   const root = svg('svg', { class: 'lanes', role: 'none' });
-  air.before(root);
+  const progress = svg('svg', { class: 'lanes', 'aria-hidden': 'true' });
+  air.before(root, progress);
   const keepFocus = createLabelFocus(root, '.lane-label.ask');
   const sketchOf = createSketchCache();
-  /** @type {Map<number, {arrow: LaneArrow, offset: number, track: Point[], element: Element}>} By message id. */
+  /** @type {Map<number, DrawnArrow>} By message id. */
   let arrows = new Map();
   /** @type {{sketch: Sketch|null, looks: unknown[], frame: unknown[], highlights: unknown[]}} */
   const drawn = { sketch: null, looks: [], frame: [], highlights: [] };
@@ -82,15 +91,15 @@ export function createLanes(air, onMessage) {
 
   /** The function that draws each column's shapes. @type {WeakMap<Element, (shapes: Item[]) => void>} */
   const painters = new WeakMap();
-  /** @typedef {Shape & {offset: number}} Item */
+  /** @typedef {Shape & {column: LaneColumn}} Item */
   function createColumn() {
     const group = svg('g', { class: 'lane-column' });
     const paint = keyed(
       group,
       (/** @type {Item} */ { key }) => key,
       ({ draw }) => draw(),
-      (element, { arrow, offset }) => {
-        if (arrow) arrows.set(arrow.leg.message.id, { arrow, offset, track: [arrow.bend, arrow.end], element });
+      (element, { arrow, column }) => {
+        if (arrow) arrows.set(arrow.leg.message.id, { arrow, column, track: [arrow.bend, arrow.end], element });
       },
     );
     painters.set(group, paint);
@@ -102,9 +111,18 @@ export function createLanes(air, onMessage) {
     (/** @type {{column: LaneColumn, pen: Pen}} */ { column }) => column.key,
     createColumn,
     (group, { column, pen }) => {
-      style(group, 'transform', `translateX(${column.x.toFixed(1)}px)`);
-      toggle(group, 'current', column.isCurrent);
-      painters.get(group)?.(shapesOf(column, pen).map((shape) => ({ ...shape, offset: column.x })));
+      placeIn(column, group);
+      painters.get(group)?.(shapesOf(column, pen).map((shape) => ({ ...shape, column })));
+    },
+  );
+
+  const drawProgress = keyed(
+    progress,
+    (/** @type {DrawnArrow & {at: number}} */ { arrow }) => arrow.leg.message.id,
+    () => svg('path', { class: 'lane-behind' }),
+    (path, { arrow, column, at }) => {
+      placeIn(column, path);
+      attr(path, 'd', progressPath(arrow, at));
     },
   );
 
@@ -115,7 +133,7 @@ export function createLanes(air, onMessage) {
     // Another branch uses the same ids for other messages.
     const looks = [scale, model.screen.hidden.join(), model.branch, model.protocol.name];
     arrows = new Map();
-    style(root, '--k', scale);
+    for (const each of [root, progress]) style(each, '--k', scale);
     keepFocus(() => {
       if (!isSameList(looks, drawn.looks)) drawColumns([]);
       drawColumns(columns.map((column) => ({ column, pen })));
@@ -128,17 +146,15 @@ export function createLanes(air, onMessage) {
   /** Draws each arrow in flight solid up to its dot, and returns the dots. @param {Model} model */
   function moveDots(model) {
     const isMoving = model.isVideoFrame || (model.playing && !(isInMotion(model) && prefersReducedMotion()));
-    /** @type {Map<number, Dot>} */
-    const dots = new Map();
-    for (const flight of model.flights) {
+    const flying = model.flights.flatMap((flight) => {
       const found = arrows.get(flight.id);
-      if (!found?.arrow.leg.isFlying) continue;
-      const { arrow, offset, track, element } = found;
-      const at = isMoving ? progressOf(flight, arrow) : arrow.rest;
-      drawProgress(element, arrow, at);
-      dots.set(flight.id, { offset, track, at });
-    }
-    return dots;
+      if (!found?.arrow.leg.isFlying) return [];
+      return { ...found, at: isMoving ? progressOf(flight, found.arrow) : found.arrow.rest };
+    });
+    drawProgress(flying);
+    return new Map(
+      flying.map(({ arrow, column, track, at }) => [arrow.leg.message.id, { offset: column.x, track, at }]),
+    );
   }
 
   /** Highlights the arrow of the message that is selected, or pointed at in any view. @param {Model} model */
@@ -152,7 +168,10 @@ export function createLanes(air, onMessage) {
   return (model, space) => {
     const sketch = space.layout.lanes && model.nodes.length > 0 ? sketchOf(model, space) : null;
     if (sketch !== drawn.sketch) drawSketch(sketch, model);
-    if (!sketch) return null;
+    if (!sketch) {
+      drawProgress([]);
+      return null;
+    }
     // An export must not catch a column halfway.
     attr(air.parentElement ?? air, 'data-sliding', onMessage !== undefined && Boolean(model.playing));
     highlight(model);

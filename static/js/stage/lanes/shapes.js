@@ -1,6 +1,6 @@
 /** Creates the SVG shapes of a column in the lanes. */
 
-import { attr, svg } from '../../lib/dom.js';
+import { svg } from '../../lib/dom.js';
 import { verdictOf } from '../../queries/cluster/messages.js';
 import { whyTopic } from '../../queries/run/why_topic.js';
 import { distance, lerp } from '../geometry/message_path.js';
@@ -43,19 +43,11 @@ function drawArrow({ leg, start, bend, end }, pen) {
     'aria-hidden': 'true',
   };
   const shaft = svg('path', { class: 'lane-shaft', d: linePath(start, bend, neck) });
-  const behind = leg.isFlying ? svg('path', { class: 'lane-behind' }) : null;
-  return svg('g', attributes, [svg('title', { text: describe(leg, pen) }), shaft, behind, tip]);
+  return svg('g', attributes, [svg('title', { text: describe(leg, pen) }), shaft, tip]);
 }
 
-/**
- * Draws the arrow of a message in flight solid up to its dot.
- * @param {Element} element The result of `drawArrow`.
- * @param {LaneArrow} arrow
- * @param {number} at From 0 to 1.
- */
-export function drawProgress(element, { start, bend, end }, at) {
-  attr(element.children[2], 'd', linePath(start, bend, lerp(bend, end, at)));
-}
+/** Returns the solid part of an arrow in flight, which ends at its dot. @param {LaneArrow} arrow @param {number} at */
+export const progressPath = ({ start, bend, end }, at) => linePath(start, bend, lerp(bend, end, at));
 
 /** @param {LaneLabel} label @param {number} scale */
 const transformOf = ({ box }, scale) => `translate(${box.x.toFixed(1)} ${box.y.toFixed(1)}) scale(${scale})`;
