@@ -14,6 +14,7 @@ from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import add_max_events, add_output
 from raftviz.cli.saved_session import errors_in_file, open_session
 from raftviz.course import lessons
+from raftviz.course.lessons.execution.record import STOPS
 from raftviz.i18n.console import console_text
 from raftviz.i18n.locale import system_language
 from raftviz.utils import files
@@ -30,6 +31,12 @@ def configure(record: argparse.ArgumentParser) -> None:
         default=None,
         help="the branch to use (default: the active branch when the session was saved)",
     )
+    record.add_argument(
+        "--stops",
+        choices=list(STOPS),
+        default="actions",
+        help="make a step for each action (default), or for each turning point of the story",
+    )
     add_output(record, "ID.yaml")
     add_max_events(record)
     add_lang(record)
@@ -43,7 +50,8 @@ def _record(arguments: argparse.Namespace) -> int:
         line = loaded.line(arguments.branch)
     title = loaded.title or Path(files.display_name(arguments.file)).stem
     name = arguments.id or lessons.id_of(title)
-    text = lessons.recorded(line.simulation, name, title, lang, _builtin_lesson(loaded.lesson))
+    script = _builtin_lesson(loaded.lesson)
+    text = lessons.recorded(line.simulation, name, title, lang, script, stops=arguments.stops)
     run = lessons.run(lessons.loads(text, f"{name}.yaml"))
     path = arguments.output or f"{name}.yaml"
     files.write(path, text, arguments.force)

@@ -49,6 +49,8 @@ class Phrase(TypedDict):
     """The story's short claim for this sentence, once its explanation has been given."""
     is_summary: NotRequired[bool]
     """Whether a sentence of the story stands for a whole series. It names no term or ballot."""
+    title: NotRequired[str]
+    """The key of a short title for a recorded step that tells this sentence of the story."""
     is_cause: NotRequired[bool]
     """Whether a sentence of the story gives an election's cause, and can be read on its own."""
     relies_on: NotRequired[list[str]]

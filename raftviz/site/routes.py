@@ -152,6 +152,7 @@ FORWARDED = {
     "api.solution",
     "api.challenge_template",
     "api.draft",
+    "api.draft_stop",
     "publish.source",
     "publish.offline",
     "publish.answer",

@@ -110,6 +110,7 @@ ROUTES = {
     "api.challenge_template": "/api/challenge-template.yaml",
     "api.schema": "/api/lesson-schema.json",
     "api.draft": "/api/draft",
+    "api.draft_stop": "/api/draft/stop?event=5000",
     "api.frames": "/api/frames/{dictionary}.txt",
     "publish.source": "/api/publish",
     "publish.offline": "/api/publish/offline",
@@ -130,6 +131,7 @@ ROUTES = {
 
 BODIES = {
     "api.draft": {"data": LESSON, "content_type": "application/yaml"},
+    "api.draft_stop": {"data": LESSON, "content_type": "application/yaml"},
     "publish.source": {"data": LESSON, "content_type": "application/yaml"},
     "publish.offline": {
         # Fewer events, because explaining each one is slow. That work yields at every event.

@@ -25,6 +25,7 @@ from raftviz.course.lessons.execution.legacy_rules import (
     relevant_fixes,
     without_fixes,
 )
+from raftviz.course.lessons.execution.new_stop import NewStop, stopping_at
 from raftviz.course.lessons.loader import with_other_errors
 from raftviz.course.lessons.publishing import recorded_fixes
 from raftviz.course.lessons.syntax.yaml_tree import Path
@@ -110,6 +111,10 @@ class DraftResponse(Ok):
     failures: list[DraftFailure]
     warnings: list[DraftWarning]
     challenge: DraftChallenge | None
+
+
+class StopResponse(Ok, NewStop):
+    """The commands before and after a new stop in a draft."""
 
 
 def run_draft(
@@ -368,8 +373,20 @@ class DraftRunner:
             "challenge": challenge,
         }
 
+    def add_stop(self, text: str, visitor: Visitor, seq: int) -> StopResponse | DraftErrorResponse:
+        """Return how to divide a step of the editor's draft after event `seq`, or why it cannot be."""
+        try:
+            stop = self.process(text, visitor, lambda run: stopping_at(run, seq), run_draft)
+        except (Error, Interrupted) as caught:
+            return draft_error_response(caught.error if isinstance(caught, Interrupted) else caught)
+        return {"ok": True, **stop}
+
     def process(
-        self, text: str, visitor: Visitor, work: Callable[[Run], Generator[None, None, Result]]
+        self,
+        text: str,
+        visitor: Visitor,
+        work: Callable[[Run], Generator[None, None, Result]],
+        running: Callable[[str, Limits], Generator[None, None, Run]] = run_published,
     ) -> Result:
         """Run a draft lesson, and return what `work` makes of its run. Raises Error.
 
@@ -377,7 +394,7 @@ class DraftRunner:
         """
         self._check_rate_limit(visitor)
         with self._slot():
-            run = self._within_time_limit(run_published(text, self._limits))
+            run = self._within_time_limit(running(text, self._limits))
             try:
                 return self._within_time_limit(work(run))
             finally:

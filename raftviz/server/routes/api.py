@@ -306,6 +306,13 @@ def _add_authoring_routes(
         response.cache_control.no_store = True
         return response
 
+    @api.post("/api/draft/stop")
+    def draft_stop() -> flask.Response:
+        seq = flask.request.args.get("event", default=0, type=int)
+        response = json_response(drafts.add_stop(posted_draft(), visitor(), seq))
+        response.cache_control.no_store = True
+        return response
+
 
 def json_response(payload: Mapping[str, object]) -> flask.Response:
     """Return a response for a payload that may hold serialized events."""

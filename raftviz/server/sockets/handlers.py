@@ -327,7 +327,13 @@ class Handlers:
             simulation = simulation.fork(at=request.seq)
         text = run_sliced(
             lessons.recording(
-                simulation, name, title, lang, self._source_lesson(room), with_answers=with_answers
+                simulation,
+                name,
+                title,
+                lang,
+                self._source_lesson(room),
+                with_answers=with_answers,
+                stops=request.stops,
             ),
             seconds,
             self._clock,

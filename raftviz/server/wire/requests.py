@@ -380,12 +380,18 @@ class Save(Request):
 
 @message("record", "anyone", cost=10)
 class Record(Request):
-    """Request to export a branch as a lesson, up to event `seq` unless that is 0."""
+    """Request to export a branch as a lesson, up to event `seq` unless that is 0.
+
+    `stops` chooses where the steps end, as in `lessons.recording`.
+    """
 
     branch: Annotated[str, _BRANCH]
     title: Annotated[str, WireField(text(Part("message.title", most=120), 120))] = ""
     lang: Annotated[str, _LANGUAGE] = "en"
     seq: Annotated[int, _SEQ] = 0
+    stops: Annotated[Literal["actions", "moments"], WireField(choice("actions", "moments"))] = (
+        "actions"
+    )
 
 
 @message("notes", "teacher", cost=2)

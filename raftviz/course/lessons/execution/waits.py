@@ -37,7 +37,7 @@ _EVENTS_PER_SLICE = 400
 #: Event fields that hold a time or an event number, which a rewritten wait may change.
 _SHIFTING_FIELDS = frozenset({"due", "facts"})
 
-_Signature = tuple[str, str | None, dict[str, object]]
+Signature = tuple[str, str | None, dict[str, object]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,7 +53,7 @@ class WaitRewriter:
     def __init__(self, plan: Sequence[Command | Wait], original: Sequence[Event]) -> None:
         self._plan = plan
         self._original = original
-        self._expected: list[_Signature] = []
+        self._expected: list[Signature] = []
         self._budget = MAX_TRIAL_EVENTS if len(original) <= MAX_EVENTS else 0
         self._shift_us = 0
         """How much later than in the original run the remaining waits end."""
@@ -61,17 +61,17 @@ class WaitRewriter:
     def rewriting(
         self, simulation: Simulation, position: int, seen: int
     ) -> Generator[None, None, list[Command]]:
-        """Return the commands for the wait at `position` in the plan, yielding regularly.
+        """Return the commands for the item at `position` in the plan, yielding regularly.
 
         `simulation` has run everything before it, which produced `seen` events that are not time
         commands. It is left unchanged.
         """
         exact = self._commands(position, simulation, self._shift_us)
-        if self._budget <= 0:
+        if self._budget <= 0 or not isinstance(self._plan[position], Wait):
             return exact
         if not self._expected:
             for batch in batches(self._original, _EVENTS_PER_SLICE):
-                self._expected += [_signature(each) for each in batch if not is_time_command(each)]
+                self._expected += [signature(each) for each in batch if not is_time_command(each)]
                 yield
         for candidate in (yield from self._candidates(simulation, exact, seen)):
             for keeps_shift in (False, True):
@@ -84,7 +84,7 @@ class WaitRewriter:
         item = self._plan[position]
         if not isinstance(item, Wait):
             return [item]
-        return _advances(max(0, item.until_us + shift_us - simulation.now_us))
+        return advances(max(0, item.until_us + shift_us - simulation.now_us))
 
     def _candidates(
         self, simulation: Simulation, exact: list[Command], seen: int
@@ -110,7 +110,7 @@ class WaitRewriter:
                 candidates.append(lead)
         for span in _round_spans(end - start):
             if span and last <= start + span and (next_us is None or start + span < next_us):
-                candidates.append([*lead, *_advances(span)])
+                candidates.append([*lead, *advances(span)])
         return candidates
 
     def _try(
@@ -156,7 +156,7 @@ class _Trial:
     def __init__(
         self,
         simulation: Simulation,
-        expected: Sequence[_Signature],
+        expected: Sequence[Signature],
         seen: int,
         spend: Callable[[int], None],
     ) -> None:
@@ -175,7 +175,7 @@ class _Trial:
         index = self._seen + len(self.events)
         self.events.append(event)
         if self._matches:
-            self._matches = index < len(self._expected) and self._expected[index] == _signature(
+            self._matches = index < len(self._expected) and self._expected[index] == signature(
                 event
             )
 
@@ -217,7 +217,8 @@ def committed_index(event: Event) -> int:
     return change["to"] if change["what"] == "commitIndex" else 0
 
 
-def _signature(event: Event) -> _Signature:
+def signature(event: Event) -> Signature:
+    """Return what an event does, without the times and event numbers that a rewrite may change."""
     data = {key: value for key, value in event.data.items() if key not in _SHIFTING_FIELDS}
     return event.kind, event.node, data
 
@@ -244,7 +245,7 @@ def _round_spans(span_us: int) -> list[int]:
     return list(dict.fromkeys([*spans, span_us]))
 
 
-def _advances(span_us: int) -> list[Command]:
+def advances(span_us: int) -> list[Command]:
     """Return `advance` commands that add up to `span_us`, each within the limit for drafts."""
     whole, rest = divmod(span_us, _MAX_ADVANCE_US)
     spans = [_MAX_ADVANCE_US] * whole + ([rest] if rest or not whole else [])
