@@ -71,6 +71,7 @@ def test_recorded_lesson_is_published_and_read_on_another_server(
     head, _, rest = editor_text(editor).partition("\ntitle: ")
     title = json.dumps(f"Mine {MARKUP}")
     edited = f"{head}\ntitle: {title}\n{rest.partition(chr(10))[2]}- {json.dumps(QUESTION)}\n"
+    editor.get_by_role("radio", name="YAML").check()
     editor.locator(".cm-content").click()
     editor.keyboard.press("ControlOrMeta+A")
     editor.keyboard.insert_text(edited)

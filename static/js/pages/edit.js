@@ -1,12 +1,13 @@
 /**
- * The lesson editor page: a YAML editor, a problem list and a preview. The server validates the text shortly after each
- * edit, and the draft is saved in the browser.
+ * The lesson editor page: a Steps view or a YAML editor, a problem list and a preview. The server validates the text
+ * shortly after each edit, and the draft is saved in the browser.
  */
 
 import { createCodeEditor } from '../features/editor/code_editor.js';
 import { createDraftCheck } from '../features/editor/draft_check.js';
 import { exerciseAfter, isSolved } from '../features/editor/exercise.js';
 import { problemItem } from '../features/editor/problem_list.js';
+import { createViewSwitch } from '../features/editor/view_switch.js';
 import { html, text } from '../lib/dom.js';
 import {
   MAX_DRAFT_BYTES,
@@ -53,30 +54,46 @@ fetch(urlOf('/api/lesson-schema.json'))
 
 /** The first line of each step in the previewed lesson. @type {number[]} */
 let lines = [];
-let cursorLine = 1;
 let previewReady = false;
 /** @type {any} */
 let previewRun = null;
+/** The text that `previewRun` is the run of. */
+let previewedText = '';
+/** The last check's problems, and the text that it checked. */
+let checked = { text: '', problems: /** @type {import('../features/editor/code_editor.js').Problem[]} */ ([]) };
+
+/** @param {{run?: object, step?: number, event?: number}} message */
+function tellPreview(message) {
+  if (previewReady) frame.contentWindow?.postMessage(message, location.origin);
+}
 
 function updatePreview() {
-  if (previewReady && previewRun) {
-    frame.contentWindow?.postMessage(
-      { run: { session: previewRun.session, events: previewRun.events } },
-      location.origin,
-    );
-  }
+  if (!previewRun) return;
+  tellPreview({ run: { session: previewRun.session, events: previewRun.events }, step: views.steps()?.previewIndex() });
+}
+
+function showCheckInSteps() {
+  views.steps()?.showCheck(checked.text === code.text() ? checked.problems : [], previewedText);
+}
+
+/** Shows a line in the YAML view. @param {number} line */
+function goToLine(line) {
+  views.showYaml();
+  code.go(line);
 }
 
 /** Returns the index of the step at the cursor, or -1 above the first step. */
-const cursorStep = () => lines.filter((first) => first <= cursorLine).length - 1;
+const cursorStep = () => lines.filter((first) => first <= code.line()).length - 1;
 
 function previewCursorStep() {
   const step = cursorStep();
-  if (previewReady && step >= 0) frame.contentWindow?.postMessage({ step }, location.origin);
+  if (step >= 0 && !views.steps()) tellPreview({ step });
 }
 
 addEventListener('message', ({ origin, source, data }) => {
-  if (origin !== location.origin || source !== frame.contentWindow || data?.raftviz !== 'ready') return;
+  if (origin !== location.origin || source !== frame.contentWindow) return;
+  if (data?.raftviz === 'position') views.steps()?.follow(data);
+  if (data?.raftviz !== 'ready') return;
   previewReady = true;
   sendTheme();
   updatePreview();
@@ -106,15 +123,19 @@ const draftCheck = createDraftCheck({
     byId('solved').hidden = !solved;
     byId('state').dataset.state = outcome.state;
     byId('preview-note').hidden = outcome.state === 'good' || outcome.state === 'failing' || !previewRun;
-    byId('problems').replaceChildren(...problems.map((problem) => problemItem(problem, code.go)));
+    byId('problems').replaceChildren(...problems.map((problem) => problemItem(problem, goToLine)));
     byId('try').hidden = !outcome.run?.challenge;
     if (outcome.run) {
       const previousStep = cursorStep();
       previewRun = outcome.run;
+      previewedText = code.text();
       lines = previewRun.lines;
       updatePreview();
       if (cursorStep() !== previousStep) previewCursorStep();
     }
+    checked = { text: code.text(), problems };
+    showCheckInSteps();
+    views.offerSteps();
     for (const id of ['present', 'handout', 'to-class', 'publish', 'download']) {
       /** @type {HTMLButtonElement} */ (byId(id)).disabled =
         outcome.state === 'empty' || (id !== 'download' && !outcome.run);
@@ -144,10 +165,14 @@ const code = createCodeEditor(byId('code'), {
     if (exercise && value !== exercise.text) storeExercise(exercise.id, value);
     draftCheck.take(value);
   },
-  moved(line) {
-    cursorLine = line;
-    previewCursorStep();
-  },
+  moved: previewCursorStep,
+});
+
+const views = createViewSwitch({
+  code,
+  preview: tellPreview,
+  isExercise: () => exercise !== null,
+  onStepsShown: showCheckInSteps,
 });
 
 /**
@@ -157,12 +182,14 @@ const code = createCodeEditor(byId('code'), {
  * @param {typeof exercise} [opened] The exercise that the text belongs to.
  */
 function replace(value, message, opened = null) {
+  views.steps()?.flush();
   const isArchived = archiveDraft(value) === 'archived';
   exercise = opened;
   text(byId('heading'), t(opened ? 'lectures.exercise' : 'edit.title'));
   byId('as-challenge').hidden = !opened;
   showNotice(message, isArchived);
   code.set(value);
+  views.showDraft();
 }
 
 /** @param {string} message @param {boolean} offersRestore */
@@ -330,11 +357,13 @@ async function start() {
     if (task) return await openExercise(task, readExercise(task));
     if (solution) return await load(`solutions/${solution}`, t('edit.solution'));
     if (!readDraft()) return await loadFirstTemplate();
+    if (recorded) views.prefer(true);
     showNotice(recorded ? t('edit.recorded') : '', recorded === 'replaced');
   } catch (error) {
     showError(error);
   }
-  return code.set(readDraft());
+  code.set(readDraft());
+  return views.showDraft();
 }
 
 void start();

@@ -14,10 +14,12 @@ import { scoreText } from '../saved/lesson_progress.js';
 import { shownStep } from '../queries/lesson/shown_step.js';
 import { describeBadValues } from '../lib/page_query.js';
 import { protocolNamed } from '../queries/cluster/protocol.js';
+import { runOf } from '../queries/run/steps.js';
 import { isSite, lessonRunUrl, urlOf } from '../lib/urls.js';
 import { fetchTranslations, setLanguage, t } from '../lib/i18n.js';
 import { goToEvent, goToStep, isOutsideStep } from '../controllers/start_position.js';
 import { createTrailSlot } from '../controllers/trail_slot.js';
+import { stoppingPoints } from '../features/editor/stopping_points.js';
 import { lessonsOf, readEmbedQuery } from '../features/publish/embed_query.js';
 import { createEmbedQuestion } from '../features/publish/embed_question.js';
 import { asPublished, readLesson } from '../features/publish/lesson_link.js';
@@ -99,6 +101,8 @@ const uiState = createUiState();
 let size = { width: 0, height: 0 };
 let drawnStep = '';
 let drawnPlaying = '';
+/** The position that the editor was last told. */
+let reportedPosition = '';
 
 /**
  * Clears the notice, calls `move` to change the playback position, and requests a redraw.
@@ -185,6 +189,17 @@ function renderStep(model) {
   text(byId('announce'), title.textContent ?? '');
 }
 
+/** Tells the editor which step and event the preview shows or is moving to, and where that step could stop. */
+function reportPosition() {
+  const step = store.lesson()?.steps[lessonPlayer.step()];
+  if (!step) return;
+  const event = lessonPlayer.partway() ? player.target() : step.end;
+  if (reportedPosition === `${step.index} ${event}`) return;
+  reportedPosition = `${step.index} ${event}`;
+  const points = stoppingPoints(runOf(player.journal(), protocol()), step);
+  window.parent.postMessage({ raftviz: 'position', step: step.index, event, points }, location.origin);
+}
+
 /**
  * Advances playback and draws one frame. Returns whether another frame is needed.
  * @param {number} now
@@ -199,6 +214,7 @@ function draw(now) {
     attr(byId('picture'), 'aria-label', `${t('embed.stage')}. ${describeCluster(model, { withLogs: true })}`);
   }
   renderStep(model);
+  if (page.kind === 'draft') reportPosition();
   return player.moving() || player.fading() || lessonPlayer.playing();
 }
 
@@ -245,7 +261,7 @@ function fitStage() {
   document.body.dataset.ready = '';
 }
 
-/** Listens to the lesson editor, which sends the run and the step to show after each edit. */
+/** Listens to the lesson editor, which sends the run and the step or event to show after each edit. */
 function listenToEditor() {
   const ready = () => window.parent.postMessage({ raftviz: 'ready' }, location.origin);
   addEventListener('message', ({ origin, source, data }) => {
@@ -260,9 +276,17 @@ function listenToEditor() {
     if (data.run) loadRun(data.run);
     if (!store.lesson()) return;
     if (data.run && first) fitStage();
-    if (data.run || data.step !== lessonPlayer.step()) {
+    if (data.run || data.step !== lessonPlayer.step() || lessonPlayer.partway()) {
       navigate(() => lessonPlayer.go(Math.min(at, (store.lesson()?.steps.length ?? 1) - 1)));
     }
+    if (Number.isInteger(data.event)) {
+      navigate(() => player.seekSeq(data.event));
+      lessonPlayer.locate(at);
+      return;
+    }
+    // The frame may be out of view, where the browser draws nothing.
+    reportedPosition = '';
+    reportPosition();
   });
   ready();
 }

@@ -4,7 +4,7 @@
  */
 
 import { autocompletion, closeBrackets, closeBracketsKeymap, completionKeymap } from '@codemirror/autocomplete';
-import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
+import { defaultKeymap, history, historyKeymap, isolateHistory, redo, undo } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
 import {
   HighlightStyle,
@@ -16,7 +16,7 @@ import {
   syntaxHighlighting,
 } from '@codemirror/language';
 import { lintGutter, lintKeymap, setDiagnostics } from '@codemirror/lint';
-import { EditorState } from '@codemirror/state';
+import { EditorState, Transaction } from '@codemirror/state';
 import {
   EditorView,
   drawSelection,
@@ -109,6 +109,11 @@ function typeOverSelection({ inputType, data }, view) {
  * @returns {{
  *   text: () => string,
  *   set: (text: string) => void,
+ *   change: (text: string) => void,
+ *   undo: () => void,
+ *   redo: () => void,
+ *   line: () => number,
+ *   reveal: (line: number) => void,
  *   mark: (problems: Problem[]) => void,
  *   go: (line: number) => void,
  *   addCommand: () => void,
@@ -241,6 +246,14 @@ export function createCodeEditor(host, { schema, changed, moved }) {
     return { from: Math.min(to, from + text.length - text.trimStart().length), to };
   }
 
+  /** Moves the cursor to a line, without taking the focus. @param {number} number */
+  function reveal(number) {
+    view.dispatch({
+      selection: { anchor: lineRange(number).from },
+      effects: EditorView.scrollIntoView(lineRange(number).from, { y: 'center' }),
+    });
+  }
+
   return {
     text: () => view.state.doc.toString(),
     set: (text) =>
@@ -248,7 +261,20 @@ export function createCodeEditor(host, { schema, changed, moved }) {
         changes: { from: 0, to: view.state.doc.length, insert: text },
         selection: { anchor: 0 },
         scrollIntoView: true,
+        // Undo must not go back to the empty editor of a page that is loading.
+        annotations: Transaction.addToHistory.of(view.state.doc.length > 0),
       }),
+    change(text) {
+      if (text === view.state.doc.toString()) return;
+      view.dispatch({
+        changes: { from: 0, to: view.state.doc.length, insert: text },
+        annotations: isolateHistory.of('full'),
+      });
+    },
+    undo: () => void undo(view),
+    redo: () => void redo(view),
+    line: () => line,
+    reveal,
     mark(problems) {
       const marks = problems.flatMap(({ line: number, message, severity }) =>
         number === null
@@ -258,10 +284,7 @@ export function createCodeEditor(host, { schema, changed, moved }) {
       view.dispatch(setDiagnostics(view.state, marks));
     },
     go(number) {
-      view.dispatch({
-        selection: { anchor: lineRange(number).from },
-        effects: EditorView.scrollIntoView(lineRange(number).from, { y: 'center' }),
-      });
+      reveal(number);
       view.focus();
     },
     addCommand() {

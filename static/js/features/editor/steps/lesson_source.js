@@ -1,0 +1,190 @@
+/**
+ * Parses a lesson's YAML source for the Steps view, and serializes it again with its comments and unknown keys.
+ *
+ * Every scalar is parsed as a string, so that a value which the view does not edit keeps its spelling. An unfinished
+ * question is a step that is commented out: it is saved and undone with the draft, and the lesson still runs.
+ */
+
+import { LineCounter, isMap, isNode, isSeq, parseDocument, visit } from 'yaml';
+import { mapTag, seqTag, stringTag, stringifyString } from 'yaml/util';
+
+/** @import { Document, Node, YAMLMap, YAMLSeq } from 'yaml' */
+
+/**
+ * @typedef {object} LessonTree
+ * @property {Document} doc
+ * @property {YAMLMap} root
+ * @property {YAMLMap[]} steps The document's own list, so a change to it changes the document.
+ * @property {Set<YAMLMap>} unfinished The steps that are commented out.
+ * @property {(step: YAMLMap) => [number, number]} linesOf Returns a parsed step's first and last line, 1-based.
+ */
+
+/**
+ * @typedef {object} Choice
+ * @property {string} text
+ * @property {boolean} isRight
+ * @property {string} wrong The explanation for a student who picks it; may be empty.
+ */
+
+/** @typedef {{question: string, choices: Choice[], why: string}} Question */
+
+/**
+ * @typedef {object} StepOutline
+ * @property {string} title
+ * @property {string} say
+ * @property {Question|null} ask
+ * @property {string[]} keys
+ * @property {boolean} isUnfinished
+ * @property {[number, number]} lines
+ */
+
+const UNFINISHED_PREFIX = '#unfinished| ';
+const UNFINISHED_PREFIXES = /^#unfinished\| ?/gm;
+
+/** Unusual spaces, combining accents and control characters. The server normalizes or rejects them unless escaped. */
+export const FRAGILE_CHARACTERS = /[^\S \n]|[\x7f-\x9f\u0300-\u036f\u200b\u2060\ufffe\uffff]/g;
+
+/** @param {string} character */
+const escapeCharacter = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+
+/** YAML's string type, which also escapes the fragile characters between double quotes. @type {import('yaml').ScalarTag} */
+const escapingStringTag = {
+  ...stringTag,
+  stringify(...parameters) {
+    const written = stringifyString(...parameters);
+    return written.startsWith('"') ? written.replace(FRAGILE_CHARACTERS, escapeCharacter) : written;
+  },
+};
+
+/** Returns a scalar's text, without the line break that ends a block. @param {unknown} value */
+export const textOf = (value) => (typeof value === 'string' ? value.replace(/\n$/, '') : '');
+
+/** Replaces each alias with a copy, so that editing one step never changes another. @param {Document} doc */
+function expandAliases(doc) {
+  JSON.stringify(doc.toJS()); // Throws if the expansion is huge or endless.
+  visit(doc, {
+    Alias(_key, alias) {
+      const copy = /** @type {Node} */ (alias.resolve(doc)?.clone());
+      const { comment, commentBefore, range } = alias;
+      return Object.assign(copy, { anchor: undefined, comment, commentBefore, range });
+    },
+  });
+}
+
+/**
+ * @param {string} source
+ * @returns {LessonTree}
+ * @throws {Error} If the source is not valid YAML, or has no list of steps.
+ */
+function parseLesson(source) {
+  const lineCounter = new LineCounter();
+  const uncommented = source.replace(UNFINISHED_PREFIXES, '');
+  /** @type {Document} */
+  const doc = parseDocument(uncommented, {
+    schema: 'failsafe',
+    customTags: () => [mapTag, seqTag, escapingStringTag],
+    lineCounter,
+    logLevel: 'error',
+  });
+  if (doc.errors.length > 0) throw doc.errors[0];
+  expandAliases(doc);
+  const [root, list] = [doc.contents, doc.get('steps')];
+  if (!isMap(root) || !isSeq(list) || list.items.length === 0 || !list.items.every(isMap)) {
+    throw new Error('The lesson has no list of steps.');
+  }
+  const steps = /** @type {YAMLMap[]} */ (list.items);
+
+  /** @type {LessonTree['linesOf']} */
+  function linesOf({ range }) {
+    const [start, end] = range ?? [0, 0];
+    const lastCharacter = start + uncommented.slice(start, end).trimEnd().length - 1;
+    return [lineCounter.linePos(start).line, lineCounter.linePos(lastCharacter).line];
+  }
+
+  const lines = source.split('\n');
+  const unfinished = new Set(steps.filter((step) => lines[linesOf(step)[0] - 1].startsWith(UNFINISHED_PREFIX)));
+  return { doc, root, steps, unfinished, linesOf };
+}
+
+/** @param {LessonTree} tree @param {boolean} indentSeq Whether a list is indented below its key. */
+function serialize({ doc, steps, unfinished }, indentSeq) {
+  const source = doc.toString({
+    indentSeq,
+    lineWidth: 0,
+    flowCollectionPadding: false,
+    doubleQuotedMinMultiLineLength: Infinity,
+  });
+  if (!steps.some((step) => unfinished.has(step))) return source;
+  const written = parseLesson(source);
+  const ranges = written.steps.filter((_, index) => unfinished.has(steps[index])).map(written.linesOf);
+  const isCommentedOut = (/** @type {number} */ line) => ranges.some(([first, last]) => first <= line && line <= last);
+  return source
+    .split('\n')
+    .map((line, index) => (isCommentedOut(index + 1) ? UNFINISHED_PREFIX + line : line))
+    .join('\n');
+}
+
+/**
+ * Applies `change` to a lesson, and returns the new source. If nothing changes, neither does the layout of the source.
+ * @param {string} source
+ * @param {(tree: LessonTree) => void} change
+ */
+export function editLesson(source, change) {
+  const tree = parseLesson(source);
+  const indentSeq = !/^-/m.test(source);
+  const before = serialize(tree, indentSeq);
+  const finishedSteps = () => tree.steps.filter((step) => !tree.unfinished.has(step));
+  const picture = Number(tree.root.get('picture'));
+  const pictured = finishedSteps()[picture - 1];
+
+  change(tree);
+
+  // The thumbnail is named by its step's number.
+  const steps = finishedSteps();
+  if (pictured) tree.root.set('picture', String(steps.indexOf(pictured) + 1 || Math.min(picture, steps.length)));
+  /** @type {YAMLSeq} */ (tree.root.get('steps')).flow &&= tree.unfinished.size === 0;
+  const after = serialize(tree, indentSeq);
+  return after === before ? source : after;
+}
+
+/** @param {any} ask The value of a step's `ask` key. @returns {Question} */
+function readQuestion(ask) {
+  const texts = Array.isArray(ask?.choices) ? /** @type {unknown[]} */ (ask.choices).map(textOf) : [];
+  const answer = texts.indexOf(textOf(ask?.answer));
+  return {
+    question: textOf(ask?.question),
+    choices: texts.map((text, index) => ({ text, isRight: index === answer, wrong: textOf(ask.wrong?.[text]) })),
+    why: textOf(ask?.why),
+  };
+}
+
+/**
+ * Reads what the Steps view shows of a lesson.
+ * @param {string} source
+ * @returns {{title: string, steps: StepOutline[]}|null} Null if the source cannot be shown as steps.
+ */
+export function readOutline(source) {
+  try {
+    const { doc, root, steps, unfinished, linesOf } = parseLesson(source);
+    const outlines = steps.map((step) => {
+      const value = step.toJS(doc);
+      return {
+        title: textOf(value.title),
+        say: textOf(value.say),
+        ask: 'ask' in value ? readQuestion(value.ask) : null,
+        keys: Object.keys(value),
+        isUnfinished: unfinished.has(step),
+        lines: linesOf(step),
+      };
+    });
+    return { title: textOf(root.get('title')), steps: outlines };
+  } catch {
+    return null;
+  }
+}
+
+/** Lists the nodes of a key that takes one value or a list. @param {YAMLMap} map @param {string} key */
+export function itemsOf(map, key) {
+  const node = map.get(key, true);
+  return /** @type {Node[]} */ (isSeq(node) ? node.items : isNode(node) ? [node] : []);
+}

@@ -1,0 +1,115 @@
+"""The editor's Steps view, on a recorded run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from playwright.sync_api import BrowserContext, Page, expect
+
+from raftviz.course import lessons
+from tests.browser.axe import axe_violations
+from tests.server.process import Server
+
+RECORDING = """\
+id: mine
+title: Mine
+summary: A recorded run.
+steps:
+- title: Start
+- title: Election
+  do:
+  - {timeout: node1}
+  - {settle: true}
+"""
+
+
+def open_recording(page: Page, server: Server) -> None:
+    page.goto(f"{server.url}/glossary")
+    page.evaluate("text => localStorage.setItem('raftviz:draft', text)", RECORDING)
+    page.goto(f"{server.url}/edit?recorded=1")
+    expect(page.get_by_text("All checks passed (2 steps).")).to_be_visible()
+
+
+def saved_lesson(page: Page) -> lessons.Lesson:
+    return lessons.loads(page.evaluate("localStorage.getItem('raftviz:draft')"), "draft.yaml")
+
+
+def type_and_tab(page: Page, text: str, tabs: int = 1) -> None:
+    page.keyboard.type(text)
+    for _ in range(tabs):
+        page.keyboard.press("Tab")
+
+
+def test_stop_and_question_are_added_by_keyboard(
+    context: Callable[..., BrowserContext], server: Server
+) -> None:
+    page = context().new_page()
+    open_recording(page, server)
+    preview = page.frame_locator("#preview")
+    page.get_by_role("button", name="Election").press("Enter")
+    expect(preview.get_by_text("Step 2 of 2")).to_be_visible()
+    slider = page.get_by_role("slider", name="Within this step")
+    expect(slider).to_be_enabled()
+    type_and_tab(page, "", tabs=2)
+    expect(slider).to_be_focused()
+    page.keyboard.press("Home")
+    page.keyboard.press("ArrowRight")
+    expect(preview.get_by_role("button", name="Finish this step")).to_be_visible()
+    page.keyboard.press("Tab")
+    page.keyboard.press("Enter")
+    expect(page.get_by_label("Step title")).to_be_focused()
+    type_and_tab(page, "Vote: #1")
+    type_and_tab(page, "Quorum {a, b}")
+    expect(preview.get_by_role("heading", name="Vote: #1")).to_be_visible()
+    expect(page.get_by_text("To show a live value").last).to_be_visible()
+    assert axe_violations(page, ".edit-text") == []
+
+    page.get_by_role("button", name="Add a question").press("Enter")
+    type_and_tab(page, "Is it safe?")
+    page.keyboard.press("ArrowDown")
+    page.keyboard.press("Shift+Tab")
+    type_and_tab(page, "yes", tabs=2)
+    page.keyboard.type("1.0")
+    expect(preview.get_by_role("button", name="1.0")).to_be_visible()
+    expect(page.get_by_text("All checks passed (4 steps).")).to_be_visible()
+    ask = saved_lesson(page).steps[2].ask
+    assert ask and (ask.choices, ask.answer) == (("yes", "1.0"), "1.0")
+    assert axe_violations(page, ".edit-text", phone=True) == []
+
+    preview.get_by_role("button", name="Next step").click()
+    expect(page.get_by_label("Step title")).to_have_value("Election")
+
+
+def test_text_survives_a_reload_and_both_views_share_undo(
+    context: Callable[..., BrowserContext], server: Server
+) -> None:
+    page = context().new_page()
+    open_recording(page, server)
+    caption = page.get_by_label("Caption")
+    caption.focus()
+    # Text that is still being composed is written only when the page closes.
+    composition = {"text": "领导者", "selectionStart": 3, "selectionEnd": 3}
+    page.context.new_cdp_session(page).send("Input.imeSetComposition", composition)
+    page.reload()
+    expect(caption).to_have_value("领导者")
+
+    page.get_by_role("button", name="Undo").click()
+    expect(caption).to_have_value("领导者")
+    caption.fill("New")
+    caption.press("Control+z")
+    expect(caption).to_have_value("领导者")
+    caption.press("Control+Shift+z")
+    expect(caption).to_have_value("New")
+    page.get_by_role("radio", name="YAML").check()
+    source = page.get_by_role("textbox", name="Lesson source (YAML)")
+    source.press("Control+z")
+    assert saved_lesson(page).steps[0].say == "领导者"
+
+    source.press("Control+End")
+    page.keyboard.type("a: b: c")
+    page.get_by_role("radio", name="Steps").click()
+    expect(page.get_by_text("The steps cannot be shown.")).to_be_visible()
+    expect(page.get_by_role("radio", name="YAML")).to_be_checked()
+    page.goto(f"{server.url}/edit?exercise=elect-node3")
+    expect(source).to_contain_text("elect-node3")
+    expect(page.get_by_role("radio", name="Steps")).to_be_hidden()
