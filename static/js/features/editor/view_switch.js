@@ -26,6 +26,7 @@ export function createViewSwitch({ code, preview, isExercise, onStepsShown }) {
   /** @param {boolean} isSteps @param {string} [reason] Why the Steps view cannot be shown. */
   function display(isSteps, reason = '') {
     showsSteps = isSteps;
+    document.body.dataset.view = isSteps ? 'steps' : 'yaml';
     byId(isSteps ? 'view-steps' : 'view-yaml').checked = true;
     for (const id of ['steps', 'steps-bar']) hide(byId(id), !isSteps);
     for (const id of ['code', 'code-tools']) hide(byId(id), isSteps);
@@ -63,10 +64,11 @@ export function createViewSwitch({ code, preview, isExercise, onStepsShown }) {
     writeStored(VIEW_KEY, isSteps ? 'steps' : 'yaml');
   }
 
-  /** Hides the switch for a challenge or an exercise, and returns whether the draft is neither. */
+  /** Offers only YAML for a challenge or an exercise, and returns whether the draft is neither. */
   function offerSteps() {
     const isLesson = !isExercise() && !/^challenge:/m.test(code.text());
     hide(byId('views'), !isLesson);
+    if (!isLesson) display(false);
     return isLesson;
   }
 

@@ -6,6 +6,9 @@ import { t } from '../../../lib/i18n.js';
 /** The quiet time before typed text is written, ms. */
 const WRITE_DELAY = 300;
 
+/** The height beyond which a long text scrolls, in lines. */
+const MAX_ROWS = 8;
+
 /** The placeholders that the lesson's template.py fills in. */
 const PLACEHOLDERS = /\{([A-Za-z][\w-]*\.[A-Za-z][\w-]*(\.[\w-]+)?|leader)\}/g;
 const BRACES = /[{}｛｝]/;
@@ -51,7 +54,7 @@ let fieldCount = 0;
  * @param {string} options.label
  * @param {string} options.value
  * @param {(source: string, text: string) => string} options.edit
- * @param {number} [options.rows] Allows line breaks, and sets the height.
+ * @param {number} [options.rows] Allows line breaks, and sets the minimum height.
  * @param {boolean} [options.hasPlaceholders]
  */
 export function createField(writer, { label, value, edit, rows, hasPlaceholders = false }) {
@@ -59,7 +62,7 @@ export function createField(writer, { label, value, edit, rows, hasPlaceholders 
   // An input would drop the line breaks of a text that was written in YAML.
   const input =
     rows || value.includes('\n')
-      ? html('textarea', { ...attributes, rows: rows ?? 2 })
+      ? html('textarea', { ...attributes, rows: Math.min(MAX_ROWS, Math.max(rows ?? 0, value.split('\n').length + 1)) })
       : html('input', { ...attributes, type: 'text' });
   input.value = value;
   const id = `steps-hint-${(fieldCount += 1)}`;
