@@ -25,7 +25,6 @@ def test_exam_question_is_set_up_in_the_form_and_played_from_the_menus(
     summary = page.get_by_text("Roles and quorums")
     status = page.locator(".setup-status")
     submit = room.button("New sandbox")
-    summary.click()
     page.get_by_label("Commit quorum").select_option("5")
     page.get_by_role("button", name="Separate proposers and acceptors").click()
     expect(page.get_by_label("Commit quorum")).to_have_value("3")

@@ -4,11 +4,18 @@ from collections.abc import Callable
 
 from playwright.sync_api import expect
 
+from raftviz.course.possible.grid import FIELDS
 from tests.browser.room import Room, elected
 
 SET_HEARTBEAT = (
     "ms => raftviz.dispatch({type: 'command', command: {option: {heartbeat_interval: ms}}})"
 )
+
+IS_UNCOVERED = """(element) => {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  const hits = [2, height - 2].map((down) => document.elementFromPoint(x + width / 2, y + down));
+  return hits.every((hit) => element.contains(hit));
+}"""
 
 IS_CLUSTER_IN_VIEW = """() => {
   const parts = document.querySelectorAll('#stage .node, #story [aria-current], .caption-last');
@@ -56,3 +63,34 @@ def test_clicker_leaves_the_settings_of_an_experiment(open_room: Callable[..., R
         page.keyboard.press("PageDown")
         expect(field).to_be_hidden()
         room.wait_for("model.lesson !== null")
+
+
+def test_new_sandbox_stays_in_view_for_every_protocol(open_room: Callable[..., Room]) -> None:
+    room = open_room("/sandbox?play=no")
+    form = room.open_setup().locator("form")
+    submit, seed = room.button("New sandbox"), form.get_by_label("Seed")
+    for width, height in ((1366, 650), (390, 664)):
+        room.page.set_viewport_size({"width": width, "height": height})
+        for radio in form.locator("[name=protocol]").all():
+            room.press("Protocol, roles and logs")
+            radio.check()
+            case = (width, radio.input_value())
+            assert submit.evaluate(IS_UNCOVERED), case
+            seed.focus()
+            assert submit.evaluate(IS_UNCOVERED), case
+            assert seed.evaluate(IS_UNCOVERED), case
+
+
+def test_form_leads_to_starting_logs_and_shows_paxos_roles(open_room: Callable[..., Room]) -> None:
+    room = open_room("/sandbox?play=no")
+    form = room.open_setup().locator("form")
+    link = form.get_by_role("link", name="Start from given logs…")
+    proposer = form.get_by_role("checkbox", name="node1: Proposer")
+    for radio in form.locator("[name=protocol]").all():
+        radio.check()
+        protocol = radio.input_value()
+        expect(proposer).to_be_visible(visible=protocol in ("paxos", "multipaxos"))
+        if protocol in FIELDS:
+            expect(link).to_have_attribute("href", f"/possible?protocol={protocol}")
+        else:
+            expect(link).to_be_hidden()

@@ -1,6 +1,6 @@
-/** The part of Settings that needs a new cluster: the protocol, size, seed and roles. */
+/** The part of Settings that needs a new cluster: the protocol, size, starting logs, seed and roles. */
 
-import { html, text } from '../../../lib/dom.js';
+import { attr, hide, html, text } from '../../../lib/dom.js';
 import { t } from '../../../lib/i18n.js';
 import { NODE_COUNTS } from '../../../queries/cluster/node_counts.js';
 import { protocolNamed, usablePart } from '../../../queries/cluster/protocol.js';
@@ -11,6 +11,9 @@ import { keptSettings } from './kept_settings.js';
 import { setupFields } from './setup_fields.js';
 
 const MAX_SEED = 999_999_999;
+
+/** The protocols whose starting state can be entered at /possible (raftviz/course/possible/grid.py). */
+const PROTOCOLS_WITH_GRID = ['raft', 'paxos'];
 
 /**
  * Creates a titled group of radio buttons that look like a segmented control.
@@ -53,8 +56,9 @@ export function createSandboxForm(latest) {
     NODE_COUNTS.map((count) => [count, count]),
     Math.min(Math.max(model.nodes.length, NODE_COUNTS[0]), Math.max(...NODE_COUNTS)),
   );
+  const head = html('div', { class: 'row' }, [html('strong', { text: t('settings.new') })]);
   const form = html('form', { class: 'dropdown-form', action: urlOf('/sandbox') }, [
-    html('strong', { text: t('settings.new') }),
+    head,
     nodes.root,
     html('div', { class: 'sandbox-submit' }, [html('button', { class: 'primary', text: t('header.new') })]),
   ]);
@@ -68,14 +72,16 @@ export function createSandboxForm(latest) {
   protocols.root.classList.add('sandbox-protocols');
   const about = html('p', { class: 'sandbox-about hint' });
   const seed = numberInput(null, MAX_SEED, { name: 'seed', step: 1, placeholder: t('header.new.random') });
+  const givenLogs = html('a', { class: 'sandbox-logs', text: t('settings.logs') });
   const specific = html('div', { class: 'stack' });
   const current = html('p', { class: 'hint', text: t('header.seed', { seed: model.session.seed ?? '' }) });
   current.hidden = model.session.seed === undefined || Boolean(model.session.challenge);
   const settings = html('div', { class: 'sandbox-settings rule-list stack' }, [
+    specific,
     field(t('home.seed'), seed),
     current,
-    specific,
   ]);
+  head.append(givenLogs);
   nodes.root.before(protocols.root, about);
   nodes.root.after(settings);
 
@@ -90,6 +96,8 @@ export function createSandboxForm(latest) {
     const options = protocol.name === model.protocol.name && !model.session.challenge ? model.view.options : undefined;
     const created = setupFields(usable, () => Number(nodes.value()), options);
     text(about, t(`home.protocol.${protocol.name}`));
+    attr(givenLogs, 'href', urlOf(`/possible?protocol=${protocol.name}`));
+    hide(givenLogs, !PROTOCOLS_WITH_GRID.includes(protocol.name));
     specific.replaceChildren(created.root);
     return created;
   }

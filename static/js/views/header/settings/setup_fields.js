@@ -1,4 +1,4 @@
-/** The folded part of the sandbox form that sets the nodes' roles, the quorum sizes and ZAB's tie-break. */
+/** The foldable part of the sandbox form that sets the nodes' roles, the quorum sizes and ZAB's tie-break. */
 
 import { createButton, html, text, toggle } from '../../../lib/dom.js';
 import { t } from '../../../lib/i18n.js';
@@ -77,7 +77,9 @@ export function setupFields(protocol, nodeCount, current = newRunOptions(protoco
     html('th', { scope: 'col', text: t(`rule.${name}`), title: t(`rule.${name}.hint`) }),
   );
   const status = html('p', { class: 'setup-status', role: 'status' });
-  const root = html('details', { class: 'cluster-setup', hidden: lists.length + sizes.length === 0 }, [
+  const isEmpty = lists.length + sizes.length === 0;
+  // Most examples of Paxos separate the proposers from the acceptors, so its roles start unfolded.
+  const root = html('details', { class: 'cluster-setup', hidden: isEmpty, open: lists.includes('proposers') }, [
     html('summary', { text: protocolText(protocol, `setup.title.${protocol.term}`) }),
     html('p', { class: 'tick-hint', text: protocolText(protocol, `setup.about.${protocol.term}`) }),
     html('div', { class: 'setup-body' }, [
