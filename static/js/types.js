@@ -671,6 +671,7 @@
  *   | {type: 'help'}
  *   | {type: 'share'}
  *   | {type: 'openExport'}
+ *   | {type: 'editAsLesson'}
  *   | {type: 'earlier'}
  *   | {type: 'compare', target?: string, seeksDifference?: boolean}
  *   | {type: 'leaveCompare'}

@@ -49,6 +49,7 @@ OVERFLOW_ITEMS = (
     "Try it",
     "Share",
     "Export",
+    "Edit as a lesson",
     "Teach",
     "Large text",
     "Present",

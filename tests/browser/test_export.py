@@ -446,3 +446,26 @@ def test_sandbox_exports_its_last_action_without_the_idle_time(
     assert run.simulation.now_us < 1_000_000
     nodes = run.simulation.view()["nodes"].values()
     assert [node["stateMachine"] for node in nodes] == [{"x": 1}] * 3
+
+
+def test_menu_and_download_record_a_step_for_each_turning_point(open_room: Open) -> None:
+    room = open_room("/sandbox?protocol=paxos&nodes=3&seed=1&play=no")
+    room.do("write: {key: 'x', value: 1, to: 'node1'}", "settle: true")
+    with room.page.context.expect_page() as opened:
+        room.press("Edit as a lesson")
+    draft = room.evaluate("localStorage.getItem('raftviz:draft')")
+    opened.value.wait_for_url("**/edit*")
+    opened.value.close()
+    assert len(lessons.loads(draft, "draft.yaml").steps) > 3
+    dialog = room.page.get_by_role("dialog", name="Export")
+    expect(dialog).to_be_hidden()
+
+    room.press("Export")
+    expect(dialog.get_by_role("radio", name="SVG")).to_be_checked()
+    room.page.keyboard.press("Escape")
+    room.evaluate("void (Storage.prototype.setItem = () => { throw new Error('full'); })")
+    room.press("Edit as a lesson")
+    expect(dialog).to_contain_text("This browser cannot store the draft.")
+    with room.page.expect_download() as download:
+        dialog.get_by_role("button", name="Save Lesson").click()
+    assert Path(download.value.path()).read_text("utf-8") == draft

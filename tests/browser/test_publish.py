@@ -63,7 +63,6 @@ def test_recorded_lesson_is_published_and_read_on_another_server(
 ) -> None:
     sandbox = open_link(context, f"{server.url}/sandbox?nodes=3&seed=1&play=no")
     sandbox.do("timeout: 'node1'", "advance: 100")
-    sandbox.press("Export")
     with sandbox.page.context.expect_page() as opened:
         sandbox.press("Edit as a lesson")
     editor = opened.value

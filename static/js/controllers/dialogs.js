@@ -127,6 +127,7 @@ export function createDialogs(source, dispatch, store) {
     },
     handlers: {
       openExport,
+      editAsLesson: () => inRoom(() => exportDialog.use((dialog) => void dialog.editAsLesson())),
       share,
       print,
       tour,

@@ -64,6 +64,7 @@ function page(
         help() {},
         share() {},
         openExport() {},
+        editAsLesson() {},
         tour() {},
         print() {},
         compare() {},

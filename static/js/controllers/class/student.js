@@ -104,6 +104,7 @@ export function createStudent(context, voteSender, follow) {
       branch: afterVote(handlers.branch),
       compare: afterVote(handlers.compare),
       openExport: afterVote(handlers.openExport),
+      editAsLesson: afterVote(handlers.editAsLesson),
       print: afterVote(handlers.print),
       replyClass({ choice }) {
         const { question } = classroom();

@@ -174,7 +174,7 @@ export function createExportContent(source, opened, typedRange) {
     // With automatic timers, a run sends heartbeats until the user stops it.
     const hasIdleEnd = !model.lesson && timersRun({ session: model.session, view: journal.head() });
     const seq = hasIdleEnd ? journal.seqAt(actionSpan(journal, model.last, model.span[1]).p1) : undefined;
-    const request = { branch: model.branch, seq, title: model.session.title, lang: language() };
+    const request = { branch: model.branch, seq, title: model.session.title, lang: language(), stops: 'moments' };
     return (await source.ask('record', request, { signal, progress })).lesson;
   }
 

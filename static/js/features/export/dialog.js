@@ -27,7 +27,7 @@ const sizeText = (bytes) => (bytes < 1e6 ? `${Math.ceil(bytes / 1000)} KB` : `${
 /**
  * Creates the dialog that previews a run and exports it as an image, a video or a file.
  * @param {import('./content.js').Source} source
- * @returns {{show: () => void}}
+ * @returns {{show: () => void, editAsLesson: () => Promise<void>}}
  */
 export function createExportDialog(source) {
   const options = createOptions(() => void refresh());
@@ -195,20 +195,30 @@ export function createExportDialog(source) {
     }
   }
 
-  return {
-    show() {
-      if (dialog.open) return;
-      model = source.model();
-      editButton.hidden = Boolean(model.session.program);
-      handout.hidden = !mayMakeHandout(model);
-      chosen.layout = shownArrangement(model);
-      // Opening a file would leave the class behind.
-      opener.hidden = model.role === 'presenter' && model.classroom.taught;
-      content = createExportContent(source, model, options.typedRange);
-      options.suggestRange(Math.floor(model.time / 1000));
-      void refresh();
-      dialog.showModal();
-      options.focus();
-    },
-  };
+  function show() {
+    if (dialog.open) return;
+    model = source.model();
+    editButton.hidden = Boolean(model.session.program);
+    handout.hidden = !mayMakeHandout(model);
+    chosen.layout = shownArrangement(model);
+    // Opening a file would leave the class behind.
+    opener.hidden = model.role === 'presenter' && model.classroom.taught;
+    content = createExportContent(source, model, options.typedRange);
+    options.suggestRange(Math.floor(model.time / 1000));
+    void refresh();
+    dialog.showModal();
+    options.focus();
+  }
+
+  /** Opens the run in the editor at once. The dialog shows the recording's progress, and stays open if it fails. */
+  async function editAsLesson() {
+    if (dialog.open) return;
+    const format = chosen.as;
+    chosen.as = 'lesson';
+    show();
+    await whileBusy(openInEditor);
+    if (!dialog.open) chosen.as = format;
+  }
+
+  return { show, editAsLesson };
 }

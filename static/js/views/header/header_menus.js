@@ -126,6 +126,7 @@ export function overflowMenu(model, dispatch, { isPhone, isProjecting, hasNav, t
       isPhone && isLive && hasTools && item('transport.try', { type: 'tryIt' }, '', model.trying),
       isPhone && isLive && item('header.share', { type: 'share' }),
       isOpen && item('header.takeaway', { type: 'openExport' }, 'S'),
+      isLive && !model.session.program && item('takeaway.lesson.edit', { type: 'editAsLesson' }),
       isPhone && canTeach(model) && item('teach.button', { type: 'teach' }),
     ]),
     dropdownGroup([

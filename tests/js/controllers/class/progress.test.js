@@ -249,9 +249,19 @@ test('a student can look back during a poll, but ahead only after it', async () 
   for (const action of [
     ['lessonStep', { index: 3 }],
     ['seekSeq', { seq: steps[4].end }],
-    ...['forward', 'step', 'play', 'toEnd', 'nextElection', 'redo', 'predict', 'openExport', 'print', 'compare'].map(
-      (type) => [type],
-    ),
+    ...[
+      'forward',
+      'step',
+      'play',
+      'toEnd',
+      'nextElection',
+      'redo',
+      'predict',
+      'openExport',
+      'editAsLesson',
+      'print',
+      'compare',
+    ].map((type) => [type]),
   ]) {
     student.dispatch(...action);
     student.player.finish();
