@@ -130,6 +130,16 @@ def test_id_is_derived_from_the_title(title: str, name: str) -> None:
     assert lessons.id_of(title) == name
 
 
+def test_record_can_stop_at_each_turning_point() -> None:
+    simulation = played()
+    saved = Session((SavedBranch("main", "Main", simulation),), "Mine")
+    Path("saved.json").write_text(dumps(saved), "utf-8")
+    assert main(["record", "saved.json", "--stops", "moments"]) == 0
+    expected = lessons.recorded(simulation, "mine", "Mine", stops="moments")
+    assert Path("mine.yaml").read_text("utf-8") == expected
+    assert expected != lessons.recorded(simulation, "mine", "Mine")
+
+
 def test_record_converts_a_saved_session_to_a_lesson(capsys: Capture) -> None:
     simulation = played()
     other = simulation.fork(at=len(simulation.events))

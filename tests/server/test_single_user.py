@@ -203,6 +203,19 @@ def test_work_is_limited_but_the_rate_of_requests_is_not() -> None:
     assert page.http("POST", "/api/draft", YAML, "#" * (limits.body_bytes + 1))["status"] == 413
 
 
+def test_run_is_recorded_by_its_moments_and_can_gain_a_stop() -> None:
+    page = Page()
+    page.open(sandbox={"nodes": 3, "seed": 4})
+    page.request("do", {"command": {"run_until": {"leader": True}}})
+    default = page.request("record", {"branch": "main"})["lesson"]
+    text = page.request("record", {"branch": "main", "stops": "moments"})["lesson"]
+    assert text.count("- title:") > default.count("- title:")
+    assert not page.request("record", {"branch": "main", "stops": "events"})["ok"]
+    stop = json.loads(page.http("POST", "/api/draft/stop?event=12", YAML, default)["body"])
+    assert stop["before"]
+    assert stop["after"]
+
+
 def test_long_requests_post_their_progress() -> None:
     page = Page(clock=hurried_clock())
     page.open(draft=STARTER)

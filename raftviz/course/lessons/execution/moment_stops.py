@@ -35,8 +35,8 @@ from raftviz.i18n.narration import sentence, text
 MAX_STOPS = 80
 """Number of steps up to which a recording adds stops between the actions."""
 
-_TITLED_BY_OUTCOME = (*TIMER_COMMANDS, "duel")
-"""The actions whose steps get their titles from the story."""
+_TITLED_BY_OUTCOME = (*TIMER_COMMANDS, "deliver", "duel")
+"""The actions whose steps get their titles from the story, if they lead to a moment."""
 
 
 class _Placed(NamedTuple):
@@ -55,9 +55,12 @@ class _Rehearsed:
     """The description of the user's action, or "" if the command is not one."""
     effects: int
     moments: list[_Placed]
-    starts_step: bool = False
+    title: str | None = None
+    """The title of the step that the command starts, or None. The story fills in an empty one."""
     stops: set[int] = field(default_factory=set)
     """The places at which a step ends."""
+    has_last_moment: bool = False
+    """Whether no later command has a moment before the next action."""
 
 
 class MomentStops:
@@ -82,9 +85,8 @@ class MomentStops:
         recorder.replay.max_events = None
         self._choose_stops(commands, len(recorder.steps) or 1)
         for each in commands:
-            if each.starts_step:
-                is_titled_later = next(iter(each.command)) in _TITLED_BY_OUTCOME and each.moments
-                recorder.start_step("" if is_titled_later else each.action)
+            if each.title is not None:
+                recorder.start_step(each.title)
             if is_timer_switch(each.command):
                 yield from recorder.switching_timers(each.command)
             else:
@@ -156,21 +158,30 @@ class MomentStops:
     def _choose_stops(self, commands: Sequence[_Rehearsed], earlier_steps: int) -> None:
         """Mark where the steps start and end. A long run stops at its most important turning points."""
         prelude, *actions = _group_by_action(commands)
-        for first, *_ in actions:
-            first.starts_step = True
+        for group in actions:
+            is_by_outcome = next(iter(group[0].command)) in _TITLED_BY_OUTCOME and _has_moments(
+                group
+            )
+            group[0].title = "" if is_by_outcome else group[0].action
         room = MAX_STOPS - earlier_steps - len(actions) - len(commands) // MAX_COMMANDS
-        if room > 0 and any(each.moments for each in prelude):
-            prelude[0].starts_step = True
+        if room > 0 and _has_moments(prelude):
+            prelude[0].title = ""
             room -= 1
         turns: list[tuple[_Rehearsed, _Placed]] = []
         for group in (prelude, *actions):
             moments = [(each, placed) for each in group for placed in each.moments]
+            if moments:
+                moments[-1][0].has_last_moment = True
             # The last moment needs no stop, because its step ends just before the next action.
             turns += [turn for turn in moments[:-1] if self._is_turning_point(turn[1].moment)]
         self._is_shortened = len(turns) > room
         turns.sort(key=lambda turn: importance(turn[1].moment), reverse=True)
         for command, placed in turns[: max(0, room)]:
             command.stops.add(placed.place)
+
+
+def _has_moments(commands: Sequence[_Rehearsed]) -> bool:
+    return any(each.moments for each in commands)
 
 
 def _group_by_action(commands: Sequence[_Rehearsed]) -> list[list[_Rehearsed]]:
@@ -186,9 +197,8 @@ def _group_by_action(commands: Sequence[_Rehearsed]) -> list[list[_Rehearsed]]:
     merged = groups[:1]
     for group in groups[1:]:
         fires_timer = next(iter(group[0].command)) in TIMER_COMMANDS
-        has_moments = any(each.moments for each in group)
         is_first = len(merged) == 1 and all(is_timer_switch(each.command) for each in merged[0])
-        if fires_timer and not has_moments and not is_first:
+        if fires_timer and not _has_moments(group) and not is_first:
             merged[-1] += group
         else:
             merged.append(group)
@@ -204,6 +214,7 @@ def _playing(recorder: Recorder, rehearsed: _Rehearsed) -> Generator[None, None,
         for command in commands:
             yield from recorder.adding(command)
         recorder.step.moments += [each for place, each in rehearsed.moments if start < place <= end]
-        if any(start < place <= end for place in rehearsed.stops):
+        is_last = rehearsed.has_last_moment and rehearsed.moments[-1].place <= end
+        if not is_last and any(start < place <= end for place in rehearsed.stops):
             recorder.start_step()
         start = end

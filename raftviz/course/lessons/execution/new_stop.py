@@ -80,7 +80,7 @@ def _parts(
         return [], [command]
     parts = yield from dividing(simulation, command, [place])
     if not parts:
-        raise LessonError(kind="stop.changes", command=next(iter(command)))
+        raise LessonError(kind="stop.changes")
     return parts[0].commands, parts[1].commands
 
 

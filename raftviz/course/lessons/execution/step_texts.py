@@ -47,9 +47,10 @@ def as_title(title: str) -> str:
 
 
 def short_title(description: str) -> str:
-    """Return a text's first sentence as a title, or "" if it is too long or shortens a value."""
-    title = as_title(re.split(r"(?<=\.) |。", description)[0])
-    return title if len(title) <= _MAX_SHORT_TITLE_LENGTH and "…" not in title else ""
+    """Return a text as a title, or "" unless it is one short sentence that abbreviates nothing."""
+    title = description.removesuffix(".").removesuffix("。")
+    is_plain = not any(mark in title for mark in (". ", "。", "…"))
+    return title if is_plain and len(title) <= _MAX_SHORT_TITLE_LENGTH else ""
 
 
 def moment_title(moment: StoryMoment, about: Event, protocol: Description, lang: str) -> str:
@@ -61,15 +62,15 @@ def moment_title(moment: StoryMoment, about: Event, protocol: Description, lang:
 def _titles(moment: StoryMoment, about: Event, protocol: Description) -> Iterator[Sentence]:
     """Yield the possible titles of a moment, the most specific first."""
     sentences = list(_sentences(moment.ranked or moment.sentence))
+    node = next(iter(moment.nodes), "")
     if moment.kind != "violation":
         if moment.loss:
             yield moment.loss
         for each in sentences:
             if key := catalog()[each.key].get("title"):
                 yield sentence(key, **each.params)
-        if is_summary(sentences[0].key) and not moment.is_outcome:
-            yield sentence("lesson.moment.series")
-    node = next(iter(moment.nodes), "")
+        if moment.kind == "campaign" and is_summary(sentences[0].key):
+            yield sentence("lesson.moment.series", node=node)
     for prefix in (
         ("lesson.paxos", "lesson.moment") if protocol.has_acceptors else ("lesson.moment",)
     ):
