@@ -153,7 +153,9 @@ function setExplanations(ask, choices) {
   if (explained.size === 0) return removeKey(ask, 'wrong');
   const wrong = mapAt(ask, 'wrong');
   const written = wrong.items.flatMap(({ key, value }) => [key, value]).filter(isNode);
-  wrong.items = [...explained].map((texts) => {
+  const order = wrong.items.map(({ key }) => String(key));
+  const entries = [...explained].sort(([a], [b]) => order.indexOf(a) - order.indexOf(b));
+  wrong.items = entries.map((texts) => {
     const [key, value] = reuseNodes(texts.map(textNode), written);
     return new Pair(key, value);
   });

@@ -184,13 +184,11 @@ test('a source without a valid list of steps has no outline', () => {
 });
 
 test.slow('writing back what was read changes no built-in lesson', () => {
-  for (const name of sampleOf(BUILT_IN, ['election.yaml', 'course-quiz.yaml'])) {
+  for (const name of sampleOf(BUILT_IN, ['election.yaml', 'late-commit.yaml'])) {
     const source = readLesson(name);
     const { title, steps } = readOutline(source);
-    assert.equal(
-      setLessonTitle(setLessonTitle(source, 'Another'), title).replace(/^title.*/m, ''),
-      source.replace(/^title.*/m, ''),
-    );
+    assert.equal(setLessonTitle(source, title), source, name);
+    assert.deepEqual(parse(setLessonTitle(source, 'Another')), { ...parse(source), title: 'Another' }, name);
     for (const [index, { say, ask }] of steps.entries()) {
       assert.equal(ask ? setQuestion(source, index, ask) : setStepText(source, index, 'say', say), source, name);
     }
