@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from itertools import pairwise, product
+from itertools import product
 
 import pytest
 
@@ -149,12 +149,18 @@ def test_duel_is_divided_into_ordinary_commands(timers: str) -> None:
 
 
 def test_settle_that_overtakes_a_timer_is_divided_only_before_it_does() -> None:
-    slow = {"delay": {"messages": {"to": "node3"}, "by": 900}}
     write = {"write": {"key": "x", "value": 1}}
-    simulation = ran({"timeout": "node1"}, {"settle": True}, timers="auto")
-    for command in (write, slow, {"settle": True}, {"advance": 0}):
-        simulation.do(command)
-    assert "node1 commits" in titles(record(simulation))
+    slow = {"delay": {"messages": {"to": ["node3", "node4", "node5"]}, "by": 900}}
+    simulation = ran(write, slow, {"settle": True}, nodes=5, protocol="2pc", timers="auto")
+    *_, vote, rest = record(simulation).steps
+    assert vote.title == "node2 votes yes"
+    assert rest.say.count("votes yes") == 3
+    assert rest.say.count("commits transaction") == 5
+
+
+def test_command_stays_whole_if_its_parts_would_fill_further_steps() -> None:
+    simulation = ran({"write": {"key": "x", "value": 1}}, {"advance": 1_200_000}, protocol="2pc")
+    assert record(simulation).lesson.steps[-1].do == ({"advance": 1_200_000},)
 
 
 def test_command_that_cannot_be_divided_tells_all_its_moments_in_one_step() -> None:
@@ -218,10 +224,8 @@ def test_long_run_stops_at_its_most_important_turning_points() -> None:
     assert len(turning_points(simulation)) > 100
     run = record(simulation)
     assert 70 < len(run.steps) <= moment_stops.MAX_STOPS
-    rests = [step.end_seq for step in run.steps]
-    outcomes = [moment for moment in run.simulation.story() if moment.is_outcome]
-    for earlier, later in pairwise(outcomes):
-        assert any(earlier.seq <= rest < later.seq for rest in rests)
+    commits = tuple(moment.text for moment in simulation.story() if moment.kind == "commit")
+    assert sum(step.say.strip().endswith(commits) for step in run.steps) == len(writes)
 
 
 @pytest.mark.slow
