@@ -42,7 +42,12 @@ export const setLessonTitle = (source, title) =>
 export const setStepText = (source, index, key, text) =>
   editLesson(source, ({ steps }) => setText(steps[index], key, text));
 
-/** Moves the items of a list in `step` to the start of that list in `next`. @param {YAMLMap} step @param {YAMLMap} next @param {string} key */
+/**
+ * Moves the items of a list in `step` to the start of that list in `next`.
+ * @param {YAMLMap} step
+ * @param {YAMLMap} next
+ * @param {string} key
+ */
 function moveItems(step, next, key) {
   const items = [...itemsOf(step, key), ...itemsOf(next, key)];
   if (!step.has(key) || items.length === 0) return;
@@ -54,7 +59,11 @@ function moveItems(step, next, key) {
   setItems(step, key, []);
 }
 
-/** Moves the safety violations that `step` expects to `next`, in which they now happen. @param {YAMLMap} step @param {YAMLMap} next */
+/**
+ * Moves the safety violations that `step` expects to `next`, in which they now happen.
+ * @param {YAMLMap} step
+ * @param {YAMLMap} next
+ */
 function moveViolations(step, next) {
   const expected = step.get('expect');
   if (!isMap(expected)) return;
@@ -69,7 +78,11 @@ function moveViolations(step, next) {
   }
 }
 
-/** Moves the texts of `step` to `next`, and any other key that `next` lacks. @param {YAMLMap} step @param {YAMLMap} next */
+/**
+ * Moves the texts of `step` to `next`, and any other key that `next` lacks.
+ * @param {YAMLMap} step
+ * @param {YAMLMap} next
+ */
 function moveContent(step, next) {
   for (const key of step.items.map((pair) => String(pair.key))) {
     const texts = [step, next].map((each) => textOf(each.get(key))).filter(Boolean);
@@ -136,7 +149,10 @@ export const addQuestion = (source, index) =>
 /** @param {Question} question @returns {Choice[]} The choices that are not blank. */
 const filledChoices = ({ choices }) => choices.filter(({ text }) => text.trim());
 
-/** @param {Question} question @returns {'question'|'choices'|'distinct'|'answer'|null} What it needs first, if anything. */
+/**
+ * @param {Question} question
+ * @returns {'question'|'choices'|'distinct'|'answer'|null} What it needs first, if anything.
+ */
 export function missingPart(question) {
   const choices = filledChoices(question);
   if (!question.question.trim()) return 'question';
@@ -162,7 +178,12 @@ function setExplanations(ask, choices) {
   keepComments(written, wrong);
 }
 
-/** Sets a step's question. Until it is complete, a step without commands is unfinished. @param {string} source @param {number} index @param {Question} question */
+/**
+ * Sets a step's question. Until it is complete, a step without commands is unfinished.
+ * @param {string} source
+ * @param {number} index
+ * @param {Question} question
+ */
 export const setQuestion = (source, index, question) =>
   editLesson(source, ({ steps, unfinished }) => {
     const step = steps[index];

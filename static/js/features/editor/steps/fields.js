@@ -88,7 +88,10 @@ export function createField(writer, { label, value, edit, rows, hasPlaceholders 
   return {
     root: html('div', { class: 'steps-field' }, [input, hint]),
     input,
-    /** Shows the hint if one of the server's error messages names a placeholder in this field. @param {string[]} errors */
+    /**
+     * Shows the hint if one of the server's error messages names a placeholder in this field.
+     * @param {string[]} errors
+     */
     showErrors(errors) {
       const names = [...input.value.matchAll(PLACEHOLDERS)].flatMap(([, name]) => name.split('.'));
       hasUnknownPlaceholder = errors.some((error) => names.some((name) => error.includes(name)));

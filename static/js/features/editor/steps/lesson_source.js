@@ -47,7 +47,10 @@ export const FRAGILE_CHARACTERS = /[^\S \n]|[\x7f-\x9f\u0300-\u036f\u200b\u2060\
 /** @param {string} character */
 const escapeCharacter = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
-/** YAML's string type, which also escapes the fragile characters between double quotes. @type {import('yaml').ScalarTag} */
+/**
+ * YAML's string type, which also escapes the fragile characters between double quotes.
+ * @type {import('yaml').ScalarTag}
+ */
 const escapingStringTag = {
   ...stringTag,
   stringify(...parameters) {

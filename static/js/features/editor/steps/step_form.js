@@ -26,7 +26,10 @@ function otherKeysNote({ keys }) {
   return names ? html('p', { class: 'hint', text: t('edit.steps.also', { names }) }) : null;
 }
 
-/** Creates the slider that moves through a step, with the button that adds a stop there. @param {StepActions} actions */
+/**
+ * Creates the slider that moves through a step, with the button that adds a stop there.
+ * @param {StepActions} actions
+ */
 function createStopPicker({ seek, addStop }) {
   /** The events at which the slider rests. The last one ends the step. @type {number[]} */
   let points = [];
@@ -48,7 +51,10 @@ function createStopPicker({ seek, addStop }) {
 
   return {
     root: html('div', { class: 'steps-stop wrap-row' }, [html('label', {}, [t('edit.steps.within'), slider]), button]),
-    /** @param {number[]} events The points; none while the preview is stale. @param {number} [shown] The previewed event. */
+    /**
+     * @param {number[]} events The points; none while the preview is stale.
+     * @param {number} [shown] The previewed event.
+     */
     setPoints(events, shown = Infinity) {
       points = events;
       slider.disabled = points.length < 2;

@@ -148,7 +148,11 @@ export function createStepsView(bar, list, { code, preview, onUnreadable }) {
     return true;
   }
 
-  /** Applies an edit that adds or removes a step, and selects the step at `index`. @param {Edit} edit @param {number} index */
+  /**
+   * Applies an edit that adds or removes a step, and selects the step at `index`.
+   * @param {Edit} edit
+   * @param {number} index
+   */
   function restructure(edit, index) {
     writer.flush();
     try {
@@ -214,7 +218,11 @@ export function createStepsView(bar, list, { code, preview, onUnreadable }) {
       return true;
     },
 
-    /** Shows the problems of the current draft in their rows. @param {Problem[]} found @param {string} source The source that the preview shows. */
+    /**
+     * Shows the problems of the current draft in their rows.
+     * @param {Problem[]} found
+     * @param {string} source The source that the preview shows.
+     */
     showCheck(found, source) {
       previewed = source;
       problems = steps.map(({ lines: [first, last] }) =>
@@ -223,7 +231,10 @@ export function createStepsView(bar, list, { code, preview, onUnreadable }) {
       drawProblems();
     },
 
-    /** Follows the preview to its step, unless it is stale or the user is working in the form. @param {PreviewPosition} position */
+    /**
+     * Follows the preview to its step, unless it is stale or the user is working in the form.
+     * @param {PreviewPosition} position
+     */
     follow({ step, event, points }) {
       if (code.text() !== previewed) return;
       const isInUse = list.contains(document.activeElement);

@@ -54,7 +54,12 @@ export function removeKey(map, key) {
   keepComments([pair?.key, pair?.value], map);
 }
 
-/** Sets a key, and keeps the comments around its previous value. @param {YAMLMap} map @param {string} key @param {Node} node */
+/**
+ * Sets a key, and keeps the comments around its previous value.
+ * @param {YAMLMap} map
+ * @param {string} key
+ * @param {Node} node
+ */
 export function setKey(map, key, node) {
   const old = map.get(key, true);
   if (isNode(old)) {
@@ -69,7 +74,12 @@ export function setKey(map, key, node) {
   map.items.splice(position + 1, 0, new Pair(new Scalar(key), node));
 }
 
-/** Sets a key to `text`, or removes it if the text is blank. @param {YAMLMap} map @param {string} key @param {string} text */
+/**
+ * Sets a key to `text`, or removes it if the text is blank.
+ * @param {YAMLMap} map
+ * @param {string} key
+ * @param {string} text
+ */
 export function setText(map, key, text) {
   if (!text.trim()) return removeKey(map, key);
   if (textOf(map.get(key)) === text) return;
@@ -77,7 +87,12 @@ export function setText(map, key, text) {
   setKey(map, key, textNode(text));
 }
 
-/** Sets a key to a list of nodes, in the style of its previous list. @param {YAMLMap} map @param {string} key @param {Node[]} items */
+/**
+ * Sets a key to a list of nodes, in the style of its previous list.
+ * @param {YAMLMap} map
+ * @param {string} key
+ * @param {Node[]} items
+ */
 export function setItems(map, key, items) {
   const list = map.get(key, true);
   if (isSeq(list)) list.items = items;
