@@ -57,7 +57,7 @@ const MIN_WIDTH_WITH_STRIP = 150;
 /** The row heights from which a label may have two lines, and three, px before scaling. */
 const LINE_STEPS = [32, 52];
 
-/** The distance of a resting dot from the nearest lifeline, and that of a lost message's cross, px before scaling. */
+/** The least distance of a resting dot from the nearest lifeline, and that of a lost message's cross, px before scaling. */
 const OFFSET = Object.freeze({ dot: 16, cross: 7 });
 
 /** @param {string} node @param {Space} space */
@@ -89,7 +89,8 @@ function arrowOf(leg, { start, bend, x }, turn, space) {
   if (leg.loss)
     return { leg, start, bend, end: lerp(bend, goal, (stopOf(leg, space) - bend.y) / (goal.y - bend.y)), rest: turn };
   // Each dot waits beside its own peer's lifeline, where the arrows are furthest apart.
-  const share = Math.min(0.7, (OFFSET.dot * space.scale) / Math.abs(goal.y - bend.y));
+  const offset = Math.max(OFFSET.dot * space.scale, space.layout.obstacles[0].height / 3);
+  const share = Math.min(0.7, offset / Math.abs(goal.y - bend.y));
   return { leg, start, bend, end: goal, rest: leg.message.reply ? share : 1 - share };
 }
 

@@ -251,7 +251,8 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       attr(element, 'data-term', carried ? termColor(carried.term, model.protocol) : null);
       if (dot) {
         drawing.center = centerOfDot(dot);
-        moveOnTrack(element, dot);
+        if (model.playing) moveOnTrack(element, dot);
+        else moveTo(element, toTranslate({ ...drawing.center, x: drawing.center.x - dot.offset }));
       } else if (placement) {
         const { x, y, width, height } = placement.box;
         drawing.center = { x: x + width / 2, y: y + height / 2 };
