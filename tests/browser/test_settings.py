@@ -94,3 +94,9 @@ def test_form_leads_to_starting_logs_and_shows_paxos_roles(open_room: Callable[.
             expect(link).to_have_attribute("href", f"/possible?protocol={protocol}")
         else:
             expect(link).to_be_hidden()
+
+    room.page.set_viewport_size({"width": 1366, "height": 650})
+    form.get_by_role("radio", name="Raft").check()
+    room.press("Protocol, roles and logs")
+    form.get_by_text("Learners and quorums").click()
+    assert form.get_by_role("checkbox", name="node1: Learner").evaluate(IS_UNCOVERED)

@@ -76,11 +76,7 @@ export function createSandboxForm(latest) {
   const specific = html('div', { class: 'stack' });
   const current = html('p', { class: 'hint', text: t('header.seed', { seed: model.session.seed ?? '' }) });
   current.hidden = model.session.seed === undefined || Boolean(model.session.challenge);
-  const settings = html('div', { class: 'sandbox-settings rule-list stack' }, [
-    specific,
-    field(t('home.seed'), seed),
-    current,
-  ]);
+  const settings = html('div', { class: 'rule-list stack' }, [specific, field(t('home.seed'), seed), current]);
   head.append(givenLogs);
   nodes.root.before(protocols.root, about);
   nodes.root.after(settings);

@@ -80,7 +80,7 @@ export function setupFields(protocol, nodeCount, current = newRunOptions(protoco
   const isEmpty = lists.length + sizes.length === 0;
   // Most examples of Paxos separate the proposers from the acceptors, so its roles start unfolded.
   const root = html('details', { class: 'cluster-setup', hidden: isEmpty, open: lists.includes('proposers') }, [
-    html('summary', { text: protocolText(protocol, `setup.title.${protocol.term}`) }),
+    html('summary', { text: protocolText(protocol, `setup.title.${protocol.term}`), onclick: toggleFold }),
     html('p', { class: 'tick-hint', text: protocolText(protocol, `setup.about.${protocol.term}`) }),
     html('div', { class: 'setup-body' }, [
       html('table', {}, [
@@ -99,6 +99,13 @@ export function setupFields(protocol, nodeCount, current = newRunOptions(protoco
       ]),
     ]),
   ]);
+
+  /** Scrolls to the fields as they unfold, because the pinned button could hide them. @param {Event} event */
+  function toggleFold(event) {
+    event.preventDefault();
+    root.open = !root.open;
+    root.scrollIntoView({ block: 'nearest' });
+  }
 
   function read() {
     const nodes = rows.slice(0, nodeCount()).map((row) => row.read());
