@@ -1,7 +1,11 @@
-"""Regenerate the manual's screenshots and the README's animation: `python scripts/draw_manual.py`."""
+"""Regenerate the manual's screenshots and the README's animation: `python scripts/draw_manual.py`.
+
+To regenerate only some, name them: `python scripts/draw_manual.py steps tutorial`.
+"""
 
 from __future__ import annotations
 
+import argparse
 import re
 import struct
 import sys
@@ -25,6 +29,8 @@ LESSON_PICTURES = {
     "lanes": ("/lesson/partition?step=3", "#stage .lane-label.ask"),
 }
 """Each picture's lesson step, and a CSS selector to wait for."""
+
+PICTURES = (*LESSON_PICTURES, "animation", "tutorial", "steps")
 
 DOCS = ROOT / "docs"
 THEMES: tuple[Literal["light", "dark"], ...] = ("light", "dark")
@@ -67,7 +73,7 @@ def open_page(browser: Browser, url: str, size: ViewportSize) -> Page:
 
 def save_picture(page: Page, name: str, area: str) -> None:
     """Save a screenshot of the CSS selector `area` in both themes."""
-    wait_until(page, "!raftviz.model().playing")
+    wait_until(page, "!globalThis.raftviz?.model().playing")  # The editor has no model.
     page.mouse.move(0, 0)
     page.wait_for_load_state("networkidle")
     for theme in THEMES:
@@ -111,24 +117,64 @@ def follow_tutorial(page: Page) -> None:
     save_picture(page, "why", "body")
 
 
-def main() -> None:
-    """Start a server and a browser, and save every picture in `docs/`."""
-    with running_server() as url, sync_playwright() as playwright:
-        # Grayscale antialiasing leaves no color fringes when the image is scaled.
-        flags = [*FLAGS, "--disable-lcd-text"]
-        browser = playwright.chromium.launch(executable_path=find_browser(), args=flags)
-        for name, (path, awaited) in LESSON_PICTURES.items():
-            with open_page(browser, url + path, SIZE) as page:
-                if name == "lanes":
-                    page.evaluate("raftviz.dispatch({type: 'arrange', arrangement: 'rows'})")
-                page.locator(awaited).first.wait_for()
-                save_picture(page, name, "#stage")
+def make_walkthrough(page: Page) -> None:
+    """Record the run that starts `docs/lessons.md`, and save a picture of it in the Steps view."""
+    page.get_by_role("button", name=re.compile("^S1 ")).click()
+    page.get_by_role("button", name="Time out", exact=True).click()
+    page.get_by_role("button", name="Play", exact=True).click()
+    wait_until(page, "raftviz.model().view.nodes.S1.log.length === 2")
+    page.get_by_role("button", name="More options").click()
+    with page.context.expect_page() as opened:
+        page.get_by_role("button", name="Edit as a lesson").click()
+    editor = opened.value
+    editor.get_by_label("Lesson title").fill("The longest log loses")
+    editor.locator(".steps-summary").nth(1).click()
+    editor.get_by_role("button", name="Merge with next").click()
+    editor.get_by_label("Step title").fill("Longest log: S1 still loses")
+    caption = "S1's log ends in term 7. The other logs end in term 8, so they are more up to date."
+    editor.get_by_label("Caption").fill(caption)
+    preview = editor.frame_locator("#preview")
+    preview.get_by_text(caption).first.wait_for()
+    preview.locator("#stage").get_by_text("denied").locator("visible=true").first.wait_for()
+    save_picture(editor, "steps", ".edit-main")
+
+
+def draw(browser: Browser, url: str, name: str) -> None:
+    """Save the files of one of the `PICTURES`."""
+    if name in LESSON_PICTURES:
+        path, awaited = LESSON_PICTURES[name]
+        with open_page(browser, url + path, SIZE) as page:
+            if name == "lanes":
+                page.evaluate("raftviz.dispatch({type: 'arrange', arrangement: 'rows'})")
+            page.locator(awaited).first.wait_for()
+            save_picture(page, name, "#stage")
+    elif name == "animation":
         with open_page(browser, f"{url}/sandbox?seed=1", DEMO_SIZE) as page:
             frames = play_split_brain(page)
         with browser.new_page() as page:
             (DOCS / "partition.gif").write_bytes(encode_gif(frames, page))
+    elif name == "tutorial":
         with open_page(browser, f"{url}/sandbox?seed=1", DEMO_SIZE) as page:
             follow_tutorial(page)
+    else:
+        path = "/sandbox?logs=S1:5,6,7;S2:5,8;S3:5,8&seed=1&play=no"
+        with open_page(browser, url + path, SIZE) as page:
+            make_walkthrough(page)
+
+
+def main() -> None:
+    """Start a server and a browser, and save the named pictures, or all of them, in `docs/`."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("names", nargs="*", help=", ".join(PICTURES))
+    names = parser.parse_args().names or PICTURES
+    if not set(names) <= set(PICTURES):
+        parser.error(f"choose from {', '.join(PICTURES)}")
+    with running_server() as url, sync_playwright() as playwright:
+        # Grayscale antialiasing leaves no color fringes when the image is scaled.
+        flags = [*FLAGS, "--disable-lcd-text"]
+        browser = playwright.chromium.launch(executable_path=find_browser(), args=flags)
+        for name in names:
+            draw(browser, url, name)
         browser.close()
 
 
