@@ -65,7 +65,8 @@ def test_style_sheets_need_no_further_sheets() -> None:
 def test_templates_name_only_built_assets() -> None:
     templates = "".join(path.read_text("utf-8") for path in STATIC.parent.glob("templates/*.html"))
     calls = re.findall(r"(?:asset_url|page_script|opening\.element)\(('.*?')\)", templates)
-    sources = set(re.findall(r"'([^']+)'", " ".join(calls)))
+    chosen_scripts = re.findall(r"{% set script = (.*?) %}", templates)
+    sources = set(re.findall(r"'([^']+)'", " ".join(calls + chosen_scripts)))
     added_by_python = {"offline", "js/pages/outdated.js"}
     assert sources == assets.read_manifest(STATIC).keys() - added_by_python
 
