@@ -197,6 +197,7 @@ function showNotice(message, offersRestore) {
   text(byId('kept'), message);
   byId('restore').hidden = !offersRestore;
   listEarlierDrafts();
+  byId('older').hidden = !offersRestore || earlierDrafts.length < 2;
 }
 
 /** The drafts under "Start from…". @type {string[]} */
@@ -336,7 +337,7 @@ byId('publish').addEventListener('click', () => {
 /** Loads the template, unless the user starts writing while it is on its way. */
 async function loadFirstTemplate() {
   builtinText = await fetchText(TEMPLATE);
-  if (!code.text()) replace(builtinText, '');
+  if (!code.text()) replace(builtinText, t('edit.record'));
 }
 
 /** Loads the text that the URL asks for, or else the saved draft or the template. */

@@ -1,7 +1,7 @@
 /** Decides which messages have a claim to room in the lanes. */
 
 import { isQuiet } from '../../queries/cluster/message_weight.js';
-import { messageLinksIn, messagesOfLink } from '../../queries/lesson/link_target.js';
+import { findNodeNames, messageLinksIn, messagesOfLink } from '../../queries/lesson/link_target.js';
 
 /** @import { Arrow, Message, Model } from '../../types.js' */
 /** @typedef {Map<number, number>} Claims By message id. */
@@ -28,6 +28,23 @@ const claimsInFlight = ({ trail }, flying) =>
   new Map(flying.filter(({ id }) => !trail?.receded.includes(id)).map(({ id }) => [id, CLAIM.flying]));
 
 /**
+ * Adjusts the claims to a text that links no message, as a recorded caption does. If a node that it names has sent a
+ * request that is still in flight, that request replaces a trail that only other nodes started.
+ * @param {Claims} claims
+ * @param {string} html
+ * @param {Model} model
+ * @param {Message[]} flying
+ */
+function followNames(claims, html, model, flying) {
+  const named = findNodeNames(html.replace(/<[^>]*>/g, ''), model.nodes).map(({ node }) => node);
+  const requests = flying.filter((each) => !each.reply && named.includes(each.from) && !isQuiet(each, model.protocol));
+  const isTrailNamed = model.trail?.exchanges.some(({ request }) => named.includes(request.message.from));
+  if (requests.length === 0 || isTrailNamed) return;
+  for (const id of toldIds(model)) claims.delete(id);
+  for (const { id } of requests) if (!claims.has(id)) claims.set(id, CLAIM.flying);
+}
+
+/**
  * Returns the claims while a lesson's step is at rest.
  * @param {Model} model
  * @param {Message[]} flying
@@ -38,8 +55,10 @@ function claimsAtStep(model, flying, ended) {
   const claims = claimsInFlight(model, flying);
   for (const id of toldIds(model)) claims.set(id, CLAIM.told);
   const html = model.partway || model.aside ? '' : (model.lesson?.steps[model.step]?.html ?? '');
+  const links = messageLinksIn(html);
+  if (links.length === 0) followNames(claims, html, model, flying);
   const past = ended.map(({ message }) => message);
-  for (const link of messageLinksIn(html)) {
+  for (const link of links) {
     // A link may match many heartbeats, of which one is enough.
     const meant = messagesOfLink(link, flying, past);
     const chosen = meant.findLast(({ id }) => claims.has(id)) ?? meant.at(-1);

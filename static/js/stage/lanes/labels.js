@@ -20,7 +20,7 @@ import { answerOf, entriesOf, newerTermOf, rangeOf } from '../messages/wording.j
 /** The heights of a line of text and of a line with an entry, and the space around and between items. */
 const PLATE = Object.freeze({ line: 13, cellLine: 16, paddingX: 3, paddingY: 2, gap: 3 });
 
-/** A brief label spells out an entry of up to this many characters. */
+/** Even a brief or bare label spells out an entry of up to this many characters. */
 const SHORT_ENTRY = 6;
 
 /** An abbreviation keeps at least this many letters. */
@@ -90,7 +90,7 @@ function entryTiles(message, { protocol, detail }) {
   const entries = entriesOf(message);
   if (entries.length !== 1) return rangeOf(entries, protocol);
   const cell = cellOf(entries[0], protocol);
-  if (detail === 'full' || (detail === 'brief' && cell.text.length <= SHORT_ENTRY)) return [cell];
+  if (detail === 'full' || cell.text.length <= SHORT_ENTRY) return [cell];
   // The values of a single decision compete for one key, so the key can go.
   if (protocol.oneDecision) return [tile('cell', cell.text.replace(/.*=/, ''), Number(cell.color))];
   return rangeOf(entries, protocol);
@@ -174,7 +174,10 @@ export function replyLabel(reply, request, style) {
   const { protocol, detail, maxLines } = style;
   const { message } = reply;
   const mark = markOf(verdictOf(message, protocol));
-  const [fact = [], ...moreFacts] = factsOf(message, style).narrow;
+  const { column, narrow } = factsOf(message, style);
+  const [fact = [], ...moreFacts] = narrow;
+  // Without its request, or next to the word "promise", a reported ballot could pass for the promised one.
+  const [wholeFact = fact] = narrowLines(column.slice(0, 1), style);
   // Without a request in its column, a label must say what it answers, and that it is an answer.
   const layouts = request ? null : verdictLayouts(message, protocol);
   if (detail === 'bare') {
@@ -182,11 +185,13 @@ export function replyLabel(reply, request, style) {
     const noun = fitted(layouts.at(-1)?.[0][0].text ?? '', style);
     // Replies may stand on neighboring lifelines, so the lowest rows have no room for a second line.
     const [verdict = mark] = maxLines > 1 ? narrowLines([[...mark, ...words(t('lanes.reply'))]], style) : [];
-    return plate([noun, verdict, fact], maxLines);
+    return plate([noun, verdict, wholeFact], maxLines);
   }
   const newerTerm = words(request ? newerTermOf(request.message, message, style, true) : '');
-  const rest = [...moreFacts.flat(), ...entryTiles(message, style), ...lossWords(reply)];
+  // On the sender's lifeline, "down" would seem to describe the sender.
+  const loss = reply.loss === 'crash' ? [] : lossWords(reply);
+  const rest = [...moreFacts.flat(), ...entryTiles(message, style), ...loss];
   if (detail === 'brief' && !layouts) return plate([[...mark, ...newerTerm, ...fact], rest], maxLines);
   const verdict = layouts?.[0][0] ?? [...mark, ...words(answerOf(message, style).replace(' · ', ' '))];
-  return plate([verdict, [...newerTerm, ...fact, ...rest]], maxLines);
+  return plate([verdict, [...newerTerm, ...wholeFact, ...rest]], maxLines);
 }

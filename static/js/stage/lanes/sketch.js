@@ -55,7 +55,7 @@ const ROOM = Object.freeze({ inset: 3, min: 42 });
 const MIN_WIDTH_WITH_STRIP = 150;
 
 /** The row heights from which a label may have two lines, and three, px before scaling. */
-const LINE_STEPS = [32, 52];
+const LINE_STEPS = [32, 40];
 
 /** The least distance of a resting dot from the nearest lifeline, and that of a lost message's cross, px before scaling. */
 const OFFSET = Object.freeze({ dot: 16, cross: 7 });

@@ -78,6 +78,23 @@ test.slow('with trail: false, and while a question is open, only messages in fli
     assert.deepEqual(readingOf(lanesOf(inRows({ ...model, ...change }), WIDE)), [['node1: heartbeat t1']]);
 });
 
+test.slow("a caption without links shows its node's request before the exchanges of other nodes", async () => {
+  const room = await sandbox({ nodes: 5 }, ...ELECT);
+  const start = room.model().seq + 1;
+  await room.run({ write: { key: 'x', value: 1, to: 'node1' } }, { settle: true }, { timeout: 'node5' });
+  const step = { index: 1, start, end: room.model().seq, html: '<p>node5 times out.</p>' };
+  const model = inRows({ ...room.model(), lesson: { steps: [step, step] }, step: 1 });
+  assert.ok(model.trail.receded.length > 0);
+  assert.match(readingOf(lanesOf(model, STAGES.phone)).join(), /node5: Request ?Vote/);
+});
+
+test.slow('a reply to a crashed node does not call its sender down', async () => {
+  const room = await sandbox({}, { timeout: 'node1' }, { deliver: 'all' }, { crash: 'node1' }, { settle: true });
+  const lanes = lanesOf(inRows(room.model()), WIDE);
+  assert.equal(lanes.arrows.filter(({ leg }) => leg.loss).length, 2);
+  assert.doesNotMatch(readingOf(lanes).join(), /down/);
+});
+
 test.slow('a reply without its request says what it answers', async () => {
   const model = await atStep('partition', 11);
   assert.ok(model.isQuestionOpen);
