@@ -31,6 +31,9 @@ import { sketchLanes } from './sketch.js';
 
 /** @typedef {{arrow: LaneArrow, column: LaneColumn, track: Point[], element: Element}} DrawnArrow */
 
+/** In motion, an arrow's solid part catches up with its dot once in this many frames, because that takes a repaint. */
+const PROGRESS_INTERVAL = 6;
+
 /** @param {unknown[]} a @param {unknown[]} b */
 const isSameList = (a, b) => a.length === b.length && a.every((each, i) => each === b[i]);
 
@@ -143,15 +146,22 @@ export function createLanes(air, onMessage) {
     Object.assign(drawn, { sketch, looks, frame: [], highlights: [] });
   }
 
-  /** Draws each arrow in flight solid up to its dot, and returns the dots. @param {Model} model */
-  function moveDots(model) {
+  let frames = 0;
+
+  /**
+   * Draws each arrow in flight solid up to its dot, and returns the dots.
+   * @param {Model} model
+   * @param {boolean} isNewSketch
+   */
+  function moveDots(model, isNewSketch) {
     const isMoving = model.isVideoFrame || (model.playing && !(isInMotion(model) && prefersReducedMotion()));
     const flying = model.flights.flatMap((flight) => {
       const found = arrows.get(flight.id);
       if (!found?.arrow.leg.isFlying) return [];
       return { ...found, at: isMoving ? progressOf(flight, found.arrow) : found.arrow.rest };
     });
-    drawProgress(flying);
+    frames += 1;
+    if (isNewSketch || !isInMotion(model) || frames % PROGRESS_INTERVAL === 0) drawProgress(flying);
     return new Map(
       flying.map(({ arrow, column, track, at }) => [arrow.leg.message.id, { offset: column.x, track, at }]),
     );
@@ -176,7 +186,7 @@ export function createLanes(air, onMessage) {
     attr(air.parentElement ?? air, 'data-sliding', onMessage !== undefined && Boolean(model.playing));
     highlight(model);
     const frame = [model.flights, model.playing, model.hold];
-    if (!isSameList(frame, drawn.frame)) lanes = { ...lanes, dots: moveDots(model) };
+    if (!isSameList(frame, drawn.frame)) lanes = { ...lanes, dots: moveDots(model, drawn.frame.length === 0) };
     drawn.frame = frame;
     return lanes;
   };
