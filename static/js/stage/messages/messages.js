@@ -317,7 +317,9 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
   function moveDots(flights) {
     for (const flight of flights) {
       const before = placements.get(flight.id);
+      const dot = lanes?.dots.get(flight.id);
       const element = drawings.get(flight.id)?.element;
+      if (dot && element) moveOnTrack(element, dot);
       if (!before || !element) continue;
       const placement = advanceOnTrack(before, progressOf(withExpectedEnd(flight)));
       placements.set(flight.id, placement);
@@ -336,6 +338,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
     update(model, layout, obstacles, cellAt, labels = [], currentLanes = null) {
       IN_MOTION: if (hasOnlyDots && last?.layout === layout && hasOnlyTimePassed(model, last.model)) {
         last.model = model;
+        lanes = currentLanes;
         return moveDots(model.flights);
       }
       const others = keyOf(obstacles);
@@ -406,7 +409,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       hasOnlyDots =
         mode === 'alone' &&
         !still &&
-        !lanes?.dots.size &&
+        (model.playing || !lanes?.dots.size) &&
         flights.every(({ fade }) => fade === 0) &&
         travelers.every(({ forms }) => forms[0] === DOT);
       draw(items);
