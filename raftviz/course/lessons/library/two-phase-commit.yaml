@@ -162,7 +162,7 @@ steps:
       voted could abort. But all three are uncertain, so they are **blocked** until node1 returns. A real database would
       hold its locks all this time.
 
-      Open *Inspect*, then *Why?*, and choose *Why is nothing happening?*
+      To ask why nothing is happening, open Inspect and select the *Why?* tab.
     sources: ["Bernstein et al. §7.3, §7.4"]
     mark: node2
     do:
