@@ -262,7 +262,7 @@ class Room:
     def close_inspect(self) -> None:
         """Close the Inspect drawer if it is open."""
         if self.model("inspect"):
-            self.button("Close Inspect").or_(self.button("Back to the story")).click()
+            self.page.locator(".tab-bar > button:visible").click()
             self.settle()
 
     def overflow(self, item: str) -> None:

@@ -1,4 +1,4 @@
-"""The column that a sandbox's story and Inspect share, and the story on a phone."""
+"""The column that Inspect shares with the story or a lesson's step, and the story on a phone."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.layout import measure
-from tests.browser.room import Room, elected
+from tests.browser.room import Room, elected, leader_of
 
 Open = Callable[..., Room]
 
@@ -99,3 +99,63 @@ def test_phones_arrow_opens_several_moments_and_the_legend(open_room: Open) -> N
     room.press("Legend")
     expect(room.page.locator("#story-legend-menu .legend")).to_be_in_viewport(ratio=1)
     expect(room.button("Hide suggestions")).to_be_visible()
+
+
+def test_no_card_moves_when_a_student_inspects_leaves_the_script_or_asks_why(
+    open_room: Open,
+) -> None:
+    room = open_room("/lesson/partition?step=12", viewport=WINDOW, reduced_motion="reduce")
+    room.wait_until_loaded()
+    before = room.evaluate(PICTURE)
+    for view in ("Raw state", "Logs"):
+        room.inspect(view)
+        assert room.evaluate(PICTURE) == before, view
+    dispatch(room, type="tab", id="story")
+    room.do_to_node("node1", "Crash")
+    room.wait_until_idle()
+    assert room.evaluate(PICTURE) == before
+    expect(room.page.locator("#lesson :is(.lesson-title, button:disabled):visible")).to_have_count(
+        0
+    )
+    room.press("Back to lesson")
+    expect(room.page.locator(".lesson-title")).to_be_visible()
+    room.do_to_node("node1", "Crash")
+    room.current_moment().get_by_role("button", name="Why?").click()
+    expect(room.page.locator("#why-answer")).to_be_visible()
+    assert room.evaluate(PICTURE) == before
+
+
+def test_covered_step_is_named_and_each_key_returns_to_it(open_room: Open) -> None:
+    room = open_room("/lesson/partition?step=12", viewport=WINDOW)
+    title, back = room.page.locator(".lesson-title"), room.page.locator(".tab-back")
+    for key in ("Escape", "ArrowRight", "ArrowLeft"):
+        room.press("Inspect")
+        expect(title).to_be_hidden()
+        room.page.keyboard.press(key)
+        expect(title).to_be_visible()
+        assert room.model("step") == 11, key
+    room.page.locator(".lesson-sources [tabindex]").press("Enter")
+    expect(back).to_be_focused()
+    expect(back).to_contain_text(room.model("lesson.steps[11].title"))
+    back.click()
+    expect(title).to_be_visible()
+
+    room.press("Inspect")
+    room.resize(1366, 900)
+    expect(title).to_be_visible()
+    room.next_step()
+    room.expect_step(13)
+    expect(room.page.locator("#tabs")).to_be_visible()
+
+
+def test_phone_keeps_the_nodes_of_an_answer_in_view(open_room: Open) -> None:
+    room = elected(open_room, "/sandbox?nodes=5&seed=7", viewport={"width": 390, "height": 664})
+    leader = leader_of(room)
+    follower, *majority = (node for node in room.model("nodes") if node != leader)
+    room.do(f"partition: {[[leader, follower], majority]}")
+    room.do(f"write: {{key: 'x', value: 1, to: '{leader}'}}", "advance: 900")
+    room.do("write: {key: 'y', value: 2}", "advance: 200", "heal: true", "advance: 400")
+    room.page.locator("#caption").get_by_text("Why?").click()
+    room.page.locator(".why-link button").last.click()
+    for node in room.model("nodes"):
+        expect(room.node(node).locator(".card-ground")).to_be_in_viewport(ratio=0.95)

@@ -103,8 +103,8 @@ def test_summary_is_accessible_and_links_to_the_sandbox_and_back(open_room: Open
     expect(story.locator(".lesson-text li")).to_have_count(
         room.model("session.lesson.try").count("<li>")
     )
-    heading = story.get_by_role("heading", name="Experiment", exact=True)
-    expect(heading).to_be_visible()
+    task = story.locator(".lesson-text li").first
+    expect(task).to_be_visible()
     expect(
         story.locator(".story").get_by_text("Timers fire only when you trigger them")
     ).to_be_visible()
@@ -112,10 +112,10 @@ def test_summary_is_accessible_and_links_to_the_sandbox_and_back(open_room: Open
     expect(room.node("node1", "crashed")).to_be_visible()
     crash = room.current_moment().get_by_text("crashes")
     expect(crash).to_be_visible()
-    expect(heading).to_be_visible()
+    expect(task).to_be_visible()
     room.page.keyboard.press("Control+z")
     expect(crash).to_be_hidden()
-    expect(heading).to_be_visible()
+    expect(task).to_be_visible()
     expect(story.get_by_text(f"You branched off at step {len(steps)}.")).to_be_visible()
     room.press("Back to lesson")
     room.expect_step(len(steps))

@@ -3,6 +3,7 @@
 import { t } from '../lib/i18n.js';
 import { jumpKindsOf, markKindsOf } from '../queries/run/jump_kinds.js';
 import { toldMoments } from '../queries/run/moments.js';
+import { coversLesson } from '../queries/screen/story_column.js';
 import { isPresenting } from '../queries/screen/presenting.js';
 import { canNarrate, protocolNamed, supportsAction } from '../queries/cluster/protocol.js';
 import { timersRun } from '../queries/cluster/timers.js';
@@ -158,6 +159,7 @@ export function createCursorActions(context, commands, playback) {
     const own = store.branches().find((branch) => branch.lesson);
     if (!own) return;
     if (isPresenting(uiState)) uiState.selection = null;
+    if (coversLesson(uiState)) uiState.inspect = false; // It would hide the step.
     toBranch(own.id, afterSwitch ? move : undefined);
   }
 

@@ -40,6 +40,7 @@ const ALL_FEATURES = [...Object.keys(PANELS), ...OTHER_FEATURES];
  * @property {Arrangement} arrangement How the node cards are arranged.
  * @property {boolean} [isRequested] Whether the user asked for that arrangement, and so accepts smaller text.
  * @property {string|null} panel The tab on which the step opens the drawer; null if it does not.
+ * @property {boolean} hasPanel Whether the step has such a tab, even if the user has closed it.
  * @property {boolean} pinned Whether the raw state is shown under the stage.
  * @property {boolean} history Whether the client history is shown under the stage.
  * @property {string[]} marked The nodes and entries that the step highlights: "node3", "node3 4".
@@ -143,6 +144,7 @@ function screenAt(steps, at, reader, { violated = false, branched = false, lacks
     isRequested: Boolean(override?.isRequested) && arrangement === override?.arrangement,
     // On a phone the drawer would replace the text, and next to a comparison it would leave no space for the stages.
     panel: panel && !phone && !step?.beside && !own?.closed ? PANELS[panel] : null,
+    hasPanel: Boolean(panel),
     pinned: pinned && !hidden.includes('state'),
     history: origin?.panel === 'clients',
     marked: step?.mark ?? NONE,

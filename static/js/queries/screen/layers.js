@@ -1,5 +1,7 @@
 /** Decides what Escape closes. Dialogs, menus and drags have the focus, and handle the key before the page does. */
 
+import { coversLesson } from './story_column.js';
+
 /** The model's fields for whatever can be open, topmost first. */
 const LAYERS = /** @type {const} */ (['error', 'notice', 'selection', 'guess', 'aside', 'observer']);
 
@@ -12,4 +14,5 @@ export const coversSlide = ({ classroom, inspect, showsAlgorithm, tab, screen })
 
 /** Returns the layer that Escape closes next, if any. @param {import('../../types.js').Model} model */
 export const topLayer = (model) =>
-  LAYERS.find((name) => model[name]) ?? (model.showsAlgorithm || coversSlide(model) ? 'inspect' : null);
+  LAYERS.find((name) => model[name]) ??
+  (model.showsAlgorithm || coversSlide(model) || coversLesson(model) ? 'inspect' : null);

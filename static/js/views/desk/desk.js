@@ -23,14 +23,13 @@ function bannerOf({ session, lesson, inspect, compare, screen }) {
 }
 
 /**
- * Returns whether the run has a story, and nothing else needs its column.
+ * Returns whether Inspect may open in the text column. Otherwise, the text must stay in view beside it.
  * @param {import('../../types.js').Model} model
  */
-function allowsStoryPanel({ session, lesson, inspect, compare, classroom }) {
+function hasOneColumn({ session, screen, compare, classroom }) {
   const hasPoll = (classroom.question?.id ?? 0) > classroom.dismissed;
-  // An experiment's story is in the lesson pane, so it cannot share a column with Inspect.
-  const isDisplaced = compare || hasPoll || (inspect && session.lesson);
-  return session.nodes.length > 0 && !(lesson || session.challenge || session.program || isDisplaced);
+  const needsText = session.challenge || compare || hasPoll || screen.hasPanel;
+  return session.nodes.length > 0 && !(needsText || session.program || classroom.remote);
 }
 
 /**
@@ -69,8 +68,9 @@ export function createDesk(root) {
       attr(root, 'data-beside', model.screen.beside !== null);
       attr(root, 'data-tools', lesson ? model.trying : Boolean(challenge) || root.dataset.mode === 'sandbox');
       if (previous?.screen !== model.screen) attr(root, 'data-hidden', model.screen.hidden.join(' '));
-      hide(storyPanel, !allowsStoryPanel(model) || root.hasAttribute('data-pane'));
-      placeStory();
+      const isOneColumn = hasOneColumn(model) && !root.hasAttribute('data-pane');
+      hide(storyPanel, !isOneColumn || model.lesson !== null);
+      placeStory(isOneColumn && Boolean(lesson));
       markWatched(model);
     },
   };

@@ -1,9 +1,9 @@
 /** The Inspect drawer and its tabs. It also moves the raw state between its tab and its place under the stage. */
 
 import { isDeparture } from '../../queries/run/departures.js';
-import { attr, createButton, hide, html, text, toggle } from '../../lib/dom.js';
+import { attr, createButton, hide, html, style, text, toggle } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { STORY_SUBSTITUTE, isInStoryPanel } from '../../queries/screen/story_column.js';
+import { STORY_SUBSTITUTE, coversLesson, isInStoryPanel } from '../../queries/screen/story_column.js';
 import { icon, iconButton } from '../../ui/icons.js';
 import { SHOWN_EVENT } from '../../ui/when_visible.js';
 
@@ -65,15 +65,14 @@ export function createTabs(root, dispatch) {
   /** Returns the tab that has a view. @param {string|null} id */
   const tabOf = (id) => tabs.find(({ views }) => views.some((view) => view.id === id)) ?? tabs[0];
   const state = /** @type {HTMLElement} */ (document.getElementById('state'));
+  const stageCard = /** @type {HTMLElement} */ (state.parentElement);
   const stateSlot = state.nextElementSibling;
   const buttons = tabs.map(({ button }) => button);
   const list = html('div', { class: 'tab-list', role: 'tablist', 'aria-label': t('tab.panels') }, buttons);
   const closeInspect = () => dispatch({ type: 'inspect', open: false });
   const close = iconButton(t('inspect.close'), 'close', closeInspect, { class: 'icon plain' });
-  const back = createButton([icon('left'), t('events.story')], closeInspect, {
-    class: 'plain tab-back',
-    'aria-label': t('story.back'),
-  });
+  const backLabel = html('span');
+  const back = createButton([icon('left'), backLabel], closeInspect, { class: 'plain tab-back' });
   root.prepend(
     html('h2', { class: 'visually-hidden', text: t('inspect.title') }),
     html('div', { class: 'tab-bar' }, [back, list, close]),
@@ -124,12 +123,24 @@ export function createTabs(root, dispatch) {
     }
   }
 
+  /** Names what the drawer covers on the button that returns to it. @param {Model} model */
+  function drawBack({ lesson, step }) {
+    const at = Math.max(0, step);
+    const place = lesson && { step: at + 1, of: lesson.steps.length, title: lesson.steps[at].title };
+    text(backLabel, place ? t('inspect.step', place) : t('events.story'));
+    attr(back, 'aria-label', place ? t('inspect.step.back', place) : t('story.back'));
+  }
+
   /** @param {Model} model @param {boolean} pinned Whether the raw state is under the stage. */
   function draw(model, pinned) {
     const focused = document.activeElement;
     const hadFocus = root.contains(focused);
     const opens = model.inspect && root.hidden;
     hide(root, !model.inspect);
+    // While the raw state is in its tab, a gap holds its place, so that the cards do not move.
+    if (pinned || !model.screen.pinned) style(stageCard, '--state-height', null);
+    else if (state.parentElement !== root)
+      style(stageCard, '--state-height', `${state.getBoundingClientRect().height}px`);
     if (pinned && state.parentElement === root) stateSlot?.before(state);
     else if (!pinned && state.parentElement !== root) root.lastElementChild?.before(state);
     for (const tab of tabs) drawTab(tab, model);
@@ -148,6 +159,8 @@ export function createTabs(root, dispatch) {
       button.focus({ preventScroll: true });
     } else if (opens && narrow.matches && model.showsAlgorithm) {
       button.focus({ preventScroll: true }); // The drawer covers the citation that opened it.
+    } else if (opens && model.lesson && coversLesson(model) && focused?.closest('#lesson')) {
+      back.focus({ preventScroll: true });
     }
   }
 
@@ -159,6 +172,7 @@ export function createTabs(root, dispatch) {
   function update(model) {
     latest = model;
     const { inspect, tab, screen, branches } = model;
+    if (inspect) drawBack(model);
     const violation = isDeparture(model.violation, model.session) ? null : model.violation;
     // An experiment adds the strip and the tools, which leave a phone no height for the raw state.
     const isCrowded = model.nodes.length > MAX_PINNED_ON_PHONE || !model.lesson || model.trying;
@@ -168,6 +182,7 @@ export function createTabs(root, dispatch) {
       inspect,
       tab,
       pinned,
+      screen.pinned,
       screen.hidden,
       branches.length,
       violation !== null,

@@ -173,6 +173,7 @@ export function createLesson(root, dispatch) {
     if (key === textKey) return false;
     textKey = key;
     text(title, content.title);
+    hide(title, content.title === '');
     richText(lessonText, content.html, { links: true });
     sources.textContent = content.sources.join(' · ');
     citations.update(content.sources, model.protocol.name);
@@ -248,11 +249,12 @@ export function createLesson(root, dispatch) {
     const experiments = from && from.index === Number(lesson?.steps.length) - 1 ? lesson?.try : '';
     // The step's text describes the lesson's run, which this branch has left.
     const hasTools = fallback === 'lesson.own' && !isPresenting(model);
-    const prompt =
-      from && hasTools ? (from.experiment ?? (experiments || `<p>${t('lesson.experiment.hint')}</p>`)) : '';
+    const prompt = from && hasTools ? (from.experiment ?? experiments ?? '') : '';
     const reason = isStalled ? `<p>${t('lesson.experiment.stalled')}</p>` : '';
+    // Only an audience needs a heading to notice an experiment. Elsewhere, the story needs the room.
+    const heading = isPresenting(model) ? t('lesson.experiment') : '';
     const content = {
-      title: t(from ? 'lesson.experiment' : lesson ? fallback : 'guess.title'),
+      title: from ? heading : t(lesson ? fallback : 'guess.title'),
       html: reason + prompt,
       sources: [],
     };
@@ -280,6 +282,7 @@ export function createLesson(root, dispatch) {
 
     if (lesson && step) drawStep(model, lesson, step, answer);
     else drawFreePlay(model);
+    hide(body, title.hidden && !lessonText.hasChildNodes() && !step && !model.guess);
     buttons.update(model, asking);
     if (step && waiting) text(pause, t(`lesson.pause.${waiting}`, { button: t('lesson.skip') }));
     else text(pause, timersHint(model));

@@ -68,8 +68,8 @@ export function createLessonButtons(dispatch) {
 
       hide(root, !lesson && !model.branches.some((each) => each.lesson));
       attr(root, 'data-branched', !lesson);
-      attr(back, 'disabled', !lesson || (step <= 0 && !ended));
-      attr(replay, 'disabled', !lesson);
+      for (const each of [back, replay]) hide(each, !lesson);
+      attr(back, 'disabled', step <= 0 && !ended);
       toggle(next, 'primary', !asking);
       toggle(next, 'lesson-skip', asking);
       const key = !lesson ? 'lesson.home' : asking ? 'lesson.skip' : nextButton(model);

@@ -165,7 +165,8 @@ export function createLinkHighlights(root) {
 
   function draw() {
     const active = activeLink();
-    const link = active?.word.offsetParent ? active : undefined;
+    const isShown = active?.word.offsetParent && getComputedStyle(active.word).visibility !== 'hidden';
+    const link = isShown ? active : undefined;
     const box = link && outlineOf(stage, link);
     if (link && box) {
       drawLine(link, box);

@@ -76,6 +76,10 @@ export function createStage(root, dispatch) {
     async () => (await import('./answer_arrows.js')).createAnswerArrows(root),
     (/** @type {Model} */ model, /** @type {Layout} */ _layout) => model.question !== null,
   );
+  const answerNodes = createWhenIdle(
+    async () => (await import('./answer_nodes.js')).createAnswerNodes(root),
+    (/** @type {Model} */ model, /** @type {Layout} */ _layout) => model.question !== null,
+  );
   /** @type {import('../../stage/sides.js').Partition} */
   let partition = { wall: null, button: null, boxes: [], wallAreas: [] };
   createGestures(svgRoot, layers.links, root, dispatch, () => latest && layout && { model: latest, layout, partition });
@@ -139,6 +143,7 @@ export function createStage(root, dispatch) {
     if (hasOnlyMoved) return void (lastModel = model);
     placeHealButton(partition.button);
     answerArrows.update(model, layout);
+    answerNodes.update(model, layout);
     keyboard.update(model, layout);
     if (
       layout !== previous ||
