@@ -4,6 +4,7 @@
  */
 
 import { placeLabels, textWidth } from './geometry/labels.js';
+import { LANES } from './geometry/rows.js';
 import { pairsOf, routePath, routePoint } from './geometry/routes.js';
 import { svg, toggle } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
@@ -22,6 +23,9 @@ import { headPath } from './messages/message_arrows.js';
  * @property {boolean} isOneWay
  * @property {string} note The loss, latency and duplication of a working lane; empty for a cut lane.
  */
+
+/** The height of a link's note, px before scaling. */
+const NOTE_HEIGHT = 16;
 
 /**
  * @param {LinkView|undefined} link
@@ -75,6 +79,22 @@ export function linkFaults(links, layout, walled = new Set()) {
 }
 
 /**
+ * Returns the notes of slow or lossy links, each with the points that it may be centered on. Narrow lanes have no room
+ * for both a note and a column of messages, so a note that all those links share is written once, above them.
+ * @param {Fault[]} faults
+ * @param {Layout} layout
+ */
+function notesOf(faults, { lanes, scale }) {
+  const notes = faults
+    .filter(({ note }) => note)
+    .map(({ route, note }) => ({ note, points: [0.5, 0.35, 0.65, 0.2, 0.8].map((at) => routePoint(route, at)) }));
+  const isAlike = new Set(notes.map(({ note }) => note)).size === 1;
+  if (!lanes || !isAlike || lanes.width >= LANES.twoColumns * scale) return notes;
+  const heading = { x: lanes.x + lanes.width / 2, y: lanes.y - (NOTE_HEIGHT / 2 + 4) * scale };
+  return [{ note: notes[0].note, points: [heading, ...notes[0].points] }];
+}
+
+/**
  * Creates the view that draws the links between nodes.
  * @param {SVGGElement} layer
  * @param {SVGGElement} marks The layer above the links, for crosses and labels.
@@ -125,16 +145,14 @@ export function createLinks(layer, marks, onSelect) {
       );
     }
 
-    const notes = faults
-      .filter(({ note }) => note)
-      .map(({ route, note }) => ({ note, points: [0.5, 0.35, 0.65, 0.2, 0.8].map((at) => routePoint(route, at)) }));
+    const notes = notesOf(faults, layout);
     if (shared) {
       const bottom = layout.height - 10 * scale;
       const points = [{ x: layout.center.x, y: bottom }, { x: layout.width, y: bottom }, layout.center];
       notes.push({ note: t('link.all', { note: shared }), points });
     }
     const labels = notes.map(({ note, points }, id) => {
-      const [width, height] = [(textWidth(note, 12) + 6) * scale, 16 * scale];
+      const [width, height] = [(textWidth(note, 12) + 6) * scale, NOTE_HEIGHT * scale];
       const candidates = [0, 0.55, -0.55].flatMap((shift) =>
         points.map(({ x, y }) => ({
           x: Math.max(2, Math.min(layout.width - width - 2, x + (shift - 0.5) * width)),

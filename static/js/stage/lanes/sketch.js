@@ -145,7 +145,7 @@ function sketchColumn({ key, calls, claim, label, answers, run, width }, x, spac
 function roomOf({ layout, marks }, scale) {
   const lanes = /** @type {Box} */ (layout.lanes);
   const edge = lanes.x + lanes.width;
-  const beside = marks.filter(({ y }) => y < lanes.y + lanes.height);
+  const beside = marks.filter(({ y, height }) => y + height > lanes.y && y < lanes.y + lanes.height);
   const clear = Math.max(lanes.x, ...beside.map(({ x, width }) => x + width)) + ROOM.inset * scale;
   const left = Math.max(lanes.x + 2 * scale, Math.min(clear, edge - ROOM.min * scale));
   const hasStrip = edge - left >= MIN_WIDTH_WITH_STRIP * scale;

@@ -95,3 +95,10 @@ test.slow("the columns of messages leave a link's delay uncovered", async () => 
     assert.ok(end < Math.min(...starts), note.textContent);
   }
 });
+
+test.slow("above a phone's narrow lanes, the delay that all slow links share is written once", async () => {
+  const { root, layout } = draw(await atStep('course-quiz', 11), 'rows', { width: 390, height: 270 });
+  const notes = all('.lane-note', root);
+  assert.equal(notes.length, 1);
+  assert.ok(numbersIn(notes[0], 'y')[0] < layout.lanes.y);
+});
