@@ -209,11 +209,13 @@ steps:
     seconds: 35
 
 recap: |
-  - A timeout starts an election. The follower increments its term, votes for itself and sends RequestVote to the other
-    nodes.
-  - Each term has at most one leader. A node votes at most once per term, and winning takes a majority.
-  - A vote belongs to one term. A node that moves to a higher term is free to vote again.
-  - Heartbeats keep a leader in office. Each one resets a follower's election timer.
+  - An election timeout starts a leader election. The follower becomes a candidate, increments its term (currentTerm),
+    votes for itself and sends RequestVote to the others.
+  - Each term has at most one leader. A node votes for at most one candidate per term, and winning takes a majority.
+  - In a higher term, a node is free to vote again. Within a term, it may grant its vote again only to the candidate in
+    votedFor, because the first reply may have been lost.
+  - Heartbeats keep a leader in office. Each is an AppendEntries request without entries, and resets a follower's
+    election timer.
 try: |
   - Go back to the first step, and make node2 and node3 time out together. Which one gets node1's vote? What happens to
     the other candidate?

@@ -471,9 +471,10 @@ steps:
     seconds: 45
 
 recap: |
-  - An old entry on a majority can still be lost. A node with an entry from a later term can win and overwrite it.
-  - A leader counts replicas only for its own term. Committing an entry from that term also commits all the older ones
-    before it.
+  - An old entry on a majority can still be lost. While an entry from a previous term is uncommitted, a node with an
+    entry from a later term may win and overwrite it.
+  - A leader counts replicas only for its current term. Advancing commitIndex to an entry from that term also commits
+    the entries from earlier terms before it.
   - After that, no node without the entry can win. This preserves Leader Completeness, and with it State Machine Safety.
   - Many new leaders append a no-op right away. Otherwise, older entries have to wait for the next client write.
 try: |

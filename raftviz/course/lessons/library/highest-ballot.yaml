@@ -253,8 +253,9 @@ steps:
     seconds: 35
 
 recap: |
-  - A proposer adopts the highest ballot's value. It can use its own value only if no promise reports one.
-  - A majority must accept the same ballot. Acceptances from different ballots cannot be combined.
+  - A proposer adopts the highest ballot's value. That is the highest-numbered proposal in the promises. It can use its
+    own value only if no promise reports one.
+  - A majority of acceptors must accept the same ballot. Acceptances from different ballots cannot be combined.
   - The highest reported ballot is enough. Its proposer had already accounted for all lower ballots.
   - The outcome can depend on which nodes reply. That is true only while nothing has been chosen.
 try: |

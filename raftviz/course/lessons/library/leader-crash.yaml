@@ -338,9 +338,12 @@ steps:
     seconds: 40
 
 recap: |
-  - Followers cannot observe a crash. Failover begins when heartbeats stop and a follower times out.
-  - Every later leader has all committed entries. A node votes only for a log that is at least as up to date as its own.
-  - If a client gets no reply, the outcome is unknown. Its write may already be committed, or it may be overwritten.
+  - Followers cannot observe a crash. Failover begins when the leader's heartbeats stop and a follower's election
+    timeout expires.
+  - Every later leader has all committed entries. By the election restriction, a node votes only for a log at least as
+    up to date as its own (lastLogTerm, then lastLogIndex).
+  - If a client gets no reply, the outcome is unknown. Its write may already be committed. An uncommitted one may still
+    be committed later, or be overwritten and lost.
   - A new leader can start with a no-op entry. Once that is committed, the leader knows that every earlier entry is too.
 try: |
   - Crash node2 now, while all the logs match, and make node3 time out. Does it win? With whose vote?

@@ -382,11 +382,12 @@ steps:
     seconds: 50
 
 recap: |
-  - The leader backs up until the logs match. Each time the consistency check fails, it lowers that follower's
-    nextIndex.
-  - One matching entry is enough. If two logs have an entry with the same index and term, all earlier entries match too.
-  - A follower truncates at the first conflict. It keeps matching entries, and extra ones stay until a new entry
-    conflicts.
+  - The leader backs up until the logs match. Each time a diverged follower fails the consistency check of
+    AppendEntries, the leader decrements that follower's nextIndex.
+  - One matching entry is enough (Log Matching). If two logs have an entry with the same index and term (prevLogIndex
+    and prevLogTerm), all earlier entries match too.
+  - A follower truncates at the first conflict. It keeps matching entries after prevLogIndex, and extra ones stay until
+    a new entry conflicts.
   - Deleted entries were never committed. Otherwise, a node without them could not have been elected.
 try: |
   - Go back to the first step and make d time out instead. Does it win? Whose log does the cluster end up with?

@@ -241,11 +241,14 @@ steps:
     seconds: 35
 
 recap: |
-  - A majority in one ballot chooses a value. The nodes may not find out until later.
-  - A proposer needs two phases. In phase 1, a majority promises its ballot. In phase 2, a majority accepts its value.
+  - A majority in one ballot chooses a value. The value is chosen once that many acceptors have accepted it. The nodes
+    may not learn this until later.
+  - A proposer needs two phases. In phase 1 (Prepare), a majority of acceptors promises its ballot. In phase 2 (Accept),
+    a majority accepts its value.
   - Later ballots repeat a chosen value. A proposer must adopt the value from the highest ballot that the promises
     report.
-  - A proposer never reuses a ballot. That holds even after a restart, or one ballot could carry two values.
+  - A proposer never reuses a ballot (proposal number). That holds even after a restart, or one ballot could carry two
+    values.
 try: |
   - Ask node2 for milk. How long does the reply take? Does node2 start a ballot?
   - Crash node2 and restart it. It still holds tea, but its commitIndex is 0. Ask it for milk again. What does it

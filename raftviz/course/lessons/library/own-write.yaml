@@ -209,8 +209,10 @@ steps:
 
       The heartbeat to node2 is lost, so node2 has still not applied [entry 3](@node2.log.3). It makes Ann wait. The next
       heartbeat gets through, node2 applies the entry, and only then does she
-      [see the {node2.stateMachine.photo}](@node2.stateMachine). The highest index that a node has applied is its
-      **lastApplied**.
+      [see the {node2.stateMachine.photo}](@node2.stateMachine).
+
+      A node's commitIndex is the highest index that it knows is committed. Its **lastApplied** is the highest that it has
+      applied to its state machine. Applying can take time, so lastApplied may lag behind commitIndex, but never passes it.
     sources: ["dissertation §6.4"]
     mark: node2 3
     do:

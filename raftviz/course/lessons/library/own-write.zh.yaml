@@ -78,7 +78,9 @@ steps:
     say: |
       链路恢复，Ann 向 node2 发出一次跟随者读取。node2 向 node1 索取读索引。node1 通过 node3 确认自己仍是领导者，然后回复 3。
 
-      发给 node2 的心跳丢失了，所以 node2 还没有应用[条目 3](@node2.log.3)，只能让 Ann 等待。下一次心跳送达后，node2 应用了这个条目，她这才[看到 {node2.stateMachine.photo}](@node2.stateMachine)（狗）。节点已应用的最大索引叫做它的 **lastApplied**。
+      发给 node2 的心跳丢失了，所以 node2 还没有应用[条目 3](@node2.log.3)，只能让 Ann 等待。下一次心跳送达后，node2 应用了这个条目，她这才[看到 {node2.stateMachine.photo}](@node2.stateMachine)（狗）。
+
+      commitIndex 是节点已知提交的最大索引，**lastApplied** 则是它已应用到状态机的最大索引。应用需要时间，所以 lastApplied 可能落后于 commitIndex，但绝不会超过它。
     notes: |
       这次读取用的是 `mode: follower`。用来确认领导者身份的那轮心跳通常也会让跟随者赶上，所以我们把它丢弃，以便看到等待。etcd 的跟随者就是这样处理线性一致读的。
 

@@ -547,11 +547,14 @@ steps:
     seconds: 20
 
 recap: |
-  - The majority continues without the cut-off node. The leader learns first that an entry is committed, and then tells
-    its followers.
-  - A partition looks like a crash. A node that receives nothing keeps starting elections, and its term keeps rising.
-  - Leader stickiness covers only vote requests. A leader still steps down when a reply carries a higher term.
-  - No committed entry is lost. When the partition heals, the leader brings the lagging node up to date.
+  - The majority continues without the cut-off node. The leader learns first that an entry is committed. It advances its
+    commitIndex, and tells its followers in leaderCommit.
+  - A network partition looks like a crash. An isolated node receives nothing, so it keeps starting elections, and its
+    term keeps rising.
+  - Leader stickiness covers only RequestVote requests. A leader still steps down to follower when a reply carries a
+    higher term.
+  - No committed entry is lost. When the partition heals, the leader sends the missing entries, and the lagging follower
+    catches up.
 try: |
   - Isolate the leader, node1, in both directions and write to it. Does the client get a reply? What is in node1's log?
   - Heal everything, then cut only node3 → node1, so the leader no longer receives node3's replies. Which of the two

@@ -226,10 +226,12 @@ steps:
     seconds: 35
 
 recap: |
-  - A promise only rules out lower ballots. It does not commit the node to accepting any value.
+  - An acceptor's promise only rules out lower ballots. This reply to Prepare does not commit the node to accepting any
+    value.
   - A promise reports the last accepted value. It also gives the ballot in which the node accepted that value.
   - A node can always promise a higher ballot. Accepting a value in ballot n also counts as a promise for n.
-  - A promise goes to disk before the reply. A node that forgot it could accept a ballot that it had ruled out.
+  - A promise is persisted to disk before the reply. An acceptor that forgot it in a crash could accept a ballot that it
+    had ruled out.
 try: |
   - Go back to the step “Bob is in a hurry” and deliver node1's Accept to node3 before node2's Prepare. Which value is
     chosen, and what reply does Bob get?

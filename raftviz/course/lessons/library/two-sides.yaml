@@ -353,8 +353,10 @@ recap: |
   - Only a side with a quorum can commit. Two leaders can exist at once, in different terms, without causing split
     brain.
   - The minority side is unavailable. Its writes and reads must wait. In CAP terms, Raft chooses consistency.
-  - A higher term makes a stale leader step down. That alone does not delete any entries.
-  - Conflicting entries are deleted. So is everything after them. None of those entries was committed.
+  - A higher term makes a stale leader step down. The old leader becomes a follower. That alone does not delete any
+    entries.
+  - Conflicting entries are deleted. The follower truncates its log, so everything after them goes too. All of those
+    entries were uncommitted.
 try: |
   - Partition the nodes 2|2|1 and make one follower in each group time out. Can any of them win?
   - Heal everything and, if necessary, get node3 elected. Partition node3 and node4 from the rest, and get node1 elected

@@ -388,11 +388,12 @@ steps:
     seconds: 40
 
 recap: |
-  - The nodes agree on one log. Each applies the same changes in the same order, so their replicas stay the same.
+  - The nodes agree on one log. Each applies the same changes to its state machine in the same order, so their replicas
+    stay the same.
   - A committed entry is never lost. An entry is committed once the leader that created it has replicated it to a
-    majority.
-  - 2f+1 nodes tolerate f crashes. The rest still form a majority, and any two majorities overlap. Raft assumes that no
-    node lies.
+    majority, or quorum.
+  - 2f+1 nodes tolerate f crashes, if no node lies. Crashed nodes still count toward the cluster's size. The other f+1
+    form a majority, and any two majorities overlap.
   - No reply does not mean failure. The leader reports success only for a committed write. Until then, the client cannot
     tell.
 try: |
