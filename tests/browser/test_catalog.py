@@ -10,6 +10,7 @@ from playwright.sync_api import BrowserContext, Page, expect
 
 from raftviz.course import challenges, lessons
 from raftviz.course.lessons.chapters import chapters
+from tests.browser.room import Room
 from tests.server.process import Server
 
 Contexts = Callable[..., BrowserContext]
@@ -84,6 +85,23 @@ def test_lessons_can_be_searched_and_filtered(context: Contexts, server: Server)
     own = re.compile("-raftviz-(home|demo|site|old_browser)")
     assert [url for url in scripts if not own.search(url)] == []
     assert [url for url in asked if "socket.io" in url] == []
+
+
+def test_step_is_looked_up_from_a_lesson_without_changing_where_to_resume(
+    context: Contexts, server: Server
+) -> None:
+    page = context().new_page()
+    page.goto(f"{server.url}/lesson/election?lang=en&step=3")
+    Room(page).expect_step(3)
+    page.locator("#header").get_by_role("link", name="Search").click()
+    expect(page.get_by_role("searchbox")).to_be_focused()
+    page.keyboard.type("why are election timeouts random")
+    page.locator('.course-step[href^="/lesson/split-vote?step=10&"]').click()
+    Room(page).expect_step(10)
+    page.reload()
+    Room(page).expect_step(10)
+    page.goto(f"{server.url}/")
+    expect(page.locator("#resume")).to_have_attribute("href", "/lesson/election?step=3")
 
 
 def test_slow_search_does_not_show_its_results_after_a_later_one(

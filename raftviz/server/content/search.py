@@ -8,12 +8,14 @@ from __future__ import annotations
 import json
 import textwrap
 from collections.abc import Iterable, Iterator
+from itertools import zip_longest
 from pathlib import Path
 from typing import TYPE_CHECKING, NotRequired, TypedDict
 
 from raftviz.course.lessons import Lesson
 from raftviz.course.lessons.format import template
 from raftviz.course.lessons.material.glossary import Term, glossary
+from raftviz.course.lessons.model import Step, StepTranslation, Translation
 from raftviz.server.content.course import Course
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.outlines import Outline
@@ -61,6 +63,17 @@ class Document(TypedDict):
     body: str
     #: A search that contains one of these lists the document first.
     phrases: NotRequired[list[str]]
+    #: A lesson's steps and the points of its recap, each as lines that are searched like `body`.
+    #: The first line is shown: a step's title, or the point itself.
+    steps: NotRequired[list[list[str]]]
+    recap: NotRequired[list[list[str]]]
+
+
+class LessonVersion(TypedDict):
+    """The lines of each step and the points of the recap, in one language."""
+
+    steps: list[list[str]]
+    recap: list[str]
 
 
 class LessonText(TypedDict):
@@ -68,6 +81,9 @@ class LessonText(TypedDict):
 
     topics: str
     body: str
+    #: By language. The original comes first, under an empty key. Its steps also hold the
+    #: definitions of the terms that they teach.
+    versions: dict[str, LessonVersion]
 
 
 def search_documents(
@@ -87,7 +103,7 @@ def search_documents(
             for name in yield_between((main, *deeper)):
                 kind = number if name == main else translate("course.deeper", language)
                 text = stored.get(name) or _lesson_text(library.find(name))
-                documents.append(_lesson(course, name, text, f"{kind} · {chapter.title}"))
+                documents.append(_lesson(course, name, text, f"{kind} · {chapter.title}", language))
         place = f"{translate('challenge.home', language)} · {chapter.title}"
         documents += [
             _outlined(course, course.challenges[name], f"/challenge/{name}", place)
@@ -143,12 +159,24 @@ def _outlined(course: Course, outline: Outline, path: str, place: str) -> Docume
     }
 
 
-def _lesson(course: Course, lesson_id: str, text: LessonText, place: str) -> Document:
+def _lesson(
+    course: Course, lesson_id: str, text: LessonText, place: str, language: str
+) -> Document:
     document = _outlined(course, course.lessons[lesson_id], f"/lesson/{lesson_id}", place)
     document["weight"] = 1
     document["topics"] = _joined([document["topics"], text["topics"]])
     document["body"] = _joined([document["body"], text["body"]])
     document["phrases"] = [phrase for term in _terms(lesson_id) for phrase in term["phrases"]]
+    versions = [
+        each for key, each in sorted(text["versions"].items(), key=lambda item: item[0] != language)
+    ]
+    document["steps"] = [
+        [line for lines in step for line in lines]
+        for step in zip(*(each["steps"] for each in versions))
+    ]
+    # A teacher's translation may have more or fewer points than the original.
+    points = zip_longest(*(each["recap"] for each in versions), fillvalue="")
+    document["recap"] = [list(point) for point in points]
     return document
 
 
@@ -162,12 +190,16 @@ def _terms(lesson_id: str) -> list[Term]:
 def _lesson_text(lesson: Lesson) -> LessonText:
     terms = _terms(lesson.id)
     names = (name for term in terms for name in (term["name"], *term["forms"], term["synonyms"]))
-    prose = (_plain(text) for text in yield_between(_public_texts(lesson)) if text)
     sources = (source for step in lesson.steps for source in step.sources)
-    definitions = (term["definition"] for term in terms)
+    versions = {"": _version(lesson), **{key: _version(each) for key, each in lesson.texts.items()}}
+    for number, lines in enumerate(versions[""]["steps"], 1):
+        lines += [
+            f"{term['name']}: {term['definition']}" for term in terms if term["step"] == number
+        ]
     return {
         "topics": _joined([*names, *_title_synonyms(lesson)]),
-        "body": _joined([*prose, *sources, *definitions]),
+        "body": _joined(sources),
+        "versions": versions,
     }
 
 
@@ -181,17 +213,21 @@ def _title_synonyms(lesson: Lesson) -> Iterator[str]:
                 yield term["synonyms"]
 
 
-def _public_texts(lesson: Lesson) -> Iterator[str]:
-    """Yield the Markdown that any student may read: no notes, answers or explanations of answers."""
-    for step in lesson.steps:
-        yield from (step.title, step.say)
-        yield from (each.question for each in (step.ask, step.predict) if each)
-    yield lesson.recap
-    for translation in lesson.texts.values():
-        for texts in translation.steps:
-            yield from (texts.title, texts.say)
-            yield from (each.question for each in (texts.ask, texts.predict) if each)
-        yield translation.recap
+def _version(texts: Lesson | Translation) -> LessonVersion:
+    steps: Iterable[Step | StepTranslation] = texts.steps
+    return {
+        "steps": [_public_lines(step) for step in yield_between(steps)],
+        "recap": [point.removeprefix("- ") for point in _plain(texts.recap).splitlines()],
+    }
+
+
+def _public_lines(step: Step | StepTranslation) -> list[str]:
+    """Return the title and paragraphs that any student may read: no notes, answers or explanations."""
+    questions = (each.question for each in (step.ask, step.predict) if each)
+    return [
+        step.title,
+        *(line for text in (step.say, *questions) for line in _plain(text).splitlines()),
+    ]
 
 
 def _page(path: str, language: str) -> Document:

@@ -30,6 +30,7 @@ export function createLessonUrlSync(params, onChange) {
     const url = new URL(location.href);
     url.searchParams.set('step', String(urlStep));
     url.searchParams.delete('event');
+    url.searchParams.delete('lookup');
     // Without its event, an old link would reload as the current edition.
     if (edition) url.searchParams.set('edition', editionNumber(edition));
     else url.searchParams.delete('edition');

@@ -421,7 +421,7 @@ const parts = [
   createRulesSlot({ ...context, room, dispatch, runHistory }),
   bugs,
   ...(isOfflinePage() ? [] : [classroom.part, classView]),
-  createProgress(dateNow),
+  createProgress(dateNow, undefined, queryParam('lookup') === 'yes'),
   createWakeLock(),
   presence,
   ...(page.kind === 'lesson' && !isOfflinePage()

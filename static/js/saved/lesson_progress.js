@@ -198,12 +198,15 @@ export function currentProgress({ step, ended, answers: given, session }, lesson
  * Creates a view that saves the user's lesson progress whenever it changes.
  * @param {() => number} now Returns the current time, ms since the epoch.
  * @param {StorageArea} [storage]
+ * @param {boolean} [isLookup] Whether a search result opened the page. Nothing is saved until the user leaves its step.
  * @returns {import('../types.js').ViewPart}
  */
-export function createProgress(now, storage = browserStorage) {
+export function createProgress(now, storage = browserStorage, isLookup = false) {
   /** @type {unknown[]} */
   let saved = [];
   let wasPresenting = false;
+  /** @type {number|undefined} */
+  let firstStep;
   return {
     update(model) {
       const { lesson, step, ended, answers, session } = model;
@@ -213,6 +216,9 @@ export function createProgress(now, storage = browserStorage) {
       if (isPresenting || wasPresenting) saved = inputs;
       wasPresenting = isPresenting;
       if (!lesson || step < 0 || session.draft || inputs.every((each, index) => each === saved[index])) return;
+      firstStep ??= step;
+      isLookup &&= step === firstStep && !ended;
+      if (isLookup) return;
       saved = inputs;
       const progress = { ...currentProgress(model, lesson, storage), at: now() };
       writeStoredValue(PROGRESS_KEY, { ...readProgress(storage), [lesson.id]: progress }, storage);

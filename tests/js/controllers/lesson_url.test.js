@@ -21,6 +21,8 @@ const CASES = {
   'leaving a linked event': { opened: 'step=7&event=40', read: [6, 7], then: 'step=8', written: 1 },
   'an earlier edition': { opened: 'event=40', edition: 'x-1', read: [6, 7], then: 'step=8&edition=1', written: 1 },
   'the current edition': { opened: 'event=40&edition=2', read: [6, 7], then: 'step=8', written: 1 },
+  'a looked-up step': { opened: 'step=5&lookup=yes', read: [4], then: 'step=5&lookup=yes', written: 0 },
+  'reading on from it': { opened: 'step=5&lookup=yes', read: [4, 5], then: 'step=6', written: 1 },
   'a comparison': { opened: 'step=3&compare=paper', read: [2, 3], then: 'step=4&compare=paper', written: 1 },
   "the reader's own branch": { opened: 'step=3', read: [2, null, null], then: 'step=3', written: 0 },
 };

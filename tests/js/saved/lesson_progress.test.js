@@ -35,10 +35,34 @@ function browser(record) {
     read,
     summary: (steps = 5) => summarizeProgress(read(), steps, 3),
     restore: (urlHasStep, shown = lesson) => answersToRestore(shown, urlHasStep, storage),
+    lookUp() {
+      const view = createProgress(() => 2, storage, true);
+      return (model) => view.update({ lesson, ended: false, answers: {}, session: {}, ...model });
+    },
     show: (model) =>
       createProgress(() => 2, storage).update({ lesson, step: 0, ended: false, answers: {}, session: {}, ...model }),
   };
 }
+
+test('looking up a step changes no progress, even if its question is answered', () => {
+  for (const record of [undefined, RELEASED]) {
+    const { lookUp, read } = browser(record);
+    const show = lookUp();
+    for (const model of [{ step: -1 }, { step: 4 }, { step: 4, answers: { 4: 0 } }]) show(model);
+    assert.deepEqual(read(), record);
+  }
+});
+
+test('progress is saved again once the reader goes on from a looked-up step', () => {
+  const reading = browser();
+  const show = reading.lookUp();
+  for (const step of [2, 3, 2]) show({ step, answers: { 2: 0 } });
+  assert.deepEqual([reading.summary().step, reading.read().seen, reading.read().right], [4, [2, 3], 1]);
+  const finishing = browser();
+  const finish = finishing.lookUp();
+  for (const ended of [false, true]) finish({ step: 4, ended });
+  assert.equal(finishing.summary().state, 'done');
+});
 
 test('only the steps that were shown count as viewed', () => {
   const { show, summary } = browser();

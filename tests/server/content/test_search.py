@@ -51,7 +51,7 @@ def test_teachers_lesson_is_searched_even_with_a_builtin_id(static: Path) -> Non
     mine = replace(starter, steps=(replace(starter.steps[0], say="aardvark"),))
     library = LessonLibrary([*LIBRARY.lessons(), mine, replace(mine, id="election")])
     documents = search_documents(library, "en", static)
-    found = [each["path"] for each in documents if "aardvark" in each["body"]]
+    found = [each["path"] for each in documents if "aardvark" in str(each.get("steps"))]
     assert found == ["/lesson/election", f"/lesson/{mine.id}"]
 
 
@@ -72,6 +72,37 @@ def test_lesson_is_found_by_the_synonyms_of_the_terms_that_it_defines(static: Pa
     topics = {each["path"]: each["topics"] for each in search_documents(LIBRARY, "en", static)}
     for term in glossary("en"):
         assert term["synonyms"] in topics[f"/lesson/{term['lesson']}"]
+
+
+@pytest.mark.parametrize(("language", "other"), [("en", "zh"), ("zh", "en")])
+def test_steps_and_points_are_shown_in_one_language_and_searched_in_both(
+    static: Path, language: str, other: str
+) -> None:
+    lesson = LIBRARY.find("election")
+    shown, searched = (lesson.texts.get(each, lesson) for each in (language, other))
+    documents = search_documents(LIBRARY, language, static)
+    (found,) = (each for each in documents if each["path"] == "/lesson/election")
+    assert [lines[0] for lines in found["steps"]] == [step.title for step in shown.steps]
+    assert all(step.title in lines for step, lines in zip(searched.steps, found["steps"]))
+    for place, texts in enumerate((shown, searched)):
+        points = " ".join(f"- {lines[place]}" for lines in found["recap"])
+        assert points.split() == texts.recap.split()
+
+
+def test_translation_with_fewer_points_quotes_only_its_own(static: Path) -> None:
+    lesson = LIBRARY.find("election")
+    texts = {"zh": replace(lesson.texts["zh"], recap="一")}
+    mine = replace(lesson, id="mine", recap="- One\n- Two", texts=texts)
+    documents = search_documents(LessonLibrary([*LIBRARY.lessons(), mine]), "zh", static)
+    (found,) = (each for each in documents if each["path"] == "/lesson/mine")
+    assert found["recap"] == [["一", "One"], ["", "Two"]]
+
+
+def test_step_is_searched_with_the_definitions_of_its_terms(static: Path) -> None:
+    documents = {each["path"]: each for each in search_documents(LIBRARY, "en", static)}
+    for term in (*glossary("en"), *glossary("zh")):
+        lines = documents[f"/lesson/{term['lesson']}"]["steps"][term["step"] - 1]
+        assert any(term["definition"] in line for line in lines)
 
 
 def test_pages_weigh_less_than_lessons(static: Path) -> None:

@@ -1,6 +1,7 @@
 /** Ranks documents for a few words or a whole question, in English, Chinese or both. */
 
 import { hasPhrase, normalizeText } from './search.js';
+import { findAnswer } from './search_answer.js';
 
 /**
  * @typedef {object} SearchDocument See raftviz/server/content/search.py.
@@ -14,7 +15,11 @@ import { hasPhrase, normalizeText } from './search.js';
  * @property {string} topics
  * @property {string} body
  * @property {string[]} [phrases]
+ * @property {string[][]} [steps]
+ * @property {string[][]} [recap]
  */
+
+/** @typedef {SearchDocument & {answer?: () => import('./search_answer.js').Answer}} SearchResult A lesson has `answer`. */
 
 /** How many times a word counts, by where it occurs. */
 const WEIGHTS = /** @type {const} */ ([
@@ -111,7 +116,7 @@ function stem(word) {
  * @param {typeof import('minisearch').default} MiniSearch
  * @param {SearchDocument[]} documents
  * @param {(text: string) => string[]} split Returns the words of a text.
- * @returns {Promise<(typed: string) => SearchDocument[]>} A function that returns the matches, best first.
+ * @returns {Promise<(typed: string) => SearchResult[]>} A function that returns the matches, best first.
  */
 async function buildIndex(MiniSearch, documents, split) {
   /** @param {import('minisearch').BM25Params} bm25 */
@@ -126,9 +131,11 @@ async function buildIndex(MiniSearch, documents, split) {
   const [wholes, paragraphs] = [DOCUMENT_BM25, PARAGRAPH_BM25].map(createIndex);
   let sliceStart = performance.now();
   for (const [id, document] of documents.entries()) {
-    const { names, topics, body } = document;
+    const { names, topics, steps = [], recap = [] } = document;
+    const body = [...new Set([document.body, ...steps.flat(), ...recap.flat()])].join('\n');
+    const fields = { names, topics, body };
     // In separate fields, a word as common as "leader" would pass for a rare one, because few titles have it.
-    const text = WEIGHTS.map(([field, weight]) => `${document[field]}\n`.repeat(weight)).join('');
+    const text = WEIGHTS.map(([field, weight]) => `${fields[field]}\n`.repeat(weight)).join('');
     wholes.add({ id, document, names, text });
     const lines = `${topics}\n${body}`.split('\n');
     paragraphs.addAll(lines.map((line, at) => ({ id: `${id}.${at}`, document, text: `${names} ${line}` })));
@@ -140,21 +147,42 @@ async function buildIndex(MiniSearch, documents, split) {
   /** A number or a short word is never taken for a typo, because it resembles too many others. @param {string} word */
   const mayBeTypo = (word) => /^[a-z]{4,}$/.test(word) && wholes.search(word, { processTerm: String }).length === 0;
 
+  /** @type {import('minisearch').SearchOptions} */
+  const tolerance = {
+    prefix: (_, at, all) => at === all.length - 1,
+    fuzzy: (word) => mayBeTypo(word) && TYPO_SHARE,
+  };
+
+  /** @param {string} text */
+  const keywordsOf = (text) => split(text).filter((word) => !STOP_WORDS.has(word));
+  /** @param {string} text */
+  const stemsOf = (text) => keywordsOf(text).map(stem);
+
+  /**
+   * Returns the words of a search with the indexed forms that each one matches, and its inverse document frequency.
+   * @param {string} typed
+   * @returns {import('./search_answer.js').Keyword[]}
+   */
+  function weighKeywords(typed) {
+    return [...new Set(keywordsOf(typed))].flatMap((word, at, all) => {
+      const matches = paragraphs.search(word, { ...tolerance, fields: ['text'], prefix: at === all.length - 1 });
+      // An unknown pair of Chinese characters usually spans two words.
+      if (matches.length === 0 && withoutChinese(word) !== word) return [];
+      const forms = new Set(matches.flatMap(({ terms }) => terms));
+      return { forms, weight: Math.log(paragraphs.documentCount / Math.max(matches.length, 1)) };
+    });
+  }
+
   /**
    * Returns the best score that each matching document has in an index.
    * @param {import('minisearch').default} index
    * @param {string} typed
    */
   function bestScores(index, typed) {
-    const words = [...new Set(split(typed))];
-    const keywords = words.filter((word) => !STOP_WORDS.has(word));
+    const keywords = keywordsOf(typed);
     // A title can consist of stop words, such as "Can this happen?".
-    const [field, query] = keywords.length > 0 ? ['text', keywords] : ['names', words];
-    const results = index.search(query.join(' '), {
-      fields: [field],
-      prefix: (_, at, all) => at === all.length - 1,
-      fuzzy: (word) => mayBeTypo(word) && TYPO_SHARE,
-    });
+    const [field, query] = keywords.length > 0 ? ['text', keywords] : ['names', split(typed)];
+    const results = index.search([...new Set(query)].join(' '), { ...tolerance, fields: [field] });
     /** @type {Map<SearchDocument, number>} */
     const scores = new Map();
     for (const { document, score, queryTerms } of results) {
@@ -172,7 +200,17 @@ async function buildIndex(MiniSearch, documents, split) {
         score: (score + PARAGRAPH_WEIGHT * (best.get(document) ?? 0)) * document.weight,
       }))
       .sort((a, b) => b.score - a.score);
-    return results.filter(({ score }) => score >= results[0].score * MIN_RELATIVE_SCORE).map((each) => each.document);
+    // The words of "two leaders" are common everywhere, and only together do they mean split brain.
+    const relevances = new Map(documents.filter(({ phrases }) => hasPhrase(typed, phrases)).map((each) => [each, 1]));
+    for (const { document, score } of results) {
+      const relevance = score / results[0].score;
+      if (relevance >= MIN_RELATIVE_SCORE && !relevances.has(document)) relevances.set(document, relevance);
+    }
+    const keywords = weighKeywords(typed);
+    // An answer is found on demand, because few of the results are shown.
+    return [...relevances].map(([document, relevance]) =>
+      document.steps ? { ...document, answer: () => findAnswer(document, relevance, keywords, stemsOf) } : document,
+    );
   };
 }
 
@@ -181,7 +219,7 @@ async function buildIndex(MiniSearch, documents, split) {
  * index for a text that has none.
  * @param {typeof import('minisearch').default} MiniSearch
  * @param {SearchDocument[]} documents
- * @returns {(typed: string) => Promise<SearchDocument[]>} A function that returns the matches, best first.
+ * @returns {(typed: string) => Promise<SearchResult[]>} A function that returns the matches, best first.
  */
 export function createSearch(MiniSearch, documents) {
   /** @type {ReturnType<typeof buildIndex> | undefined} */
@@ -193,8 +231,6 @@ export function createSearch(MiniSearch, documents) {
       withoutChinese(typed) === typed
         ? (small ??= buildIndex(MiniSearch, documents, (text) => tokenize(withoutChinese(text))))
         : (full ??= buildIndex(MiniSearch, documents, tokenize));
-    // The words of "two leaders" are common everywhere, and only together do they mean split brain.
-    const described = documents.filter(({ phrases }) => hasPhrase(typed, phrases));
-    return [...new Set([...described, ...(await index)(typed)])];
+    return (await index)(typed);
   };
 }

@@ -2,11 +2,12 @@
 
 import { html } from '../../lib/dom.js';
 import { fetchResource } from '../../lib/fetching.js';
+import { t } from '../../lib/i18n.js';
 import { urlOf } from '../../lib/urls.js';
 import { createSearch } from './search_index.js';
 
 /** @import { Query } from './search.js' */
-/** @import { SearchDocument } from './search_index.js' */
+/** @import { SearchDocument, SearchResult } from './search_index.js' */
 
 const MAX_RESULTS = 8;
 
@@ -20,12 +21,20 @@ async function fetchDocuments(collection) {
   return (await response.json()).documents;
 }
 
-/** @param {SearchDocument} document */
-function resultItem({ path, title, summary, place }) {
+/** @param {SearchResult} result */
+function resultItem({ path, title, summary, place, answer }) {
+  const { quote, step } = answer?.() ?? {};
   return html('li', {}, [
     html('a', { class: 'course-link', href: urlOf(path), text: title }),
     html('span', { class: 'hint', text: place }),
-    html('p', { text: summary }),
+    html('p', { text: quote || summary }),
+    step
+      ? html('a', {
+          class: 'course-step',
+          href: urlOf(`${path}?step=${step.number}&lookup=yes`),
+          text: t('catalogue.step', { step: step.number, title: step.title }),
+        })
+      : null,
   ]);
 }
 

@@ -8,7 +8,16 @@ import { isSite, urlOf } from '../../lib/urls.js';
 import { t } from '../../lib/i18n.js';
 import { changedLabels, hasSameSettings } from '../../queries/cluster/changed_settings.js';
 import { attachDropdown, dropdownGroup, dropdownItem } from '../../ui/dropdown.js';
-import { SECTIONS, canTeach, isRecorded, lessonMenu, overflowMenu, runFacts } from './header_menus.js';
+import {
+  SECTIONS,
+  canTeach,
+  isRecorded,
+  lessonMenu,
+  offersSearch,
+  overflowMenu,
+  runFacts,
+  searchUrl,
+} from './header_menus.js';
 import { icon } from '../../ui/icons.js';
 
 /** @import { Model } from '../../types.js' */
@@ -61,6 +70,12 @@ export function createHeader(root, dispatch) {
     class: 'plain phone-only inspect-button',
     'aria-controls': 'tabs',
   });
+  const search = html('a', {
+    class: 'button plain wide-only',
+    href: searchUrl(),
+    text: t('header.search'),
+    hidden: true,
+  });
   const more = html(
     'button',
     { id: 'more-button', type: 'button', class: 'plain icon', 'aria-label': t('header.more'), title: t('header.more') },
@@ -100,7 +115,15 @@ export function createHeader(root, dispatch) {
     title,
     clusterButton,
     number,
-    html('div', { class: 'header-actions row' }, [isSite() ? null : connection, present, teach, share, inspect, more]),
+    html('div', { class: 'header-actions row' }, [
+      isSite() ? null : connection,
+      search,
+      present,
+      teach,
+      share,
+      inspect,
+      more,
+    ]),
   );
 
   restoreProjectorMode();
@@ -203,6 +226,7 @@ export function createHeader(root, dispatch) {
       hide(brand, hasNoHome);
       hide(plainBrand, !recorded && !hasNoHome);
       hide(inspect, inClass);
+      hide(search, !offersSearch(model));
       // A site's room opens late, and the button would then shift the header.
       hide(share, !(model.room || (isSite() && model.last > 0)) || recorded || inClass);
       hide(present, Boolean(share.hidden) || model.role === 'viewer' || sectionOf(model) !== 'sandbox');

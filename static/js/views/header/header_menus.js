@@ -33,6 +33,13 @@ export const canTeach = ({ room, role, classroom, session }) =>
   role !== 'viewer' &&
   !classroom.taught;
 
+/** Returns the address of the home page's search field. */
+export const searchUrl = () => urlOf('/#search-field');
+
+/** Returns whether the header links to the search: in a lesson, unless that would leave a class. @param {Model} model */
+export const offersSearch = ({ session, classroom }) =>
+  Boolean(session.lesson) && !session.draft && !classroom.taught && !isRecorded();
+
 /** Creates a line with the protocol options in effect; null if there is nothing to report. @param {Model} model */
 function optionsLine({ protocol, view }) {
   if (protocol.program) return null;
@@ -123,6 +130,7 @@ export function overflowMenu(model, dispatch, { isPhone, isProjecting, hasNav, t
   const { gradual, hidden } = model.screen;
   return [
     dropdownGroup([
+      isPhone && offersSearch(model) && dropdownItem(t('header.search'), searchUrl()),
       isPhone && isLive && hasTools && item('transport.try', { type: 'tryIt' }, '', model.trying),
       isPhone && isLive && item('header.share', { type: 'share' }),
       isOpen && item('header.takeaway', { type: 'openExport' }, 'S'),

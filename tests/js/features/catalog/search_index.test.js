@@ -97,6 +97,55 @@ test('finds synonyms, step text, sources, typos and prefixes, in any case, width
   assert.deepEqual(await missed(cases), []);
 });
 
+const LESSON = {
+  weight: 1,
+  names: 'Fruit',
+  topics: '',
+  body: '',
+  steps: [
+    ['Start', 'An apple falls.'],
+    ['Ripening', 'A banana turns yellow.', '成熟', '香蕉变黄。'],
+    ['Market', 'A cherry is sold.', 'So is a damson.', 'So is an elderberry.'],
+  ],
+  recap: [
+    ['Apples fall.', '苹果落地。'],
+    ['Bananas turn yellow.', '香蕉变黄。'],
+  ],
+};
+
+/** Returns the answer of each lesson that a search finds. */
+const answers = async (typed, lessons = [LESSON]) =>
+  (await createSearch(MiniSearch, lessons)(typed)).map((each) => each.answer());
+
+test('a lesson answers with its best point and step, in any language, despite a typo or a prefix', async () => {
+  const answer = { quote: 'Bananas turn yellow.', step: { number: 2, title: 'Ripening' } };
+  for (const typed of ['why do bananas turn yellow?', '香蕉为什么变黄', 'bannana', 'yell']) {
+    assert.deepEqual(await answers(typed), [answer], typed);
+  }
+});
+
+test('a weak match has no step, and a lesson without a matching point has no quote', async () => {
+  assert.deepEqual(await answers('banana xylophone zeppelin'), [{ quote: 'Bananas turn yellow.', step: undefined }]);
+  assert.deepEqual(await answers('cherry'), [{ quote: undefined, step: { number: 3, title: 'Market' } }]);
+  for (const typed of ['fruit', 'cherry damson elderberry']) {
+    assert.deepEqual(await answers(typed), [{ quote: undefined, step: undefined }], typed);
+  }
+});
+
+test('a lesson below the best one needs a closer match for its step', async () => {
+  const found = await answers('banana yellow apple', [LESSON, { ...LESSON, weight: 0.95 }]);
+  assert.deepEqual(
+    found.map(({ step }) => step?.number),
+    [2, undefined],
+  );
+});
+
+test("a recap answers a question in the paper's words", async () => {
+  const [first] = await search('prevLogIndex matches extra entries');
+  assert.equal(first.answer().quote, first.recap[2][0]);
+  assert.equal(first.path, '/lesson/log-repair');
+});
+
 test('finds nothing for an unknown number, an unknown word or punctuation', async () => {
   assert.deepEqual(await Promise.all(['6.824', 'zzzzzz', '???'].map(search)), [[], [], []]);
 });
