@@ -1,10 +1,10 @@
-/** The entry point of /practice. It adds the user's mastery to the cards, and starts mixed practice. */
+/** The entry point of /practice. It adds the user's mastery to the cards, and starts mixed practice or a review. */
 
-import { attr } from '../lib/dom.js';
-import { fetchTranslations, setLanguage } from '../lib/i18n.js';
+import { attr, hide, text } from '../lib/dom.js';
+import { fetchTranslations, setLanguage, t } from '../lib/i18n.js';
 import { createMastery, onMasteryChanged } from '../saved/mastery.js';
 import { urlOf } from '../lib/urls.js';
-import { chooseKind, readCatalog } from '../features/practice/choosing.js';
+import { chooseKind, chooseMistake, readCatalog } from '../features/practice/choosing.js';
 import { masteryStatus } from '../ui/mastery_marks.js';
 
 const pageLanguage = document.documentElement.lang;
@@ -28,8 +28,19 @@ function drawCards() {
   });
 }
 
+function drawReviewLink() {
+  const link = byId('review');
+  const first = chooseMistake(kinds, mastery.of);
+  hide(link, !first);
+  if (!first) return;
+  attr(link, 'href', urlOf(`/practice/${first.kind}?review=yes`));
+  text(link, t('practice.review', { count: mastery.countMistakes(kinds) }));
+}
+
 chooseMixedStart();
 onMasteryChanged(chooseMixedStart);
 setLanguage(pageLanguage, await fetchTranslations(urlOf(`/static/words/${pageLanguage}.json`)));
 drawCards();
 onMasteryChanged(drawCards);
+drawReviewLink();
+onMasteryChanged(drawReviewLink);

@@ -9,7 +9,7 @@ import { setLanguage, t } from '../lib/i18n.js';
 import { languageLinks } from '../ui/languages.js';
 import { createMastery, onMasteryChanged } from '../saved/mastery.js';
 import { sharedBaseUrl, urlOf } from '../lib/urls.js';
-import { chooseKind, chooseSeed, readCatalog } from '../features/practice/choosing.js';
+import { chooseKind, chooseMistake, chooseSeed, readCatalog } from '../features/practice/choosing.js';
 import { mistakesIn } from '../features/practice/feedback.js';
 import { loadQuestion, needsEngine } from '../features/practice/loading.js';
 import { createQuestionView } from '../features/practice/question_view.js';
@@ -37,6 +37,7 @@ let hasWords = false;
 
 const query = () => new URLSearchParams(location.search);
 const isMixed = () => query().get('mixed') === 'yes';
+const isReview = () => query().get('review') === 'yes';
 
 function currentKind() {
   const name = location.pathname.split('/').findLast(Boolean) ?? '';
@@ -49,11 +50,15 @@ function freshAddress(kind) {
   return { version: String(catalog.version), kind: kind.id, seed: String(seed) };
 }
 
-/** @returns {Address} The question that the URL names, or a fresh one if it has no seed. */
+/** Finds a mistake to review. @param {number} offset How many kinds after the current one to start looking. */
+const findMistake = (offset) => chooseMistake(catalog.kinds, mastery.of, catalog.kinds.indexOf(currentKind()) + offset);
+
+/** @returns {Address} The question that the URL names. Without a seed, it is a review's first or a fresh one. */
 function currentAddress() {
   const [version, seed] = ['v', 'seed'].map((name) => query().get(name)?.trim());
   if (seed) return { version: version || FIRST_VERSION, kind: currentKind().id, seed };
-  return { ...freshAddress(currentKind()), ...(version && { version }) };
+  const mistake = isReview() ? findMistake(0) : null;
+  return mistake ?? { ...freshAddress(currentKind()), ...(version && { version }) };
 }
 
 /** @param {Address} address */
@@ -61,7 +66,10 @@ const pathOf = ({ version, kind, seed }) => `/practice/${kind}?${new URLSearchPa
 
 /** Returns a question's URL in this page's mode and language. @param {Address} address */
 const pageUrlOf = (address) =>
-  urlOf(pathOf(address)) + (isMixed() ? '&mixed=yes' : '') + (query().has('lang') ? `&lang=${pageLanguage}` : '');
+  urlOf(pathOf(address)) +
+  (isMixed() ? '&mixed=yes' : '') +
+  (isReview() ? '&review=yes' : '') +
+  (query().has('lang') ? `&lang=${pageLanguage}` : '');
 
 /** @returns {Answer} The answer in the current history entry. */
 const savedAnswer = () => (Array.isArray(history.state?.selected) ? history.state : { selected: [] });
@@ -69,7 +77,10 @@ const savedAnswer = () => (Array.isArray(history.state?.selected) ? history.stat
 function drawMastery() {
   if (!hasWords) return;
   const record = mastery.of(currentKind().id);
-  document.getElementById('mastery')?.replaceChildren(record.mastered ? masteredMark() : '', streakDots(record));
+  const status = isReview()
+    ? [t('practice.review.left', { count: mastery.countMistakes(catalog.kinds) })]
+    : [record.mastered ? masteredMark() : '', streakDots(record)];
+  document.getElementById('mastery')?.replaceChildren(...status);
 }
 
 /** @param {Question} question */
@@ -93,12 +104,14 @@ function draw(result) {
   view.setTitle(currentKind().title);
   drawMastery();
   if ('feedback' in result) {
-    view.draw(result, savedAnswer(), currentKind());
+    const endsReview = isReview() && !findMistake(0);
+    view.draw(result, savedAnswer(), currentKind(), t(endsReview ? 'practice.review.finish' : 'practice.next'));
     describeSelection(result);
   } else {
     // These texts come with the page, because the catalog may be what failed to load.
     const { unreached = '', retry = '', fresh = '' } = form.dataset;
-    view.drawFailure(result.message ?? unreached, result.isBadLink ? fresh : retry);
+    const skip = isReview() && hasWords ? t('practice.review.drop') : fresh;
+    view.drawFailure(result.message ?? unreached, result.isBadLink ? skip : retry);
   }
 }
 
@@ -127,9 +140,18 @@ function check(question) {
   view.focus();
 }
 
+/** Chooses the next question. @returns {Address|null} Null at the end of a review. */
+function nextAddress() {
+  // The kinds take turns, so that a question that stays wrong does not hold up the others.
+  if (isReview()) return findMistake(1);
+  return freshAddress(isMixed() ? chooseKind(catalog.kinds, currentKind().id) : currentKind());
+}
+
 function next() {
-  const kind = isMixed() ? chooseKind(catalog.kinds, currentKind().id) : currentKind();
-  history.pushState(null, '', pageUrlOf(freshAddress(kind)));
+  if (isReview() && shown && 'isBadLink' in shown) mastery.dropMistake(currentAddress());
+  const address = nextAddress();
+  if (!address) return location.assign(urlOf('/practice'));
+  history.pushState(null, '', pageUrlOf(address));
   void load({ takesFocus: true });
 }
 

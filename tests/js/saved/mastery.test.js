@@ -71,6 +71,52 @@ test('format 1 is read, and kinds that this release does not know are kept', () 
   });
 });
 
+test('a mistake is kept until it is answered correctly, and retries leave the streak alone', () => {
+  const mastery = createMastery(storageWith());
+  for (const seed of [1, 2, 3, 4]) mastery.count(question(seed), seed === 4);
+  mastery.count(question(1), false);
+  mastery.count(question(2), true);
+  mastery.count(question(4), false);
+  assert.deepEqual(mastery.of('vote').missed, ['1:3', '1:1', '1:4']);
+  assert.deepEqual(summary(mastery), [1, false]);
+});
+
+test('each kind keeps its last 20 mistakes', () => {
+  const storage = storageWith();
+  const mastery = createMastery(storage);
+  mastery.count(question(0, 'lost'), false);
+  for (let seed = 0; seed < 25; seed += 1) mastery.count(question(seed), false);
+  const { missed } = JSON.parse(storage().getItem(MASTERY_KEY)).kinds.vote;
+  assert.deepEqual([missed.length, missed[0], missed.at(-1)], [20, '1:5', '1:24']);
+  assert.equal(mastery.countMistakes([{ id: 'vote' }, { id: 'lost' }]), 21);
+});
+
+test('a mistake that is older than the counted questions does not count again', () => {
+  const mastery = createMastery(storageWith('{"format":1,"kinds":{"vote":{"streak":2,"missed":["1:5"]}}}'));
+  assert.equal(mastery.count(question(5), true), false);
+  assert.deepEqual(mastery.of('vote'), { streak: 2, mastered: false, counted: [], missed: [] });
+});
+
+test("two tabs keep each other's mistakes and corrections", () => {
+  const storage = storageWith();
+  const [one, other] = [createMastery(storage), createMastery(storage)];
+  one.count(question(1), false);
+  other.count(question(2), false);
+  one.count(question(3), false);
+  other.count(question(1), true);
+  one.dropMistake(question(3));
+  assert.deepEqual(other.of('vote').missed, ['1:2']);
+});
+
+test('a damaged list of mistakes keeps its valid ids and the rest of the record', () => {
+  const damaged = ['1:5', null, ['1:6'], 'x', '1:007', '1:5', '2:0', ':'];
+  for (const missed of [null, 7, '1:5', { 0: '1:5' }, damaged]) {
+    const vote = { streak: 2, mastered: true, counted: ['1:5'], missed };
+    const mastery = createMastery(storageWith(JSON.stringify({ format: 1, kinds: { vote } })));
+    assert.deepEqual(mastery.of('vote'), { ...vote, missed: missed === damaged ? ['1:5', '2:0'] : [] });
+  }
+});
+
 test('corrupt storage starts over, and is repaired by the next answer', () => {
   const records = ['7', 'null', '{"streak":"2","mastered":1,"counted":5}', '{"streak":-4,"counted":[{"toString":1}]}'];
   const texts = ['{', '[]', '"x"', '{"format":{"toString":1}}', '{"format":1}', '{"format":1,"kinds":"ab"}'];

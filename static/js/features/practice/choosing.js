@@ -53,3 +53,18 @@ export function chooseSeed({ version, seeds: allSeeds }, kind, counted) {
   }
   return random;
 }
+
+/**
+ * Chooses the oldest mistake of the first kind that has one.
+ * @param {Array<Pick<KindInfo, 'id'>>} kinds
+ * @param {(kind: string) => {missed: string[]}} recordOf
+ * @param {number} [start] The position of the kind to try first. The search wraps around.
+ * @returns {import('./loading.js').Address|null}
+ */
+export function chooseMistake(kinds, recordOf, start = 0) {
+  for (const { id: kind } of [...kinds.slice(start), ...kinds.slice(0, start)]) {
+    const [version, seed] = recordOf(kind).missed[0]?.split(':') ?? [];
+    if (seed) return { version, kind, seed };
+  }
+  return null;
+}

@@ -138,9 +138,14 @@ export function createQuestionView(form) {
       document.title = `${words} · raftviz`;
     },
 
-    /** @param {Question} question @param {Answer} answer @param {KindInfo} kind */
-    draw(question, answer, kind) {
-      if (answer.isChecked) reset('answered', [t('practice.next'), icon('right')]);
+    /**
+     * @param {Question} question
+     * @param {Answer} answer
+     * @param {KindInfo} kind
+     * @param {string} nextLabel The main button's label once the answer is checked.
+     */
+    draw(question, answer, kind, nextLabel) {
+      if (answer.isChecked) reset('answered', [nextLabel, icon('right')]);
       else reset('asking', [t('practice.check')]);
       const picture = drawStage(question, answer);
       if (answer.isChecked) {

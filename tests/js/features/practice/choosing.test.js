@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 
-import { chooseKind, chooseSeed } from '../../../../static/js/features/practice/choosing.js';
+import { chooseKind, chooseMistake, chooseSeed } from '../../../../static/js/features/practice/choosing.js';
 import { test } from '../../suite.js';
 
 const KINDS = ['a', 'b', 'c', 'd'].map((id) => ({ id, lesson: { id: `lesson-${id}` } }));
@@ -37,4 +37,18 @@ test('a static site draws only prebuilt seeds, and keeps varying them once all a
   assert.deepEqual(drawn(['1:700']), [0, 1, 2]);
   assert.deepEqual(drawn(['1:2']), [0]);
   assert.deepEqual(drawn(['1:0', '1:1', '1:2']), [0, 1, 2]);
+});
+
+test("a review takes the oldest mistake of the next kind that has one, in that question's version", () => {
+  const missed = { a: ['1:7', '2:3'], c: ['2:0'] };
+  const from = (start) => chooseMistake(KINDS, (id) => ({ missed: missed[id] ?? [] }), start);
+  const [a, c] = [
+    { version: '1', kind: 'a', seed: '7' },
+    { version: '2', kind: 'c', seed: '0' },
+  ];
+  assert.deepEqual([0, 1, 2, 3, 4].map(from), [a, c, c, a, a]);
+  assert.equal(
+    chooseMistake(KINDS, () => ({ missed: [] })),
+    null,
+  );
 });
