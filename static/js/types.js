@@ -541,6 +541,7 @@
  * @property {boolean} randomFaults Whether the page takes random actions by itself.
  * @property {boolean} marksMove Whether the Next button is pointed at or focused, so that the stage marks `move`.
  * @property {boolean} ended Whether the lesson summary is shown.
+ * @property {boolean} reviewing Whether the user is retrying a finished lesson's missed questions. A presenter is not.
  * @property {import('./store/prediction_round.js').ShownRound|null} guess The state of free prediction while it is on.
  * @property {boolean} partway Whether the cursor stops before the end of the lesson step or of the prediction outcome.
  * @property {import('./stage/card/contents.js').Contents} [cardContents] In a first picture, which has no whole lesson
@@ -655,7 +656,7 @@
  *   | {type: 'markMove', on: boolean}
  *   | {type: 'moment', direction: 1|-1}
  *   | {type: 'jumpKinds', kinds: JumpKind[]}
- *   | {type: 'lessonStep', index: number}
+ *   | {type: 'lessonStep', index: number, asksAgain?: boolean}
  *   | {type: 'next', held?: boolean}
  *   | {type: 'back'}
  *   | {type: 'select', selection: Selection|null}

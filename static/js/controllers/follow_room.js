@@ -7,7 +7,7 @@ import { isDeparture } from '../queries/run/departures.js';
 import { fetchAndSeek } from './earlier_events.js';
 import { FLIGHT_LIMIT, showsFlightLimit } from '../lib/error_text.js';
 import { language, t } from '../lib/i18n.js';
-import { answersToRestore } from '../saved/lesson_progress.js';
+import { answersForReview, answersToRestore } from '../saved/lesson_progress.js';
 import { canNarrate, hasSilentLeader, isExpectedViolation, protocolNamed } from '../queries/cluster/protocol.js';
 import { PLAY_FLAGS } from '../net/protocol.js';
 import { dismissAnswer } from '../store/model.js';
@@ -222,7 +222,9 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     const isLessonPage = lesson !== null && asked.kind === 'lesson';
     // A lesson's run is the same in every room.
     const same = before?.room === response.room || isLessonPage ? before : null;
-    if (isLessonPage && !wasPreviewed) uiState.answers = answersToRestore(lesson, Boolean(asked.step));
+    if (isLessonPage && !wasPreviewed) {
+      uiState.answers = uiState.reviewing ? answersForReview(lesson) : answersToRestore(lesson, Boolean(asked.step));
+    }
     if (same) uiState.answers = same.answers;
     const returns = same && same.branch === response.branch && !response.playing.on;
     if (lesson && !returns && !wasPreviewed) goToStep(lesson, lessonPlayer, uiState, asked.step);
@@ -237,6 +239,8 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     } else {
       seekToUrlEvent(response);
     }
+    // A reload stays at its question. A saved position does not tell the summary from the last step.
+    if (lesson && uiState.reviewing && (!returns || same.step === lesson.steps.length - 1)) lessonPlayer.finish();
     if (!wasPreviewed) chooseSpeed(response.session);
     if (response.session.lesson) restoreSpeed(before);
     if (response.playing.on && !(page.speed && knowsLostPace(response.playing))) setSpeed(response.playing);
@@ -295,7 +299,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
       const { lesson } = run.session;
       // The order of a question's choices depends on the room, and so does a side-by-side run.
       const step = lesson?.steps[Number(asked.step || 1) - 1];
-      if (lesson && (!step || step.ask || step.predict || step.beside)) return;
+      if (lesson && (uiState.reviewing || !step || step.ask || step.predict || step.beside)) return;
       store.preview(run, 'presenter');
       cursors.take(store.journal());
       chooseSpeed(run.session);

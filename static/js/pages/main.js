@@ -27,7 +27,7 @@ import { fetchOptionalJson } from '../lib/fetching.js';
 import { createFrameLoop } from '../lib/frame_loop.js';
 import { deferIdleUntilDrawn } from '../lib/idle.js';
 import { linkedEdition } from '../queries/lesson/lesson_editions.js';
-import { createProgress } from '../saved/lesson_progress.js';
+import { createProgress, readProgress } from '../saved/lesson_progress.js';
 import { applyLoss, describeBadValues, readPosition } from '../lib/page_query.js';
 import { presentsOnF5 } from '../queries/screen/presenting.js';
 import { whenSettled } from '../lib/settled.js';
@@ -135,6 +135,9 @@ uiState.phone = phone.matches;
 // The picture that is shown before the room opens must not have the teacher's own answers either.
 if (queryParam('screen') === 'projector' || (before && wasProjecting(before.room))) uiState.classroom.answers = {};
 uiState.editing = queryParam('edit');
+// A review opens at the summary, which would mark an unfinished lesson as done.
+uiState.reviewing =
+  queryParam('review') === 'yes' && page.kind === 'lesson' && readProgress()[page.lesson ?? '']?.done === true;
 phone.addEventListener('change', () => {
   uiState.phone = phone.matches;
   changed();
@@ -424,7 +427,7 @@ const parts = [
   createProgress(dateNow, undefined, queryParam('lookup') === 'yes'),
   createWakeLock(),
   presence,
-  ...(page.kind === 'lesson' && !isOfflinePage()
+  ...(page.kind === 'lesson' && !isOfflinePage() && !uiState.reviewing
     ? [
         createLessonUrlSync(page, () => {
           memory.forget();

@@ -29,7 +29,7 @@ const find = (selector) => /** @type {HTMLElement} */ (document.querySelector(se
 function namesPosition() {
   const query = new URLSearchParams(location.search);
   readPosition(page, query);
-  return Number(page.step || 1) !== 1 || ['event', 'branch', 'compare'].some((name) => query.has(name));
+  return Number(page.step || 1) !== 1 || ['event', 'branch', 'compare', 'review'].some((name) => query.has(name));
 }
 
 /** Returns whether this browser opens the page in another layout or at another position than the prerendered one. */

@@ -162,6 +162,14 @@ export function answersToRestore(lesson, urlHasStep, storage = browserStorage) {
 }
 
 /**
+ * Returns the answers that a review starts with. It leaves out the wrong ones, so that their questions are asked again.
+ * @param {LessonInfo} lesson
+ * @param {StorageArea} [storage]
+ */
+export const answersForReview = (lesson, storage = browserStorage) =>
+  answersWith(lesson, answersToRestore(lesson, true, storage), ['right', 'withheld']);
+
+/**
  * Adds what is on screen to a lesson's stored record. A question keeps its first answer.
  * @param {Pick<Model, 'step'|'ended'|'answers'|'session'>} model
  * @param {LessonInfo} lesson

@@ -30,8 +30,8 @@ const TOKENS_KEY = 'raftviz:tokens';
 const LESSON_BRANCH = 'main';
 
 /**
- * Returns a timestamp that identifies the current history entry, to distinguish sandboxes with the same URL. A reload,
- * the back button or a language change returns to the same sandbox; a link or form opens a new one.
+ * Returns a timestamp that identifies the current history entry, to distinguish sandboxes or reviews with the same URL.
+ * A reload, the back button or a language change returns to the same one; a link or form opens a new one.
  * @param {Pick<History, 'state'|'replaceState'>} history
  * @param {number} now The current time, ms since the epoch.
  * @returns {number} The time at which the history entry was first opened.
@@ -69,7 +69,7 @@ export function roomPageKey(page, now) {
     ...(page.revision ? [page.revision] : []),
     ...(page.detour ? [page.detour] : []),
     ...(page.challenge ? [page.challenge, query.get('framed'), query.get('projector')] : []),
-    ...(page.kind === 'sandbox' ? [historyEntryTime(history, now)] : []),
+    ...(page.kind === 'sandbox' || query.has('review') ? [historyEntryTime(history, now)] : []),
   ]);
 }
 

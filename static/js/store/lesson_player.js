@@ -58,6 +58,7 @@ export function readingTime(step) {
  *   every step on the way.
  * @property {(now: number) => void} replay Plays the current step again, or the prediction's outcome if one is shown.
  * @property {(index: number) => void} go Jumps to the end of a step.
+ * @property {() => void} finish Jumps to the lesson summary.
  * @property {(now: number) => void} play Starts autoplay of the remaining steps.
  * @property {() => void} stop
  * @property {(hint?: number) => void} locate Updates the current step after the cursor was moved externally. The hint
@@ -160,6 +161,11 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     setStep(index);
     player.seekSeq(target.end);
     player.settle();
+  }
+
+  function finish() {
+    go(steps().length - 1);
+    ended = true;
   }
 
   /** @param {number} index */
@@ -318,6 +324,7 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     stepEvent,
     replay,
     go,
+    finish,
     play,
     stop,
     locate,

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import {
   PROGRESS_KEY,
+  answersForReview,
   answersToRestore,
   createProgress,
   gradeAnswers,
@@ -39,6 +40,7 @@ function browser(record) {
       const view = createProgress(() => 2, storage, true);
       return (model) => view.update({ lesson, ended: false, answers: {}, session: {}, ...model });
     },
+    review: () => answersForReview(lesson, storage),
     show: (model) =>
       createProgress(() => 2, storage).update({ lesson, step: 0, ended: false, answers: {}, session: {}, ...model }),
   };
@@ -77,6 +79,13 @@ test('a lesson is done at its completion screen, and stays done', () => {
   show({ step: 4, ended: true });
   show({ step: 0 });
   assert.equal(summary().state, 'done');
+});
+
+test('a review starts without the wrong answers, and its corrections do not change the score', () => {
+  const { review, show, read } = browser({ ...RELEASED, done: true });
+  assert.deepEqual(review(), { 2: 0 });
+  show({ answers: { 0: 0, 2: 0 } });
+  assert.deepEqual([read().right, read().answers], [1, RELEASED.answers]);
 });
 
 test('the score counts first answers', () => {

@@ -38,6 +38,25 @@ const addressOf = ({ id, state, step }) =>
 const countDone = (lessons) => lessons.filter(({ state }) => state === 'done').length;
 
 /**
+ * Creates a link whose accessible name adds the lesson's title.
+ * @param {Lesson} lesson
+ * @param {string} text
+ * @param {{class: string, href: string}} attributes
+ */
+function createLink({ row }, text, attributes) {
+  const title = all(row, '.course-link')[0].textContent ?? '';
+  return html('a', { ...attributes, 'aria-label': t('course.action', { action: text, title }), text });
+}
+
+/** Creates a finished lesson's score. An imperfect one links to the missed questions. @param {Lesson} lesson */
+function createScore(lesson) {
+  const score = scoreText(lesson);
+  if (lesson.right >= lesson.questions) return html('span', { class: 'hint', text: score });
+  const href = urlOf(`/lesson/${lesson.id}?review=yes`);
+  return createLink(lesson, t('course.review', { score }), { class: 'course-review', href });
+}
+
+/**
  * Returns what a lesson's row says about its progress.
  * @param {Lesson} lesson
  * @param {boolean} isNext
@@ -45,17 +64,12 @@ const countDone = (lessons) => lessons.filter(({ state }) => state === 'done').l
 function statusOf(lesson, isNext) {
   if (lesson.state === 'done') {
     return [
-      html('span', { class: 'hint', text: scoreText(lesson) }),
+      createScore(lesson),
       html('span', { class: 'course-done row' }, [html('span', { class: 'mark-correct' }), t('catalogue.done')]),
     ];
   }
   const link = (/** @type {string} */ text) =>
-    html('a', {
-      class: isNext ? 'button primary' : 'button',
-      href: addressOf(lesson),
-      'aria-label': t('course.action', { action: text, title: all(lesson.row, '.course-link')[0].textContent ?? '' }),
-      text,
-    });
+    createLink(lesson, text, { class: isNext ? 'button primary' : 'button', href: addressOf(lesson) });
   if (lesson.state === 'new') return isNext ? [link(t('course.start'))] : [];
   return [
     html('span', { class: 'hint', text: t('catalogue.seen', { count: lesson.seen, of: lesson.steps }) }),

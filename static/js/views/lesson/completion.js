@@ -92,19 +92,30 @@ function createAnswers(model, lesson, dispatch) {
   const progress = currentProgress(model, lesson);
   const questions = gradeAnswers(lesson, progress.answers);
   if (questions.length === 0) return null;
+  const { reviewing } = model;
+  const corrected = gradeAnswers(lesson, reviewing ? model.answers : {}).filter(({ verdict }) => verdict === 'right');
+
+  /** Creates a missed question's button, or a note once the review has corrected it. @param {number} index */
+  function createReviewControl(index) {
+    if (corrected.some((each) => each.index === index)) {
+      return html('span', { class: 'completion-corrected', text: t('completion.corrected') });
+    }
+    const review = () => dispatch({ type: 'lessonStep', index, ...(reviewing && { asksAgain: true }) });
+    return createButton(t('completion.review'), review, {
+      class: 'quiet',
+      'aria-describedby': `completion-question-${index}`,
+    });
+  }
+
+  const missed = questions.filter(({ verdict }) => verdict !== 'right');
   const picked = Object.keys(MARKS)
     .flatMap((verdict) => questions.filter((each) => each.verdict === verdict))
-    .slice(0, MAX_QUESTIONS);
+    .slice(0, reviewing && missed.length > 0 ? missed.length : MAX_QUESTIONS);
   const rows = questions.map(({ index, question, verdict }) =>
     html('li', { class: 'row', 'data-verdict': verdict }, [
       html('span', { class: MARKS[verdict], role: 'img', 'aria-label': t(`completion.verdict.${verdict}`) }),
       html('p', { id: `completion-question-${index}`, title: question, text: question }),
-      verdict === 'right'
-        ? null
-        : createButton(t('completion.review'), () => dispatch({ type: 'lessonStep', index }), {
-            class: 'quiet',
-            'aria-describedby': `completion-question-${index}`,
-          }),
+      verdict === 'right' ? null : createReviewControl(index),
     ]),
   );
   const score = createScore(scoreOf(progress, questions.length));
@@ -181,7 +192,10 @@ export function createCompletion(desk, dispatch) {
   function draw(model, lesson) {
     const { course } = lesson;
     const { upcoming, taught, projecting } = model.classroom;
-    const review = [createRecap(lesson), model.classroom.answers ? null : createAnswers(model, lesson, dispatch)];
+    const answers = model.classroom.answers ? null : createAnswers(model, lesson, dispatch);
+    // The takeaways would give away the answers that a review asks for.
+    const review = model.reviewing && answers ? [answers] : [createRecap(lesson), answers];
+    attr(root, 'data-reviewing', model.reviewing);
     const parts = [
       createHead(lesson, dispatch, { hasSandbox, inClass: taught }),
       course && createChapterStrip(lesson, course),

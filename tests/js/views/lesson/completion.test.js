@@ -93,6 +93,15 @@ test.slow('lists three questions, missed ones first, and the rest on request', a
   assert.equal(verdicts().length, lesson.steps.length);
 });
 
+test('a review lists every missed question, without the takeaways', async () => {
+  const { lesson, actions } = await finish('course-quiz', () => ({ reviewing: true }));
+  const buttons = all('.completion-questions button');
+  assert.equal(buttons.length, lesson.steps.length);
+  assert.deepEqual(all('.completion-recap'), []);
+  buttons[4].click();
+  assert.deepEqual(actions, [{ type: 'lessonStep', index: 4, asksAgain: true }]);
+});
+
 test('shows no score if no question was answered', async () => {
   const { lesson } = await finish('course-quiz', () => ({ answers: {} }));
   assert.deepEqual(texts('.lesson-score')[0].match(/\d+/g), [String(lesson.steps.length)]);

@@ -1,0 +1,80 @@
+"""Reviewing the questions that were missed in practice and in a lesson."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+
+from playwright.sync_api import BrowserContext, Page, expect
+
+from raftviz.course import lessons
+from raftviz.course.practice.catalog import KINDS
+from tests.browser.room import Room
+from tests.browser.screen_fit import completion
+from tests.server.process import Server
+
+
+def answer_practice(page: Page, kind: str, seed: int, *, is_right: bool) -> None:
+    """Wait for a question of version 1, and answer it."""
+    page.wait_for_url(f"**/{kind}?v=1&seed={seed}*")
+    choices = KINDS[kind].generate(seed).choices
+    choice = next(each.id for each in choices if each.is_right == is_right)
+    page.locator(f".practice:not([aria-busy]) [name=choice][value='{choice}']").check()
+    page.locator("#action").press("Enter")
+    expect(page.locator(".practice")).to_have_attribute("data-state", "answered")
+
+
+def test_practice_mistakes_are_asked_in_another_tab_until_they_are_correct(
+    context: Callable[..., BrowserContext], server: Server
+) -> None:
+    browser = context(may_log="Failed to load resource")
+    page, other = browser.new_page(), browser.new_page()
+    other.goto(f"{server.url}/practice")
+    unknown_version = {"format": 1, "kinds": {"commit": {"missed": ["99:1"]}}}
+    other.evaluate("(text) => localStorage['raftviz:practice'] = text", json.dumps(unknown_version))
+    for kind in ("vote", "lost"):
+        page.goto(f"{server.url}/practice/{kind}?v=1&seed=1")
+        answer_practice(page, kind, 1, is_right=False)
+
+    other.get_by_role("link", name="Review 3 mistakes").click()
+    answer_practice(other, "vote", 1, is_right=False)
+    other.locator("#action").press("Enter")
+    other.get_by_role("button", name="Remove from the review").press("Enter")
+    for kind in ("lost", "vote"):
+        answer_practice(other, kind, 1, is_right=True)
+        other.locator("#action").press("Enter")
+    expect(other.locator("#kind-vote .kind-status")).not_to_be_empty()
+    expect(other.locator("#review")).to_be_hidden()
+
+
+def test_an_imperfect_score_leads_to_its_questions_and_keeps_the_first_answer(
+    open_room: Callable[..., Room], server: Server
+) -> None:
+    steps = lessons.run(lessons.find("election")).steps
+    step = next(each for each in steps if each.predict)
+    question = step.predict
+    wrong = next(choice for choice in question.choices if choice != question.answer)
+    room = open_room("/lesson/election?review=yes")
+    page = room.page
+    room.expect_step(1)  # An unfinished lesson has no review.
+
+    open_room(f"/lesson/election?step={step.index + 1}", page=page)
+    page.get_by_role("button", name=wrong, exact=True).click()
+    room.wait_for("model.aside")
+    open_room(f"/lesson/election?step={len(steps)}", page=page)
+    page.locator(".lesson-next").click()
+    expect(completion(room)).to_be_visible()
+
+    page.goto(server.url)
+    link = page.locator("#lesson-election .course-review")
+    score = link.inner_text()
+    link.click()
+    row = completion(room).locator("[data-verdict=wrong]")
+    for choice in (wrong, question.answer):
+        row.get_by_role("button").click()
+        page.get_by_role("button", name=choice, exact=True).click()
+        room.press("Back to your answers")
+    page.reload()
+    expect(row.locator(".completion-corrected")).to_be_visible()
+    page.goto(server.url)
+    expect(link).to_have_text(score)
