@@ -74,6 +74,7 @@ def test_an_imperfect_score_leads_to_its_questions_and_keeps_the_first_answer(
         row.get_by_role("button").click()
         page.get_by_role("button", name=choice, exact=True).click()
         room.press("Back to your answers")
+        page.keyboard.press("ArrowRight")  # One press too many stays in the list.
     page.reload()
     expect(row.locator(".completion-corrected")).to_be_visible()
     page.goto(server.url)

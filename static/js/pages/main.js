@@ -391,7 +391,8 @@ const { lesson, classroom } = createActions(
     compareWith: (what) => (what ? dialogs.compareWith(what) : dialogs.handlers.leaveCompare()),
     showDialog: classView.showDialog,
     createLink: () => createLink(() => {}),
-    openNextLesson: () => openNextLesson(uiState.classroom.projecting),
+    // In a review, forward returns to the list, so one press too many must not leave it.
+    openNextLesson: () => model().reviewing || openNextLesson(uiState.classroom.projecting),
     wantsRemote: classParam('screen') === 'remote',
     wantsReport: classParam('screen') === 'report',
     lessons: classParam('lessons')?.match(/[^\s,]+/g) ?? undefined,
