@@ -51,12 +51,12 @@ export function findAnswer({ steps = [], recap = [] }, relevance, keywords, stem
   /** Returns the index of the best passage, or -1 if all are weak. @param {string[][]} passages @param {number} minShare */
   function bestOf(passages, minShare) {
     const ratings = passages.map(rate);
-    const [best] = ratings.filter(({ share }) => share * relevance >= minShare).sort((a, b) => b.score - a.score);
+    const [best] = ratings.filter(({ share }) => share >= minShare).sort((a, b) => b.score - a.score);
     return ratings.indexOf(best);
   }
 
   const minShares = relevance === 1 ? MIN_SHARES.best : MIN_SHARES.other;
-  const index = bestOf(steps, minShares.step);
+  const index = bestOf(steps, minShares.step / relevance);
   return {
     quote: recap[bestOf(recap, minShares.point)]?.[0],
     step: index < 0 ? undefined : { number: index + 1, title: steps[index][0] },

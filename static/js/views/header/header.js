@@ -117,10 +117,10 @@ export function createHeader(root, dispatch) {
     number,
     html('div', { class: 'header-actions row' }, [
       isSite() ? null : connection,
-      search,
       present,
       teach,
       share,
+      search,
       inspect,
       more,
     ]),
