@@ -85,6 +85,10 @@ test('a step opens the drawer only for panels that are not on the stage', () => 
   assert.equal(screenOf({ panel: 'safety' }, { phone: true }).panel, null, 'it would replace the text');
   assert.equal(screenOf({ panel: 'safety', beside: 'zab' }).panel, null);
   assert.equal(screenOf({ panel: 'safety' }, { override: { step: 0, closed: true } }).panel, null);
+  assert.ok(
+    screenOf({ panel: 'safety' }, { override: { step: 0, closed: true } }).hasPanel,
+    'reopening keeps the text',
+  );
 });
 
 test('the raw state is pinned at its step, or throughout if most steps show it', () => {

@@ -128,7 +128,8 @@ export function createClientTimeline(root) {
     update(model) {
       if (source !== model.events || scanned > model.last) {
         // An experiment lacks the rows of the lesson's later clients, whose height the stage must not take.
-        style(root, '--lesson-height', model.lesson ? null : `${root.getBoundingClientRect().height}px`);
+        const isExperiment = model.origin?.step && !model.lesson;
+        style(root, '--lesson-height', isExperiment ? `${root.getBoundingClientRect().height}px` : null);
         [source, scanned, history, changes, drawn] = [model.events, model.first - 1, createHistory(), [], ''];
       }
       for (; scanned < model.last; scanned += 1) {
