@@ -108,7 +108,7 @@ def test_new_page_opens_without_the_drawer(open_room: Open) -> None:
     for size in (LAPTOP, {"width": 1200, "height": 600}):
         room.resize(**size)
         assert box_of(room, "#tabs")["width"] <= box_of(room, "#cluster")["width"]
-    room.press("Close Inspect")
+    room.close_inspect()
 
     open_room("/sandbox?nodes=3&seed=1", page=room.page)
     expect(drawer).to_be_hidden()

@@ -11,7 +11,7 @@ import { isProjectorMode } from '../../ui/projector_mode.js';
  */
 export function createStoryPlacer(desk) {
   const wide = matchMedia('(width > 1180px) and (height > 500px)');
-  const tall = matchMedia('(height >= 900px)');
+  const tall = matchMedia('(height > 899px)');
   const find = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (desk.querySelector(selector));
   const panel = find('#story');
   let isShared = false;

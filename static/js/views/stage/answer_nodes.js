@@ -1,5 +1,6 @@
 /** Keeps the nodes that Why? is about in view, where its answer leaves the stage too little height for all of them. */
 
+import { nextFrame } from '../../lib/frame_loop.js';
 import { sourceEvent } from '../../queries/why/why_question.js';
 
 /** @import { Model, Question } from '../../types.js' */
@@ -53,7 +54,7 @@ export function createAnswerNodes(stage) {
       shown = inputs;
       const nodes = question ? [...model.nodes, ...subjectsOf(model, question)] : [];
       boxes = nodes.flatMap((id) => layout.boxes[id] ?? []);
-      if (question) requestAnimationFrame(scroll); // A banner above the stage may appear in this frame.
+      if (question) nextFrame(scroll); // A banner above the stage may appear in this frame.
     },
   };
 }
