@@ -287,8 +287,9 @@
  * @property {number} now The virtual time at the end of the branch, µs.
  * @property {boolean} lesson Whether the branch is a lesson's run, which never changes.
  * @property {number|null} [forked] The virtual time of the fork, µs.
- * @property {Say|null} [did] The narration of the first command after the fork.
- * @property {Say} [replaced] The narration of the parent's next action after the fork.
+ * @property {Say|null} [did] The first action that differs from the parent's, or else the first command.
+ * @property {Say} [replaced] What the parent did instead.
+ * @property {{seq: number, property?: string, loss?: Say}} [ending] The last violation, or else the last lost write.
  * @property {CommandLogItem[]} [log] The commands on this branch since the fork, up to `last`.
  */
 

@@ -343,8 +343,9 @@ class Room:
         return self.inspect("Branches").get_by_role("tree", name="Branches")
 
     def branch(self, name: str) -> Locator:
-        """Return a branch in the tree by its name."""
-        return self.branches().get_by_role("treeitem", name=re.compile(f"^{re.escape(name)} "))
+        """Return a branch in the tree by its stored name."""
+        rows = self.branches().get_by_role("treeitem")
+        return rows.filter(has=self.page.get_by_text(name, exact=True))
 
     def act(self, what: str) -> Locator:
         """Open the form titled `what` from the toolbar's More menu, and return it."""

@@ -215,14 +215,14 @@ def test_undo_redo_and_branch_renaming(open_room: Open) -> None:
     expect(tree.get_by_role("treeitem")).to_have_count(2)
     here = tree.get_by_role("treeitem", selected=True)
     expect(here).to_contain_text("What if 1")
-    expect(here).to_contain_text("node3 is paused.")
+    expect(here.locator("strong")).to_contain_text("node3 is paused")
     expect(here).to_contain_text(f"from event {room.model('branches[1].at')}")
     views = room.page.locator(".tab-views:visible").get_by_role("button")
     for control in (views.first, views.last, here):
         keys.press("Tab")
         expect(control).to_be_focused()
     keys.press("ArrowLeft")
-    expect(tree.get_by_role("treeitem", name=re.compile("^Main "))).to_be_focused()
+    expect(tree.locator("[data-branch=main]")).to_be_focused()
     keys.press("Enter")
     expect(room.node("node2", "crashed")).to_be_visible()
 

@@ -223,6 +223,14 @@ def to_moment(scene: Scene, beats: Sequence[Beat]) -> StoryMoment | None:
     )
 
 
+def first_sentence(moment: StoryMoment) -> Sentence:
+    """Return the first of the sentences that a moment joins."""
+    sentence = moment.sentence
+    while sentence.key == f"{PREFIX}and" and isinstance(first := sentence.params["a"], Sentence):
+        sentence = first
+    return sentence
+
+
 def _rank(beat: Beat) -> int:
     return KINDS[beat.kind].rank
 

@@ -15,13 +15,12 @@ from dataclasses import dataclass, field
 from raftviz.engine.core.commands import is_timer_switch
 from raftviz.engine.core.events import Event
 from raftviz.engine.journal import CommandLogItem
-from raftviz.explain.narrate import wire
-from raftviz.explain.narrate.commands import describe_command
 from raftviz.explain.story import StoryMoment
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.telling import RangeTeller
 from raftviz.server.room.event_store import IN_MEMORY, EventStore
+from raftviz.server.room.labels import Label, find_ending, first_difference, tell_action
 from raftviz.server.room.moments import Moments
 from raftviz.server.room.programs import coverage
 from raftviz.server.room.recap import recap
@@ -30,14 +29,12 @@ from raftviz.server.wire.events import encode_events
 from raftviz.server.wire.responses import CatchUp, EventPage, SessionInfo, Snapshot
 from raftviz.server.wire.serialize import ITEMS_PER_BATCH, Encoded, Say, wire_event
 from raftviz.simulation import Simulation
+from raftviz.simulation.queries import Action
 from raftviz.simulation.session import Moment, SavedBranch, Session, file_text, save
 from raftviz.utils.yielding import yield_point
 
 _AUTO_NAME = re.compile(r"What if (\d+)")
 """Pattern of automatically generated branch names."""
-
-_TIME_COMMANDS = frozenset({"advance", "run_until", "settle", "step"})
-"""Commands that only let a run continue, and so do not tell two branches apart."""
 
 MAX_SENT_LOG_ENTRIES = 2_000
 """Longer command logs are omitted from branch descriptions.
@@ -120,6 +117,9 @@ class Branch:
     """The latest moment with a pace among the events that this branch has collected itself."""
     told: StoryMoment | None = field(default=None, init=False)
     """The latest moment among those events."""
+    has_new_ending: bool = field(default=False, init=False)
+    """Whether a loss or a violation has been collected since the label was last broadcast."""
+    _told_actions: dict[int, Say] = field(default_factory=dict, init=False)
     _teller: RangeTeller = field(init=False, repr=False)
 
     def __post_init__(self) -> None:
@@ -187,6 +187,7 @@ class Branch:
             moments = self.moments.tell(self._teller, first, end)
             self.paced = next((each for each in reversed(moments) if each.pace), self.paced)
             self.told = moments[-1] if moments else self.told
+            self.has_new_ending |= any(each.loss or each.kind == "violation" for each in moments)
             for text in encode_events(self.simulation, first, end, moments):
                 size += len(text)
                 if size > max_bytes:
@@ -199,6 +200,13 @@ class Branch:
     def teller_for(self, fork: Simulation) -> RangeTeller:
         """Return a reader that continues this branch's story in a new fork of its run."""
         return self._teller.copy_for(fork)
+
+    def tell(self, action: Action) -> Say:
+        """Return one of this branch's actions in the story's words."""
+        if action.first not in self._told_actions:
+            told = tell_action(self.simulation, self.moments, self.encoded.skipped, action)
+            self._told_actions[action.first] = told
+        return self._told_actions[action.first]
 
     def _record_first_command(self, events: Sequence[Event]) -> None:
         """Remember the narration of this branch's first own command, if it is among `events`."""
@@ -319,16 +327,29 @@ class Branches:
         return branch
 
     def describe(self, branch: Branch) -> BranchInfo:
-        """Describe a branch for the browser, along with what its parent did instead."""
-        info = branch.to_json()
-        parent = self._all.get(branch.parent or "")
-        if parent is None or parent.lesson:
-            return info
-        for entry in parent.simulation.log_after(len(branch.inherited), ITEMS_PER_BATCH):
-            command = entry.get("command")
-            if command and _TIME_COMMANDS.isdisjoint(command) and not is_timer_switch(command):
-                return {**info, "replaced": wire(describe_command(command))}
+        """Describe a branch for the browser, with the parts of its label."""
+        info, (did, replaced, ending) = branch.to_json(), self.label(branch)
+        info["did"] = did or branch.first_command
+        if replaced:
+            info["replaced"] = replaced
+        if ending:
+            info["ending"] = ending
         return info
+
+    def label(self, branch: Branch) -> Label:
+        """Return what tells a branch from the others. A lesson's own run keeps its name."""
+        if branch.lesson or len(self._all) == 1:
+            return Label()
+        at, parent = branch.at or 0, self._all.get(branch.parent or "")
+        ending = find_ending(branch.simulation, branch.moments, branch.encoded.skipped, at)
+        if parent is None:
+            return Label(ending=ending)
+        if parent.lesson:  # The script's commands are not the user's.
+            ours, theirs = next(branch.simulation.actions_after(at), None), None
+        else:
+            ours, theirs = first_difference(branch.simulation, parent.simulation, at)
+        did = branch.tell(ours) if ours else branch.first_command
+        return Label(did, parent.tell(theirs) if theirs else None, ending)
 
     def check_in_flight(self, branch: Branch) -> None:
         """Raise RequestError if `branch` has too many messages in flight to play."""

@@ -7,6 +7,7 @@ from dataclasses import replace
 from raftviz.errors import Error
 from raftviz.server.core.rate_limit import TokenBucket
 from raftviz.server.room.branches import Branch, Branches
+from raftviz.server.room.labels import Label
 from raftviz.server.room.playback import Playback
 from raftviz.server.room.programs import coverage
 from raftviz.server.room.situations import SituationTracker, situations_within_frame
@@ -58,6 +59,8 @@ class Outbox:
         self._frames = TokenBucket(FRAMES_PER_SECOND, 3.0)
         self.situations = SituationTracker()
         self._pending: list[RoomMessage] = []
+        self._labels: dict[str, Label] = {}
+        """The label that was last queued for each branch, by id."""
         self._unsent_since: float | None = None
         self.time_passed = False
         """Whether virtual time has advanced since the last frame, even without events."""
@@ -99,7 +102,16 @@ class Outbox:
         }
         if removed is not None:
             payload["gone"] = removed.id
+            self._labels.pop(removed.id, None)
         self._pending.append(RoomMessage("branch", payload))
+        self._labels[branch.id] = self._branches.label(branch)
+
+    def queue_labels(self) -> None:
+        """Queue an update of each branch whose label has changed."""
+        for branch in self._branches:
+            branch.has_new_ending = False
+            if self._branches.label(branch) != self._labels.get(branch.id, Label()):
+                self.queue_branch(branch)
 
     def queue_position(self, position: Position) -> None:
         """Queue the teacher's position, replacing any unsent one."""
@@ -144,3 +156,5 @@ class Outbox:
         branch.sent = last
         self.time_passed = False
         self._pending.append(FrameMessage("frame", payload))
+        if branch.has_new_ending:
+            self.queue_labels()

@@ -115,6 +115,7 @@ class RoomPlayer:
         self._outbox.flush()
         removed = self._branches.activate(branch)
         self._outbox.queue_branch(branch, removed)
+        self._outbox.queue_labels()
         self._told, self._reading = branch.told, None
         if self._playback.on:
             self._playback.anchor(now, branch.simulation.now_us)

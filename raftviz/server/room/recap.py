@@ -37,7 +37,7 @@ def recap(simulation: Simulation, moments: Moments, skipped: int, seq: int) -> l
     The moments of the first `skipped` events may not have been told yet.
     """
     action = simulation.last_action(seq)
-    _search(simulation, moments, action, min(seq, skipped), skipped)
+    tell_skipped(simulation, moments, action, min(seq, skipped), skipped)
     teller, seqs, losses = RangeTeller(simulation), moments.seqs, moments.losses
     wanted = losses[bisect_left(losses, action) : bisect_right(losses, seq)][-_MAX_MOMENTS:]
     found = {each: moments.get(teller, each) for each in wanted}
@@ -56,7 +56,7 @@ def recap(simulation: Simulation, moments: Moments, skipped: int, seq: int) -> l
     return [{"seq": each.seq, "time": each.time, **wire_moment(each)} for each in told]
 
 
-def _search(simulation: Simulation, moments: Moments, action: int, last: int, skipped: int) -> None:
+def tell_skipped(simulation: Simulation, moments: Moments, action: int, last: int, skipped: int) -> None:
     """Tell those skipped blocks with events `action` to `last` that are likely to have moments."""
     first = max(action, last - _MAX_SEARCHED_EVENTS)
     low, high = (first - 1) // BLOCK, (last - 1) // BLOCK

@@ -494,15 +494,13 @@ class Room:
                 branch = self.branches.fork(branch, at)
             violations_before = len(branch.simulation.violations)
             time_before = branch.simulation.now_us
-            is_first_command = branch.first_command is None and branch.parent is not None
             events = branch.simulation.do(request.command)
         if forks:
             self.branches.add(branch)
         self.quota.collect(branch)
         if branch is not self.active:
             self._player.switch_to(branch, now)
-        elif is_first_command:
-            self._outbox.queue_branch(branch)
+        self._outbox.queue_labels()
         if is_timer_switch(command):
             self._player.after_timer_switch()
         else:

@@ -103,6 +103,14 @@ class Frame(TypedDict):
     situations: NotRequired[SituationRange]
 
 
+class BranchEnding(TypedDict):
+    """The violated property or the notice of a lost write, at event `seq`."""
+
+    seq: int
+    property: NotRequired[str]
+    loss: NotRequired[Say]
+
+
 class BranchInfo(TypedDict):
     """A branch that forked from `parent` after event `at`, at the virtual time `forked`."""
 
@@ -117,9 +125,10 @@ class BranchInfo(TypedDict):
     lesson: bool
     forked: int | None
     did: Say | None
-    """Narration of the first command after the fork."""
+    """Narration of the first action that differs from the parent's, or else of the first command."""
     replaced: NotRequired[Say]
-    """Narration of the parent's next action after the fork."""
+    """Narration of what the parent did instead."""
+    ending: NotRequired[BranchEnding]
     log: list[CommandLogItem] | None
     """The command log up to `last`, or None if it is too long."""
 

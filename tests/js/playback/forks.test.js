@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 
+import { createBranches } from '../../../static/js/views/inspect/branches.js';
 import { findForks } from '../../../static/js/views/story/story_forks.js';
 import { createStoryList } from '../../../static/js/views/story/story_list.js';
 import { test } from '../suite.js';
@@ -128,4 +129,61 @@ test.slow("a nested fork is labeled with its own action, not with its parent's u
   await crash(page, 3);
   await take(page, /node4/);
   assert.deepEqual(crashed(page), [1, 2, 4]);
+});
+
+/** Draws Branches, and returns a branch's row. */
+function rowOf(page, id) {
+  const root = page.tab.run(() => {
+    const element = document.createElement('div');
+    createBranches(element, page.dispatch).update(page.model());
+    return element;
+  });
+  return root.querySelector(`[data-branch=${id}]`);
+}
+
+const labelOf = (page, id) => rowOf(page, id).querySelector('strong').textContent;
+
+test.slow("a fork and its row have one label, which is the user's name if there is one", async (context) => {
+  const { room, page, rewind } = await start(context);
+  await rewind();
+  await crash(page, 3);
+  const labels = () => ['main', 'b1'].map((id) => labelOf(page, id));
+  const forkLabel = () => forksOf(page)[0].querySelector('span').textContent;
+  const before = labels();
+  assert.match(before.join('|'), /node2.*\|node3/);
+  assert.equal(forkLabel(), before[0]);
+
+  rowOf(page, 'main').click();
+  await room.wait();
+  assert.deepEqual([page.model().branch, page.model().seq], ['main', page.model().last]);
+  assert.deepEqual([labels(), forkLabel()], [before, before[1]]);
+
+  await page.act('rename', { id: 'main', name: 'Mine' });
+  await page.act('branch', { id: 'b1' });
+  assert.deepEqual([labelOf(page, 'main'), forkLabel()], ['Mine', 'Mine']);
+});
+
+test.slow('a label adds only an ending that follows the fork, and may be told', async (context) => {
+  const { page, rewind } = await start(context);
+  await rewind();
+  await crash(page, 3);
+  const model = page.model();
+  const [{ seq }] = findForks(model);
+  const tellsEnding = (at, hidden = []) => {
+    const branches = model.branches.map((each) => ({ ...each, ending: { seq: at, property: 'Election Safety' } }));
+    return findForks({ ...model, branches, screen: { ...model.screen, hidden } })[0].text.includes('Election Safety');
+  };
+  assert.deepEqual([tellsEnding(seq + 1), tellsEnding(seq), tellsEnding(seq + 1, ['verdicts'])], [true, false, false]);
+});
+
+test.slow('a branch of a branch is labeled with its own action', async (context) => {
+  const { page, rewind } = await start(context);
+  await rewind();
+  await crash(page, 3);
+  const seq = page.model().last;
+  await crash(page, 4);
+  await page.act('seekSeq', { seq });
+  await crash(page, 5);
+  await page.act('branch', { id: 'main' });
+  assert.match(`${labelOf(page, 'b1')}|${labelOf(page, 'b2')}`, /node3.*\|node5/);
 });

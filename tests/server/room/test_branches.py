@@ -38,7 +38,7 @@ def test_command_in_the_past_forks_and_keeps_the_old_branch() -> None:
         "now": harness.room.active.simulation.now_us,
         "lesson": False,
         "forked": harness.room.active.simulation.events[old["first"] - 2].time,
-        "did": ["command.timeout", {"node": "node2"}],
+        "did": ["story.moment.campaign", {"node": "node2", "term": 1}],
         "log": [],
     }
     assert screen.active == "b1"
@@ -161,7 +161,7 @@ def test_fork_without_a_command_restores_the_earlier_state() -> None:
     assert harness.messages[-1].payload["branch"]["did"] is None
     assert harness.do({"crash": "node2"})["branch"] == "b1"
     payload = [each.payload["branch"] for each in harness.messages if each.name == "branch"][-1]
-    assert payload["did"] == ["command.crash", {"node": "node2"}]
+    assert payload["did"] == ["story.moment.crash", {"node": "node2"}]
     assert isinstance(harness.request(Fork(HistoryPoint("main", 10_000))), Error)
 
 
@@ -172,7 +172,7 @@ def test_fork_names_the_next_action_of_its_parent() -> None:
         harness.do(command)
     harness.request(Fork(HistoryPoint("main", shared["first"])))
     described = harness.messages[-1].payload["branch"]
-    assert described["replaced"] == ["command.crash", {"node": "node3"}]
+    assert described["replaced"] == ["story.moment.crash", {"node": "node3"}]
 
 
 def test_unused_fork_is_dropped_on_leaving_it() -> None:

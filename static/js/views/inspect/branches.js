@@ -4,7 +4,7 @@ import { treeRows, treeStep } from './branch_tree.js';
 import { attr, createButton, html, keyed, text } from '../../lib/dom.js';
 import { branchName, milliseconds } from '../../queries/words/format.js';
 import { t } from '../../lib/i18n.js';
-import { commandText } from '../../queries/words/branch_command.js';
+import { labelBranch } from '../../queries/words/branch_label.js';
 
 /** @import { Branch, Model } from '../../types.js' */
 /** @import { Row } from './branch_tree.js' */
@@ -23,17 +23,6 @@ function validateName(name) {
   const length = [...name].length;
   if (/^\p{C}*$/u.test(name)) return t('tree.name.needed');
   return length > MAX_NAME_LENGTH ? t('tree.name.long', { long: length, most: MAX_NAME_LENGTH }) : null;
-}
-
-/**
- * @param {Branch} branch
- * @param {Model['explain']} explain
- * @returns {string} A description of the branch's first command after the fork.
- */
-function firstCommandText({ parent, lesson, at, last, did }, explain) {
-  if (parent === null) return t(lesson ? 'tree.lesson' : 'tree.start');
-  if (did) return commandText(did, explain);
-  return t(last === at ? 'tree.nothing' : 'tree.time');
 }
 
 /**
@@ -93,7 +82,7 @@ export function createBranches(root, dispatch) {
             ' ',
             html('span', { class: 'branch-here' }),
             ' ',
-            html('span', { class: 'branch-did' }),
+            html('span', { class: 'branch-detail' }),
             ' ',
             html('span', { class: 'branch-forked' }),
           ]),
@@ -103,7 +92,7 @@ export function createBranches(root, dispatch) {
       if (!latest) return;
       const current = branch.id === latest.branch;
       const [lines, , details] = element.children;
-      const [title, here, did, forked] = details.children;
+      const [title, here, note, forked] = details.children;
       attr(element, 'aria-level', level);
       attr(element, 'aria-posinset', position);
       attr(element, 'aria-setsize', of);
@@ -115,16 +104,18 @@ export function createBranches(root, dispatch) {
           html('span', { class: `rail${on ? ' on' : ''}${i === rails.length - 1 ? ' turn' : ''}` }),
         ),
       );
-      text(title, branchName(branch.name));
+      const { label, detail } = labelBranch(latest, branch);
+      text(title, label);
       text(here, current ? t('tree.here') : '');
-      text(did, firstCommandText(branch, latest.explain));
+      text(note, detail);
       text(forked, forkPointText(branch));
     },
   );
 
-  /** @param {string} id */
+  /** Opens a branch at its end, or the lesson at the step where the user left it. @param {string} id */
   function choose(id) {
-    if (id !== latest?.branch) dispatch({ type: 'branch', id });
+    const atEnd = !latest?.branches.find((each) => each.id === id)?.lesson;
+    if (id !== latest?.branch) dispatch({ type: 'branch', id, atEnd });
   }
 
   /** @param {Model} model */
@@ -184,6 +175,7 @@ export function createBranches(root, dispatch) {
         previous?.branches === model.branches &&
         previous.branch === model.branch &&
         previous.explain === model.explain &&
+        previous.screen === model.screen &&
         previous.role === model.role
       ) {
         return;
