@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 
 from tests.browser.classroom import close_dialog, join, start_class
 from tests.browser.layout import LAPTOP
+from tests.browser.what_if import follow_what_if
 
 
 def stop_of(room, number):
@@ -53,3 +54,8 @@ def test_notice_of_a_bug_takes_a_class_on_a_detour(context, server):
     expect(remote.locator(".remote h1")).to_contain_text("vote-twice")
     for page in (student.page, remote):
         expect(page.get_by_text("already voted for").locator("visible=true").first).to_be_visible()
+
+
+def test_what_if_leaves_an_experiment_and_returns_to_its_event(open_room):
+    room = open_room("/lesson/partition?step=14", viewport=LAPTOP)
+    follow_what_if(room)

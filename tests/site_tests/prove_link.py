@@ -18,6 +18,7 @@ from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixtur
 from tests.browser.challenge_pane import expect_progress, expect_solved, move, press
 from tests.browser.room import Room
 from tests.browser.sharing import FRAGMENT, SAMPLE, link_in
+from tests.browser.what_if import follow_what_if
 from tests.site_tests.hosting import HostedSite
 
 SHORT_CASE = "test_invalid_query_is_explained"
@@ -223,3 +224,7 @@ def test_bug_run_survives_a_reload_compares_and_returns(visit: Visit) -> None:
     room.wait_for("model.connection === 'open' && model.session.seed === 7")
     expect(guide).to_be_hidden()
     expect(room.button("Show me")).to_be_visible()
+
+
+def test_what_if_returns_to_the_experiment(visit: Visit) -> None:
+    follow_what_if(visit("/lesson/partition/?step=14"))

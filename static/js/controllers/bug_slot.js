@@ -1,6 +1,6 @@
-/** Handles *Show me*, and loads the guide once the page shows a bug's run. */
+/** Handles *Show me* and *What if*, and loads the guide once the page shows a bug's run. */
 
-import { linkedBug, offersBugRun } from '../queries/screen/bug_runs.js';
+import { linkedBug, mayOpenBugRun } from '../queries/screen/bug_runs.js';
 import { errorReporter } from '../lib/error_text.js';
 
 /** @import { Model, ViewPart } from '../types.js' */
@@ -26,8 +26,10 @@ export function createBugSlot(context) {
   return {
     async show(name) {
       const model = latest;
-      if (isOpening || !model || !offersBugRun(model, name)) return;
+      if (isOpening || !model || !mayOpenBugRun(model, name)) return;
       isOpening = true;
+      // An answer can be open while the run plays on. The way back must lead to the event that was on screen.
+      if (model.question && !model.classroom.taught) context.dispatch({ type: 'seekSeq', seq: model.seq });
       await import('../features/bugs/runs.js').then(({ openBugRun }) => openBugRun(context, model, name)).catch(report);
       isOpening = false;
     },

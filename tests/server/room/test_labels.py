@@ -18,7 +18,9 @@ from tests.server.room_helpers import LOST_WRITE, RoomHarness, manual, sandbox
 
 def broadcast(harness: RoomHarness, branch_id: str) -> dict[str, Any]:
     """Return the latest description of a branch that the room has sent."""
-    return [each["branch"] for each in harness.sent("branch") if each["branch"]["id"] == branch_id][-1]
+    return [each["branch"] for each in harness.sent("branch") if each["branch"]["id"] == branch_id][
+        -1
+    ]
 
 
 def test_label_skips_time_and_the_actions_that_both_branches_took() -> None:

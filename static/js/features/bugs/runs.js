@@ -36,13 +36,19 @@ async function fetchBugRun(protocol, name) {
 /**
  * Shows a bug's run. A class takes a detour, and otherwise Back returns to the current run. The URL holds the run and
  * its stops, so it survives a reload or a restart.
- * @param {Pick<import('./guide.js').GuideContext, 'room'|'runHistory'>} context
+ * @param {Pick<import('./guide.js').GuideContext, 'room'|'runHistory'|'dispatch'>} context
  * @param {import('../../types.js').Model} model
  * @param {string} name
  */
-export async function openBugRun({ room, runHistory }, model, name) {
+export async function openBugRun({ room, runHistory, dispatch }, model, name) {
   const { session, stops, cause } = await fetchBugRun(model.protocol.name, name);
   const query = new URLSearchParams({ bug: name, stops: stops.join('-'), cause: String(cause) });
   const url = urlOf(`/run?${query}#s=${await pack(session)}`);
-  await (isTeaching(model) ? startDetour(room.ask, model.classroom, url, session) : runHistory.open(session, url));
+  if (isTeaching(model)) {
+    await startDetour(room.ask, model.classroom, url, session);
+    return;
+  }
+  await runHistory.open(session, url);
+  document.title = `${t('bug.run.start', { name })} · raftviz`;
+  if (model.question) dispatch({ type: 'inspect', open: false }); // The emptied answer would cover the run's story.
 }

@@ -18,6 +18,18 @@ export function linkedBug({ classroom, session }) {
   return { name, stops: stops.split('-').map(Number), cause: Number(query.get('cause')) || 0 }; // Older links name no cause.
 }
 
-/** Returns whether a bug gets *Show me*. In a lesson or a challenge, it could be the answer. @param {Model} model @param {string} name */
-export const offersBugRun = ({ protocol, session, role }, name) =>
-  role === 'presenter' && isSandbox(session) && name in protocol.mistakes && !protocol.withoutRun?.includes(name);
+/**
+ * Returns whether a bug's run may replace this one, which must be a sandbox or an experiment. In a lesson's step or a
+ * challenge, it could be the answer.
+ * @param {Model} model
+ * @param {string} name
+ */
+export const mayOpenBugRun = ({ protocol, session, role, lesson }, name) =>
+  role === 'presenter' &&
+  !lesson &&
+  isSandbox({ ...session, lesson: undefined }) &&
+  name in protocol.mistakes &&
+  !protocol.withoutRun?.includes(name);
+
+/** Returns whether a bug gets *Show me*, which only a sandbox offers. @param {Model} model @param {string} name */
+export const offersBugRun = (model, name) => !model.session.lesson && mayOpenBugRun(model, name);

@@ -24,7 +24,11 @@ function lineage(branches, branch) {
 }
 
 /** Returns the path from the root to the current branch. @param {Model} model */
-export const currentPath = ({ branches, branch }) => lineage(branches, branches.find(({ id }) => id === branch));
+export const currentPath = ({ branches, branch }) =>
+  lineage(
+    branches,
+    branches.find(({ id }) => id === branch),
+  );
 
 /**
  * Finds where and how another branch departs from the current one.
@@ -43,7 +47,8 @@ export function findDeparture(model, other) {
   const isByAction = (isOriginal ? ours : theirs).some(({ did }) => did);
 
   // The action that it shares with a parent that is still on offer would give both the same label.
-  if (other.did && theirs.length > 0 && !undone.includes(other.parent ?? '')) return { seq, action: other.did, isByAction };
+  if (other.did && theirs.length > 0 && !undone.includes(other.parent ?? ''))
+    return { seq, action: other.did, isByAction };
   let action = theirs.find(({ did }) => did)?.did;
   if (isOriginal) {
     // A later fork of the parent may have left it before its next action.

@@ -43,7 +43,8 @@ function findRemovedOriginals(model, path, kept) {
 export function findForks(model) {
   const { branches, session, origin } = model;
   const path = currentPath(model);
-  if (path.length === 0 || branches.length < 2 || model.role !== 'presenter' || model.lesson || session.challenge) return [];
+  if (path.length === 0 || branches.length < 2 || model.role !== 'presenter' || model.lesson || session.challenge)
+    return [];
   const { undone } = model.undoRecord();
   const kept = branches.filter(({ id }) => !undone.includes(id));
   const alternatives = [

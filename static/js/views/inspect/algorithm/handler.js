@@ -37,8 +37,9 @@ const cursorInputs = (model) =>
  * Creates the handler's view, which is hidden while it has nothing to show.
  * @param {Algorithm} algorithm
  * @param {Dispatch} dispatch
- * @returns {{root: HTMLElement, draw: (model: Model, events: WireEvent[]|null) => void}} `draw` takes the events of an
- *   answer, or null to follow the cursor.
+ * @returns {{root: HTMLElement, decidingLine: () => string, draw: (model: Model, events: WireEvent[]|null) => void}}
+ *   `draw` takes the events of an answer, or null to follow the cursor. `decidingLine` returns the line that decided the
+ *   answer as "handler.line", or ''. Paging to other steps does not change it.
  */
 export function createHandlerView(algorithm, dispatch) {
   const [title, time, position] = [html('strong'), html('span', { class: 'hint' }), html('span', { role: 'status' })];
@@ -56,6 +57,7 @@ export function createHandlerView(algorithm, dispatch) {
   let lastInputs = [];
   /** The events of the answer for which the handler is folded. @type {WireEvent[]|null} */
   let foldedFor = null;
+  let decidingLine = '';
 
   const citedLines = () => algorithm.citedLines(shown.lesson?.steps[shown.step]?.sources ?? []);
 
@@ -95,6 +97,13 @@ export function createHandlerView(algorithm, dispatch) {
     ];
   }
 
+  /** @param {NodeStep} [step] */
+  function findDecidingLine(step) {
+    if (!step?.handler) return '';
+    const row = outcomeRow(algorithm.trace(shown, step).rows, []);
+    return row ? `${step.handler.id}.${row.line.id}` : '';
+  }
+
   function drawStep() {
     const { steps, index } = choice;
     text(title, titleOf(steps[index], shown));
@@ -126,6 +135,7 @@ export function createHandlerView(algorithm, dispatch) {
 
   return {
     root,
+    decidingLine: () => decidingLine,
     draw(model, events) {
       shown = model;
       const isAllowed = mayMark(model);
@@ -135,6 +145,7 @@ export function createHandlerView(algorithm, dispatch) {
       foldedFor = events;
       if (!isAllowed || events?.length === 0) choice = { steps: [], index: 0 };
       else choice = events ? stepsOfAnswer(algorithm, model, events) : stepsAtCursor(algorithm, model);
+      decidingLine = events ? findDecidingLine(choice.steps[choice.index]) : '';
       body.replaceChildren();
       if (choice.steps.length > 0) drawStep();
       else if (isAllowed && !events && !isMoving(model)) drawCited();

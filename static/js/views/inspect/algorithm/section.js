@@ -8,6 +8,7 @@ import { protocolText } from '../../../queries/cluster/protocol.js';
 import { openAlgorithm } from './dialog.js';
 import { createHandlerView } from './handler.js';
 import { isMoving, mayMark } from './selection.js';
+import { createWhatIf } from './what_if.js';
 
 /** @import { Dispatch, Model, WireEvent } from '../../../types.js' */
 
@@ -21,17 +22,18 @@ function hintText(model, isLoaded) {
 }
 
 /**
- * Creates the section with the handler or else a hint, and the link to the whole algorithm.
+ * Creates the section with the handler or else a hint, and the links to the whole algorithm and to a bug's run.
  * @param {Dispatch} dispatch
  * @param {() => void} redraw
- * @returns {{root: HTMLElement, link: HTMLElement, draw: (model: Model, events: WireEvent[]) => void}} `draw` takes
- *   the events that the answer discusses.
+ * @returns {{root: HTMLElement, link: HTMLElement, whatIf: HTMLElement, draw: (model: Model, events: WireEvent[]) => void}}
+ *   `draw` takes the events that the answer discusses.
  */
 export function createAlgorithmSection(dispatch, redraw) {
   const hint = html('p', { class: 'empty' });
   const heading = html('h4', { text: t('algorithm.current') });
   const root = html('div', { class: 'why-code' }, [hint, heading]);
   const link = createButton(t('algorithm.whole'), () => void openAlgorithm(protocolName), { class: 'quiet' });
+  const whatIf = createWhatIf(dispatch);
   /** @type {ReturnType<typeof createHandlerView>|undefined} */
   let view;
   let protocolName = '';
@@ -77,6 +79,7 @@ export function createAlgorithmSection(dispatch, redraw) {
   return {
     root,
     link,
+    whatIf: whatIf.root,
     draw(model, events) {
       const { question, protocol, connection } = model;
       if (protocol.name !== protocolName) switchProtocol(protocol.name);
@@ -92,6 +95,7 @@ export function createAlgorithmSection(dispatch, redraw) {
       const hasSteppedOn = model.steppedFrom === null ? model.step > asked.step : model.seq !== asked.seq;
       followsCursor = !question || hasSteppedOn;
       view?.draw(model, followsCursor ? null : events);
+      whatIf.draw(model, view?.decidingLine() ?? '');
       const hasHandler = view?.root.hidden === false;
       text(hint, question || hasHandler ? '' : hintText(model, Boolean(view)));
       hide(hint, !hint.textContent);

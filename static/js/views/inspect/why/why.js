@@ -226,6 +226,7 @@ export function createWhy(root, dispatch) {
       ...(isAboutCluster ? [] : moment),
       ...(isWaitFirst ? waiting : []),
       ...(rejection ? [rejectionNote(rejection)] : []),
+      code.whatIf,
       ...causes,
       code.root,
       ...(isWaitFirst ? [] : waiting),
