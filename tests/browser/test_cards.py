@@ -283,7 +283,7 @@ def test_legend_stays_on_one_line_with_inspect_and_on_a_phone(open_room: Open) -
     legend = room.page.locator("#legend")
     expect(legend).to_contain_text("blue: mentioned in this step", use_inner_text=True)
     room.press("Inspect")
-    for size in (LAPTOP, {"width": 320, "height": 844}):
+    for size in ({"width": 1200, "height": 650}, {"width": 320, "height": 844}):
         room.resize(**size)
         expect(legend).to_have_text("committed not known this step → past", use_inner_text=True)
         expect(legend).to_be_in_viewport(ratio=1)

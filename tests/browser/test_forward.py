@@ -54,8 +54,8 @@ def test_the_button_marks_its_target_for_a_pointer_or_the_keyboard(open_room: Op
 
 def test_healing_in_the_first_lesson_commits_the_write_on_simple_cards(open_room: Open) -> None:
     room = open_room("/lesson/what-is-consensus?step=6")
-    button, title = room.page.locator(".lesson-next"), room.page.locator(".lesson-title")
-    place, hidden, heading = button.bounding_box(), room.model("screen.hidden"), title.inner_text()
+    stage, title = room.page.locator("#stage"), room.page.locator(".lesson-title")
+    place, hidden, heading = stage.bounding_box(), room.model("screen.hidden"), title.inner_text()
     invitation = room.page.locator(".lesson-invitation")
     prompt = invitation.locator("p").inner_text()
     invitation.get_by_role("button").click()
@@ -63,7 +63,8 @@ def test_healing_in_the_first_lesson_commits_the_write_on_simple_cards(open_room
     room.tools().get_by_role("button", name="Heal").click()
     room.wait_for("Object.values(model.view.nodes).every((node) => node.stateMachine.x === 2)")
     hidden.remove("verdicts")  # Only the step hides them.
-    assert (button.bounding_box(), room.model("screen.hidden")) == (place, hidden)
+    assert (stage.bounding_box(), room.model("screen.hidden")) == (place, hidden)
+    expect(room.button("Back to lesson")).to_be_in_viewport(ratio=1)
     expect(room.page.locator(".lesson-body > .lesson-text")).to_have_text(prompt)
     expect(title).not_to_have_text(heading)
 
