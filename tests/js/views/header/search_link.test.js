@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import { offersSearch } from '../../../../static/js/views/header/header_menus.js';
 import { test } from '../../suite.js';
 
-test('a lesson links to the search, but a sandbox, a draft, a class and an exported page do not', () => {
+test('a lesson links to the search, but a sandbox, a draft, a class and an exported page do not', (context) => {
+  const { document } = globalThis;
+  context.after(() => Object.assign(globalThis, { document }));
   const offers = (session, { taught = false, dataset = {} } = {}) => {
     globalThis.document = { body: { dataset } };
     return offersSearch({ session, classroom: { taught } });
