@@ -382,10 +382,10 @@ steps:
     seconds: 50
 
 recap: |
-  - The leader backs up until the logs match. Each time a diverged follower fails the consistency check of
-    AppendEntries, the leader decrements that follower's nextIndex.
-  - One matching entry is enough (Log Matching). If two logs have an entry with the same index and term (prevLogIndex
-    and prevLogTerm), all earlier entries match too.
+  - The leader backs up until the logs match. Each time a diverged follower fails the consistency check, the leader
+    lowers its nextIndex.
+  - One matching entry is enough (Log Matching). If two logs agree on an index and its term (prevLogTerm), all earlier
+    entries match too.
   - A follower truncates at the first conflict. It keeps matching entries after prevLogIndex, and extra ones stay until
     a new entry conflicts.
   - Deleted entries were never committed. Otherwise, a node without them could not have been elected.
