@@ -49,7 +49,7 @@ def test_lost_write_ends_a_label_also_after_reopening() -> None:
     harness = sandbox(nodes=5, seed=7)
     for command in LOST_WRITE:
         harness.do(command)
-    harness.do({"advance": 2000})  # A reopened room tells only the last events of a long branch.
+    harness.do({"advance": 4000})  # A reopened room tells only the last events of a long branch.
     harness.request(Fork(HistoryPoint("main", 20)))
     ending = broadcast(harness, "main")["ending"]
     assert "y=2" in str(ending["loss"])
