@@ -56,7 +56,9 @@ def recap(simulation: Simulation, moments: Moments, skipped: int, seq: int) -> l
     return [{"seq": each.seq, "time": each.time, **wire_moment(each)} for each in told]
 
 
-def tell_skipped(simulation: Simulation, moments: Moments, action: int, last: int, skipped: int) -> None:
+def tell_skipped(
+    simulation: Simulation, moments: Moments, action: int, last: int, skipped: int
+) -> None:
     """Tell those skipped blocks with events `action` to `last` that are likely to have moments."""
     first = max(action, last - _MAX_SEARCHED_EVENTS)
     low, high = (first - 1) // BLOCK, (last - 1) // BLOCK

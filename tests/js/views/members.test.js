@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 
+import { protocolNamed } from '../../../static/js/queries/cluster/protocol.js';
 import { partitionSides } from '../../../static/js/queries/cluster/sides.js';
 import { ARRIVAL_GAP, COMMAND_GAP } from '../../../static/js/queries/run/presentation_gaps.js';
 import { createJournal } from '../../../static/js/store/journal.js';
@@ -76,7 +77,10 @@ test('existing nodes make room for a new one before it appears', () => {
   const { at, came } = growingCluster();
   const layouts = createLayoutCache();
   const layoutAt = (/** @type {number} */ p) =>
-    layouts({ ...at(p), .../** @type {any} */ ({ screen: {}, protocol: {} }) }, { width: 970, height: 560 });
+    layouts(
+      { ...at(p), .../** @type {any} */ ({ screen: {}, protocol: protocolNamed('raft') }) },
+      { width: 970, height: 560 },
+    );
   assert.equal(isNodeJoining(at(came - ARRIVAL_GAP)), false);
   assert.equal(isNodeJoining(at(came)), false, 'the node has joined');
   assert.equal(isNodeJoining(at(came, 3)), true, 'at its command, before its own event');
