@@ -83,6 +83,7 @@ def test_past_label_opens_why_and_keeps_the_focus(open_room: Open) -> None:
     labels.first.click()
     room.wait_for(f"{asked}?.data.from === 'node3'")
 
+    room.close_inspect()
     room.press("Back")  # Step 6 asks a question.
     room.expect_step(6)
     expect(labels).to_have_count(0)
