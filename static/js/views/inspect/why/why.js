@@ -225,8 +225,8 @@ export function createWhy(root, dispatch) {
       ...(reason ? [html('p', { class: 'why-reason', text: reason })] : []),
       ...(isAboutCluster ? [] : moment),
       ...(isWaitFirst ? waiting : []),
+      code.whatIf, // Any lower, it would be out of sight on a phone.
       ...(rejection ? [rejectionNote(rejection)] : []),
-      code.whatIf,
       ...causes,
       code.root,
       ...(isWaitFirst ? [] : waiting),
