@@ -24,6 +24,7 @@ def test_exchanges_are_described_and_explained_and_go_with_their_step(open_room)
     expect(page.locator("#panel-why :focus, .trail-labels :focus")).to_have_count(1)
     assert room.model("event(raftviz.model().question.seq).kind") == "message_dropped"
 
+    room.close_inspect()
     room.press("Back")  # Step 6 asks a question.
     room.expect_step(6)
     expect(page.locator(".trail-exchange")).to_have_count(0)
