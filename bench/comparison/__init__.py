@@ -26,6 +26,7 @@ PARTS: dict[str, Callable[[Pair], Iterator[Result]]] = {
     "reopen": rooms.reopen,
     "class": classroom.playing_class,
     "study": classroom.self_study,
+    "capacity": classroom.study_capacity,
     "messages": processes.messages,
     "memory": processes.memory,
     "explore": processes.explore,

@@ -29,6 +29,9 @@ COMMANDS: tuple[Command, ...] = (
 )
 
 STUDENTS = 30
+"""The students who load one server in the measurement of its capacity."""
+COMPARED_STUDENTS = 15
+"""The students per version in a comparison. Both servers share a core, which more could saturate."""
 SECONDS_PER_ACTION = 10
 MEASURED_ACTIONS = 3
 WRITE: Command = {"write": {"key": "x", "value": 1, "to": "node3", "client": "ann"}}
@@ -128,28 +131,38 @@ async def _open_used_sandbox(server: LocalServer, seed: int) -> tuple[Viewer, It
     return student, actions
 
 
-async def _study(server: LocalServer, play: dict[str, object]) -> float:
-    """Let the students act in turn, and return the server's CPU usage in percent of a core."""
-    students = await asyncio.gather(*(_open_used_sandbox(server, seed) for seed in range(STUDENTS)))
+async def _study(server: LocalServer, play: dict[str, object], count: int) -> float:
+    """Let `count` students act in turn, and return the server's CPU usage in percent of a core."""
+    students = await asyncio.gather(*(_open_used_sandbox(server, seed) for seed in range(count)))
     for student, _ in students:
         await student.request("play", play)
     start_time, spent = time.monotonic(), _cpu_seconds(server)
     for turn, (student, actions) in enumerate(students * MEASURED_ACTIONS, start=1):
         await student.do(next(actions))
-        await asyncio.sleep(start_time + turn * SECONDS_PER_ACTION / STUDENTS - time.monotonic())
+        await asyncio.sleep(start_time + turn * SECONDS_PER_ACTION / count - time.monotonic())
     usage = 100 * (_cpu_seconds(server) - spent) / (time.monotonic() - start_time)
     for student, _ in students:
         student.writer.close()
     return usage
 
 
+def _study_cost(version: Version, count: int) -> float:
+    """Return the CPU usage of a version's server while `count` students work, in percent of a core."""
+    with _serving(version) as server:
+        return asyncio.run(_study(server, _play_request(version, RATES[0]), count))
+
+
 def self_study(pair: Pair) -> Iterator[Result]:
     """Compare the cost of students who each work in a narrated sandbox of their own."""
+    name = f"server CPU for {COMPARED_STUDENTS} students in their own sandboxes"
+    metric = Metric(name, "% of a core", min_ratio=SAME_CPU_TIME)
+    yield from pair.compare_cpu(
+        [metric], lambda version: [_study_cost(version, COMPARED_STUDENTS)], rounds=3
+    )
 
-    def sample(version: Version) -> list[float]:
-        with _serving(version) as server:
-            return [asyncio.run(_study(server, _play_request(version, RATES[0])))]
 
+def study_capacity(pair: Pair) -> Iterator[Result]:
+    """Measure each version's capacity for self-study, with the machine to itself."""
+    # The versions take turns, so the machine's drift can reverse their ratio. It has no target.
     metric = Metric(f"server CPU for {STUDENTS} students in their own sandboxes", "% of a core")
-    # The versions take turns, because together they could saturate the core of `compare_cpu`.
-    yield from pair.compare([metric], sample, rounds=3)
+    yield from pair.compare([metric], lambda version: [_study_cost(version, STUDENTS)], rounds=3)
