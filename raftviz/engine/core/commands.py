@@ -388,7 +388,8 @@ COMMANDS: dict[str, Spec] = {
             {"patience": MS, "tries": integer(1, 100), "rotate": flag()},
         ),
         "make a client follow redirects and try another node after `patience` ms (default: "
-        "500), for at most `tries` attempts (default: 10). With `rotate`, it tries every node in turn",
+        "500), for at most `tries` attempts (default: 10). By default, redirects can send it back "
+        "and forth between the same nodes. With `rotate`, it goes on to the nodes that it has not tried",
         {"client": "ann", "patience": 150, "tries": 5},
         retries=True,
         builtin_only=True,
