@@ -7,20 +7,20 @@ from __future__ import annotations
 
 import argparse
 import re
-import struct
 import sys
-import zlib
-from base64 import b64decode, b64encode
 from pathlib import Path
-from typing import Literal
 
 from find_browser import FLAGS, find_browser
 from playwright.sync_api import Browser, Page, ViewportSize, sync_playwright
 from readme_animation import DEMO_SIZE, encode_gif, play_split_brain
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
+from manual_classroom import draw_class
+from manual_regions import label_regions
+from manual_screenshots import DOCS, open_page, save_picture
+
 from bench.page import wait_until
-from bench.server import ROOT, running_server
+from bench.server import running_server
 
 LESSON_PICTURES = {
     "cards": ("/lesson/leader-crash?step=6", "#stage .message"),
@@ -30,56 +30,9 @@ LESSON_PICTURES = {
 }
 """Each picture's lesson step, and a CSS selector to wait for."""
 
-PICTURES = (*LESSON_PICTURES, "animation", "tutorial", "steps")
+PICTURES = (*LESSON_PICTURES, "animation", "screen", "tutorial", "class", "steps")
 
-DOCS = ROOT / "docs"
-THEMES: tuple[Literal["light", "dark"], ...] = ("light", "dark")
 SIZE: ViewportSize = {"width": 1366, "height": 768}
-
-# Decodes a PNG and returns its RGBA pixels. Both are in Base64.
-DECODE = """async (png) => {
-  const image = new Image();
-  image.src = `data:image/png;base64,${png}`;
-  await image.decode();
-  const context = new OffscreenCanvas(image.width, image.height).getContext('2d');
-  context.drawImage(image, 0, 0);
-  const { data } = context.getImageData(0, 0, image.width, image.height);
-  return btoa(Array.from(data, (byte) => String.fromCharCode(byte)).join(''));
-}"""
-
-
-def recompress(png: bytes, page: Page) -> bytes:
-    """Re-encode a screenshot losslessly without row filters, which compress flat colors poorly."""
-    pixels = bytearray(b64decode(page.evaluate(DECODE, b64encode(png).decode())))
-    del pixels[3::4]  # Drop the alpha channel.
-    width, height = struct.unpack_from(">II", png, 16)  # The start of the IHDR chunk's data.
-    stride = 3 * width
-    rows = b"".join(b"\0" + pixels[at : at + stride] for at in range(0, len(pixels), stride))
-    header = struct.pack(">IIBBBBB", width, height, 8, 2, 0, 0, 0)  # 8-bit RGB
-    chunks = (b"IHDR" + header, b"IDAT" + zlib.compress(rows, 9), b"IEND")
-    return png[:8] + b"".join(
-        struct.pack(">I", len(chunk) - 4) + chunk + struct.pack(">I", zlib.crc32(chunk))
-        for chunk in chunks
-    )
-
-
-def open_page(browser: Browser, url: str, size: ViewportSize) -> Page:
-    """Open a lesson or a sandbox, and wait until it is connected."""
-    page = browser.new_page(viewport=size, locale="en-US")
-    page.goto(url)
-    wait_until(page, "globalThis.raftviz?.model().connection === 'open'")
-    return page
-
-
-def save_picture(page: Page, name: str, area: str) -> None:
-    """Save a screenshot of the CSS selector `area` in both themes."""
-    wait_until(page, "!globalThis.raftviz?.model().playing")  # The editor has no model.
-    page.mouse.move(0, 0)
-    page.wait_for_load_state("networkidle")
-    for theme in THEMES:
-        page.emulate_media(color_scheme=theme)
-        png = page.locator(area).screenshot(animations="disabled")
-        (DOCS / f"{name}-{theme}.png").write_bytes(recompress(png, page))
 
 
 def follow_tutorial(page: Page) -> None:
@@ -153,6 +106,11 @@ def draw(browser: Browser, url: str, name: str) -> None:
             frames = play_split_brain(page)
         with browser.new_page() as page:
             (DOCS / "partition.gif").write_bytes(encode_gif(frames, page))
+    elif name == "screen":
+        with open_page(browser, f"{url}/sandbox?seed=1", DEMO_SIZE) as page:
+            label_regions(page)
+    elif name == "class":
+        draw_class(browser, url)
     elif name == "tutorial":
         with open_page(browser, f"{url}/sandbox?seed=1", DEMO_SIZE) as page:
             follow_tutorial(page)
