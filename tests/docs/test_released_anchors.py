@@ -1,0 +1,93 @@
+"""Links to the headings of a released manual still lead to their subjects."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from raftviz.course.manual import Manual
+from tests.conventions.files import ROOT, assert_no_violations
+
+RELEASED_ANCHORS = {
+    "tutorial": {
+        "tutorial": "raft",
+        "1-start-raftviz": "install",
+        "2-watch-an-election": "vote",
+        "3-write": "commit",
+        "4-partition-the-network": "partition",
+        "5-heal-it": "heal",
+        "6-ask-why": "commitindex",
+        "7-run-a-scripted-walkthrough": "raftviz run",
+    },
+    "screen": {
+        "the-screen": "stage",
+        "reading-a-card": "log",
+        "colors": "red",
+        "the-trail": "message",
+        "ring-and-rows": "rows",
+        "lessons": "next step",
+        "saving-and-resetting-progress": "progress",
+        "dark-mode-and-language": "theme",
+        "the-sandbox": "crash",
+        "speed": "slow",
+        "stepping": "step forward",
+        "exploring-a-run": "why?",
+        "the-situation": "commit",
+        "limits-of-the-situation": "predict",
+        "the-line-that-just-ran": "algorithm",
+        "inspect": "inspect",
+        "safe-pending-and-lost-entries": "pending",
+        "keyboard-shortcuts": "?",
+        "accessibility": "screen reader",
+    },
+    "teaching": {
+        "teaching-with-raftviz": "students",
+        "website-or-server": "course website",
+        "before-class": "plan",
+        "the-course": "/#chapter-",
+        "the-glossary": "/glossary",
+        "running-a-class": "start a class",
+        "the-remote": "notes",
+        "practice-questions-as-polls": "ask the class",
+        "a-lecture-of-several-lessons": "?lessons=",
+        "your-own-lessons": "open in class",
+        "detours": "back to the lesson",
+        "the-report": "csv",
+        "presenting": "?screen=projector",
+        "sharing-and-assignments": "permanent link",
+        "keeping-notes-and-answers-private": "raftviz_teacher_key",
+        "troubleshooting": "firewall",
+    },
+    "lessons": {
+        "writing-a-lesson": "steps",
+        "getting-started": "edit as a lesson",
+        "a-complete-example": "split.yaml",
+        "fixing-an-error": "raftviz check",
+        "asking-questions": "predict",
+        "translating": ".zh.yaml",
+        "sharing-your-lesson": "publish",
+    },
+}
+"""The anchors of version 0.11.0 by page, each with a lowercase term that identifies its subject."""
+
+
+def text_under(anchor: str, html: str) -> str:
+    """Return the text of the section at `anchor` with its subsections, or "" if there is none."""
+    heading = re.search(rf'<h(\d) id="{re.escape(anchor)}".*?</h\1>', html)
+    if heading is None:
+        return ""
+    body = re.split(rf"<h[1-{heading[1]}]\b", html[heading.end() :])[0]
+    return " ".join(re.sub(r"<[^>]+>", "", body).split())
+
+
+@pytest.mark.parametrize("page", RELEASED_ANCHORS)
+def test_released_anchors_lead_to_their_subjects(page: str) -> None:
+    html = Manual(ROOT).render(page).html
+    assert_no_violations(
+        [
+            f"docs/{page}.md#{anchor} should lead to a section that mentions {term!r}"
+            for anchor, term in RELEASED_ANCHORS[page].items()
+            if term not in text_under(anchor, html).lower()
+        ]
+    )
