@@ -25,6 +25,8 @@ SOURCE_DIGESTS: dict[str, dict[str, str]] = {
     "packets.guard_packets": {
         "socketio.server:Server._handle_eio_message": "b9a79d2e0431",
         "engineio.server:Server._trigger_event": "ff535f989ff2",
+        "engineio.server:Server.handle_request": "e056f52efa9b",
+        "engineio.socket:Socket.handle_post_request": "2803b6d94a5d",
         "engineio.socket:Socket.close": "45bbdca61c81",
     },
     "inbox.queue_packets": {

@@ -43,7 +43,7 @@ class _Inbox:
 
 def queue_packets(server: Server, limits: Limits) -> None:
     """Patch the server to handle each connection's packets in order, outside the reading task."""
-    # By default, Engine.IO silently discards a polling request with more than 16 packets. The margin
+    # By default, Engine.IO rejects a polling request with more than 16 packets. The margin
     # lets the messages beyond a burst get the rate limiter's answer.
     Payload.max_decode_packets = limits.messages_burst + limits.queued_messages
     handle: Callable[[str, object], object] = server.eio.handlers["message"]

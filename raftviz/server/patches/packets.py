@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable
+from wsgiref.types import WSGIEnvironment
 
+from engineio.exceptions import EngineIOError
+from engineio.socket import Socket
 from socketio import Server
 from socketio.packet import BINARY_ACK, BINARY_EVENT, EVENT, Packet
 
@@ -14,6 +17,7 @@ from raftviz.server.wire.broadcasts import notice
 from raftviz.server.wire.serialize import Json
 
 _log = logging.getLogger("raftviz.wire")
+_handle_post_request = Socket.handle_post_request
 
 
 class WirePacket(Packet):  # type: ignore[misc]
@@ -45,6 +49,21 @@ def guard_packets(server: Server) -> None:
     By default, Socket.IO logs a stack trace and sends the client nothing.
     """
     server.eio.handlers["message"] = _guarded(server, server.eio.handlers["message"])
+    Socket.handle_post_request = _guarded_post
+
+
+def _guarded_post(sock: Socket, environ: WSGIEnvironment) -> None:
+    """Handle a polling request. If it cannot be decoded, close the connection and answer 400.
+
+    By default, Engine.IO discards such a request (one with too many packets, say) and answers 200.
+    """
+    try:
+        _handle_post_request(sock, environ)
+    except Exception as error:
+        sock.server.logger.exception("closed a connection after a bad polling request")
+        # Engine.IO's own close would wait for the client to poll again, which it may never do.
+        sock.close(wait=False, reason=sock.server.reason.SERVER_DISCONNECT)
+        raise EngineIOError from error
 
 
 def _guarded(

@@ -149,7 +149,7 @@ def test_too_many_polling_packets_are_logged_once(join: Join, server: Server) ->
     requests.post(address, data="\x1e".join(["42[]"] * 1000), timeout=DEADLINE)
     server.wait_for_line("Too many packets", after=before)
     assert len(server.lines()) == before + 1
-    client.open(sandbox={"nodes": 3})
+    join(transport="polling").open(sandbox={"nodes": 3})
 
 
 def flood(client: Client) -> list[str | None]:

@@ -10,12 +10,14 @@ from typing import Any
 import pytest
 import requests
 
+from raftviz.server.core.limits import Limits
 from tests.server.process import DEADLINE, RawSocket, Server
 
 pytestmark = pytest.mark.slow
 
 CLOSE, PING, PONG, CONNECT = "1", "2", "3", "40"
 SEPARATOR = "\x1e"
+MAX_PACKETS = int(Limits().messages_burst) + Limits().queued_messages
 
 
 class PollingClient:
@@ -27,7 +29,7 @@ class PollingClient:
         self._url += f"&sid={json.loads(handshake.text[1:])['sid']}"
         self.post(CONNECT).raise_for_status()
 
-    def post(self, packet: str) -> requests.Response:
+    def post(self, packet: str | bytes) -> requests.Response:
         """Send one packet."""
         return requests.post(self._url, data=packet, timeout=DEADLINE)
 
@@ -77,4 +79,29 @@ def test_polling_client_gets_a_frame_already_sent_over_a_websocket(server: Serve
 def test_post_to_a_closed_session_is_a_bad_request(server: Server) -> None:
     client = PollingClient(server)
     assert client.post(CLOSE).status_code == 200
+    assert client.post(PONG).status_code == 400
+
+
+def burst(count: int) -> str:
+    """Encode `count` requests as one payload, with acknowledgments numbered from 1."""
+    return SEPARATOR.join(f'42{number}["pause",{{}}]' for number in range(1, count + 1))
+
+
+def test_largest_request_is_answered_to_its_last_message(server: Server) -> None:
+    client = PollingClient(server)
+    assert client.post(burst(MAX_PACKETS)).status_code == 200
+    client.receive(f"43{MAX_PACKETS}[")
+    client.post(CLOSE)
+
+
+@pytest.mark.parametrize(
+    "body",
+    [burst(MAX_PACKETS + 1), b"\xff", "x", "9"],
+    ids=["too many", "not UTF-8", "not a packet", "unknown type"],
+)
+def test_bad_request_gets_an_error_and_closes_the_connection(
+    server: Server, body: str | bytes
+) -> None:
+    client = PollingClient(server)
+    assert client.post(body).status_code == 400
     assert client.post(PONG).status_code == 400
