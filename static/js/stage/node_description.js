@@ -1,7 +1,7 @@
 /** Text descriptions of a node: its role, its votes, and everything else the stage shows about it. */
 
-import { milliseconds, value } from '../queries/words/format.js';
-import { lastIndex } from '../queries/cluster/log.js';
+import { entryLabel, milliseconds, value } from '../queries/words/format.js';
+import { entryAt, lastIndex } from '../queries/cluster/log.js';
 import { faultLabel } from '../queries/cluster/program.js';
 import { hasLog, isAsking, roleStyle, supportersOf, termText, usesField, voteOf } from '../queries/cluster/protocol.js';
 import { canLead, canLearn, hasRole, isVoter, paxosRolesOf, quorumKindOf } from '../queries/cluster/quorums.js';
@@ -41,22 +41,46 @@ export function describeNode(id, model) {
   const { protocol, view } = model;
   const vote = hasLog(protocol) && isVoter(protocol, view.options, id) && voteOf(node);
   const role = t(`role.${status}`);
-  const logClauses = [
+  const showsPromise = protocol.oneDecision && hasRole(view.options, 'acceptor', id);
+  const termClause = showsPromise ? promiseText(node) : termText(protocol, node.term);
+  const describeData = protocol.oneDecision ? describeValue : describeLog;
+  const clauses = [
+    `${joinClauses(role, ...standingLabels(model, id, role))}${transferSuffix(node)}`,
+    phaseLabel(node),
+    showsTerm(view.options, id, node) ? termClause : '',
+    vote ? t('node.voted', { whom: vote.whom ?? t('node.nobody') }) : '',
+    tallyText(protocol, view.options, id, node),
+    ...(hasLog(protocol) ? describeData(id, model) : describePlainFields(protocol, node)),
+    clockRateText(node),
+  ];
+  return t('node.says', { id, facts: joinClauses(...clauses, ...iconDescriptions(node)) });
+}
+
+/** @param {string} id @param {Model} model @returns {string[]} The length of the node's log, and its commit index. */
+function describeLog(id, { protocol, view }) {
+  const node = view.nodes[id];
+  return [
     node.snapshot
       ? t('node.log.snapshot', { last: lastIndex(node), index: node.snapshot.index })
       : t('node.log', { last: lastIndex(node) }),
     canLearn(protocol, view.options, id) ? t('node.index', { index: node.commitIndex }) : '',
   ];
-  const clauses = [
-    `${joinClauses(role, ...standingLabels(model, id, role))}${transferSuffix(node)}`,
-    phaseLabel(node),
-    showsTerm(view.options, id, node) ? termText(protocol, node.term) : '',
-    vote ? t('node.voted', { whom: vote.whom ?? t('node.nobody') }) : '',
-    tallyText(protocol, view.options, id, node),
-    ...(hasLog(protocol) ? logClauses : describePlainFields(protocol, node)),
-    clockRateText(node),
+}
+
+/** @param {NodeView} node @returns {string} The ballot that an acceptor has promised. */
+const promiseText = ({ term }) => (term > 0 ? t('node.promised', { term }) : t('node.promised.none'));
+
+/** @param {string} id @param {Model} model @returns {string[]} What a single-decree node has accepted and learned. */
+function describeValue(id, { view }) {
+  const node = view.nodes[id];
+  const entry = entryAt(node, 1);
+  const hasLearned = !node.crashed && node.commitIndex > 0;
+  if (!hasRole(view.options, 'acceptor', id))
+    return hasLearned && entry ? [t('node.learned', { value: entryLabel(entry) })] : [];
+  return [
+    entry ? t('node.accepted', { value: entryLabel(entry), term: entry.term }) : t('node.accepted.none'),
+    hasLearned ? t('card.learned') : '',
   ];
-  return t('node.says', { id, facts: joinClauses(...clauses, ...iconDescriptions(node)) });
 }
 
 /**

@@ -51,7 +51,7 @@ export function describeHeard(id, node, now, protocol) {
   const clauses = [
     t(`role.${heard.role ?? 'unknown'}`),
     termText(protocol, heardTerm(node)),
-    ...(heard.last > 0 ? [t('known.log', { last: heard.last })] : []),
+    ...(heard.last > 0 ? [protocol.oneDecision ? t('known.value') : t('known.log', { last: heard.last })] : []),
     ...(heard.commitIndex === null ? [] : [t('node.commit', { index: heard.commitIndex })]),
     ageText(node, now),
   ];

@@ -188,8 +188,8 @@ test('a run with changed rules is offered only what Figure 2 has', () => {
 
 test('descriptions name the roles and the options', () => {
   const model = run(paxos, ROLES, { a: { state: 'acceptor', term: 4 }, d: { state: 'idle' } });
-  assert.equal(describeNode('a', model), 'a: acceptor, learner, ballot 4, log length 0, commit index 0');
-  assert.equal(describeNode('d', model), 'd: idle, proposer, log length 0, commit index 0');
+  assert.equal(describeNode('a', model), 'a: acceptor, learner, promised ballot 4, accepted nothing');
+  assert.equal(describeNode('d', model), 'd: idle, proposer');
   assert.deepEqual(activeOptions({ learners: [], commit_quorum: 2, election_timeouts: { a: [9, 9], b: [20, 30] } }), [
     'learners: none',
     'commit quorum 2',

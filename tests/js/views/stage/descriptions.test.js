@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { createQuestion } from '../../../../static/js/views/lesson/question.js';
 import { createScrub } from '../../../../static/js/views/playback/scrub.js';
 import { createStage } from '../../../../static/js/views/stage/stage.js';
-import { createSummary } from '../../../../static/js/stage/summary.js';
+import { createSummary, describeCluster } from '../../../../static/js/stage/summary.js';
 import { useHappyDom } from '../../happy_dom.js';
 import { all, nodes, openRoom, texts } from '../../room_page.js';
 import { test } from '../../suite.js';
@@ -130,4 +130,15 @@ test('a mistake folds the other choices, and its feedback names the correct one 
   assert.match(texts('.reason', root).join(), /Because\.$/);
   for (const hidden of all('.visually-hidden', root)) hidden.remove();
   assert.equal(root.textContent.match(/node1/g).length, 1, 'only a screen reader gets the correct choice twice');
+});
+
+test.slow("the summary of single-decree Paxos gives a node's promise and value, and no log", async () => {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1, protocol: 'paxos' } });
+  const summary = () => describeCluster(room.model());
+  assert.match(summary(), /node3: [^.]*promised nothing, accepted nothing\./);
+  await room.run({ write: { key: 'x', value: 'A', to: 'node1' } }, { settle: true });
+  assert.match(summary(), /node3: [^.]*promised ballot (\d+), accepted x=A in ballot \1, has learned/);
+  assert.doesNotMatch(summary(), /log|index/);
+  await room.run({ crash: 'node3' });
+  assert.match(summary(), /node3: [^.]*accepted x=A in ballot \d+\./);
 });
