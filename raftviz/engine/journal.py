@@ -7,7 +7,7 @@ preceding keyframe and replay the command log from there.
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
+from collections.abc import Callable, Generator, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, TypedDict, cast
 
@@ -18,7 +18,7 @@ from raftviz.engine.core.events import Event
 from raftviz.engine.core.loop import run_next, run_next_message, steps_until
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.command_types import Command
-from raftviz.errors import CommandError, translatable_name
+from raftviz.errors import CommandError, LimitError, translatable_name
 from raftviz.utils.generators import finish
 from raftviz.utils.yielding import yield_point
 
@@ -294,21 +294,25 @@ class Journal:
         Each result is emitted at the same point as in the original run.
         """
 
-        def repeat(cause: int) -> None:
-            found = self.verdicts.get(cluster.last_seq + 1)
-            while found is not None and found.cause == cause:
-                kind = cast("ev.Kind[Mapping[str, object]]", found.kind)
-                seq = cluster.emit(kind, found.node, cause, found.payload)
-                if found.kind == ev.CHECKED:
-                    repeat(seq)
-                found = self.verdicts.get(cluster.last_seq + 1)
-
         def observe(event: Event) -> None:
             if event.kind not in (ev.INVARIANT_VIOLATED, ev.CHECKED):
-                repeat(event.seq)
+                self._repeat(cluster, event.seq)
 
         cluster.observe = observe if self.verdicts else None
-        cluster.run_check = lambda _, cause: repeat(cause)
+        cluster.run_check = lambda _, cause: self._repeat(cluster, cause)
+
+    def _repeat(self, cluster: Cluster, cause: int) -> None:
+        """Re-emit the results that event `cause` led to.
+
+        As a recursive closure, this would keep `cluster` alive in a reference cycle.
+        """
+        found = self.verdicts.get(cluster.last_seq + 1)
+        while found is not None and found.cause == cause:
+            kind = cast("ev.Kind[Mapping[str, object]]", found.kind)
+            seq = cluster.emit(kind, found.node, cause, found.payload)
+            if found.kind == ev.CHECKED:
+                self._repeat(cluster, seq)
+            found = self.verdicts.get(cluster.last_seq + 1)
 
     def pop_extended(self, entry: CommandLogEntry) -> CommandLogEntry | None:
         """Pop and return the last command log entry if it and `entry` both just advance time.
@@ -352,19 +356,23 @@ class Journal:
         return finish(self.executing(cluster, entry, save_keyframes))
 
     def executing(
-        self, cluster: Cluster, entry: CommandLogEntry, save_keyframes: bool
+        self,
+        cluster: Cluster,
+        entry: CommandLogEntry,
+        save_keyframes: bool,
+        max_in_flight: int | None = None,
     ) -> Generator[None, None, CommandLogEntry]:
         """Execute a command log entry as `execute` does, pausing regularly between steps.
 
         During a pause, the log ends with the completed part of the entry, so that keyframes inside
-        it can be restored.
+        it can be restored. See `Simulation.doing` for `max_in_flight`.
         """
         if save_keyframes:
             cluster.save_keyframe = self._keyframe_callback(cluster, entry)
         cluster.stop_at = NEVER if entry.stop is None else entry.stop
         try:
             pause_at = cluster.last_seq + cluster.steps + SLICE_WORK
-            for _ in _begin(cluster, entry):
+            for _ in _begin(cluster, entry, max_in_flight):
                 if cluster.last_seq + cluster.steps >= pause_at and save_keyframes:
                     pause_at = cluster.last_seq + cluster.steps + SLICE_WORK
                     self.entries.append(_ended(entry, cluster, cluster.last_seq))
@@ -417,7 +425,7 @@ class Journal:
         return entries
 
 
-def _begin(cluster: Cluster, entry: CommandLogEntry) -> Iterable[None]:
+def _begin(cluster: Cluster, entry: CommandLogEntry, max_in_flight: int | None) -> Iterable[None]:
     """Start executing a command log entry, and return an iterable that runs its remaining steps."""
     command = entry.command
     if command is None:
@@ -431,9 +439,21 @@ def _begin(cluster: Cluster, entry: CommandLogEntry) -> Iterable[None]:
         )
     seq = cluster.emit(ev.COMMAND, None, None, {"command": command.to_json()})
     if command.name in STEPWISE:
-        return STEPWISE[command.name](cluster, command.argument, seq)
+        steps = STEPWISE[command.name](cluster, command.argument, seq)
+        return steps if max_in_flight is None else _limit_in_flight(steps, cluster, max_in_flight)
     ACTIONS[command.name](cluster, command.argument, seq)
     return ()
+
+
+def _limit_in_flight(steps: Iterable[None], cluster: Cluster, limit: int) -> Iterator[None]:
+    """Run `steps`. Raise LimitError once the messages in flight exceed `limit` and their initial count."""
+    allowed = max(limit, len(cluster.flights))
+    for _ in steps:
+        if len(cluster.flights) > allowed:
+            break
+        yield
+    if len(cluster.flights) > allowed:  # A duel can also send messages after its last step.
+        raise LimitError(kind="flight.canceled", most=limit)
 
 
 def _next_at(last: int, regular: int) -> int:

@@ -351,19 +351,26 @@ class Simulation(SimulationQueries):
         return caused
 
     def doing(
-        self, command: Mapping[str, object] | str, stop: int | None = None
+        self,
+        command: Mapping[str, object] | str,
+        stop: int | None = None,
+        *,
+        max_in_flight: int | None = None,
     ) -> Generator[int, None, list[Event]]:
         """Run a command as `do` does, pausing every few milliseconds, and return its events.
 
         Each pause yields the number of events since the previous one. During a pause, the simulation
         can be read or forked, but must not run another command. If the command fails or the
         generator is closed, the command is rolled back, including the events already seen.
+
+        With `max_in_flight`, a command that passes time fails with LimitError once the number of
+        messages in flight is above both that limit and the number at its start.
         """
         commands = parse_commands(command, self._cluster.protocol, self._cluster.node_ids)
         if len(commands) > 1:
             return self._doing_all(commands, stop)
         entry = CommandLogEntry(resolve_aliases(self._cluster, commands[0]), stop=stop)
-        return self._executing(entry, self.max_events)
+        return self._executing(entry, self.max_events, max_in_flight)
 
     def _doing_all(
         self, commands: Sequence[ValidCommand], stop: int | None
@@ -432,7 +439,7 @@ class Simulation(SimulationQueries):
         )
 
     def _executing(
-        self, entry: CommandLogEntry, max_events: int
+        self, entry: CommandLogEntry, max_events: int, max_in_flight: int | None = None
     ) -> Generator[int, None, list[Event]]:
         cluster, journal = self._cluster, self._journal
         self._halt_on_violation = entry.command is None
@@ -442,7 +449,7 @@ class Simulation(SimulationQueries):
             self._event_lists.extend(self._events[before - withheld :])
         cluster.limit_at = before + max_events
         continued = journal.pop_extended(entry)
-        work = journal.executing(cluster, entry, save_keyframes=True)
+        work = journal.executing(cluster, entry, save_keyframes=True, max_in_flight=max_in_flight)
         events: list[Event] = []
         try:
             if entry.command is not None and entry.command.name == "check":

@@ -49,6 +49,7 @@ class Limits(Immutable):
     steps_per_command: int = 5_000
     events_per_command: int = 30_000
     messages_in_flight: int = 5_000  # playback stops here: each keyframe copies them all
+    command_messages_in_flight: int = 10_000  # a command that passes time is canceled above this
     name_characters: int = 60
     replay_seconds: float = 600.0  # work time to replay a saved session
     load_seconds: float = 600.0  # work time to load a persisted room

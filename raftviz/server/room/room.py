@@ -65,6 +65,7 @@ from raftviz.server.wire.responses import (
     public_session,
 )
 from raftviz.simulation.session import Moment
+from raftviz.utils.generators import finish
 
 if TYPE_CHECKING:
     from raftviz.server.room.attempt import Attempt
@@ -379,6 +380,9 @@ class Room:
                 with job.activate() if job else nullcontext(), interruptible(False):
                     result = self._execute(request, now)
             except Error as error:
+                # Its tracebacks hold a rolled-back command's events in a reference cycle, and the
+                # server seldom collects those.
+                error.__traceback__ = error.__context__ = None
                 result = error
             except Exception:
                 _log.exception("%s failed", type(request).__name__, extra=room_extra(self.id))
@@ -494,7 +498,13 @@ class Room:
                 branch = self.branches.fork(branch, at)
             violations_before = len(branch.simulation.violations)
             time_before = branch.simulation.now_us
-            events = branch.simulation.do(request.command)
+            limit = self._limits.command_messages_in_flight
+            try:
+                events = finish(branch.simulation.doing(request.command, max_in_flight=limit))
+            except BaseException:
+                if forks:
+                    branch.release()
+                raise
         if forks:
             self.branches.add(branch)
         self.quota.collect(branch)

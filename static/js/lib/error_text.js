@@ -18,8 +18,12 @@ export function describeError({ message, where, remedy, said }) {
 /** The kind of error with which playback stops, or refuses to start, at the limit of messages in flight. */
 export const FLIGHT_LIMIT = 'flight.limit';
 
-/** Returns whether that error is on screen. @param {Pick<import('../types.js').Model, 'error'|'refusal'>} state */
-export const showsFlightLimit = ({ error, refusal }) => refusal?.kind === FLIGHT_LIMIT && refusal.message === error;
+/**
+ * Returns whether that error, or that of a command canceled at its own limit, is on screen.
+ * @param {Pick<import('../types.js').Model, 'error'|'refusal'>} state
+ */
+export const showsFlightLimit = ({ error, refusal }) =>
+  (refusal?.kind === FLIGHT_LIMIT || refusal?.kind === 'flight.canceled') && refusal.message === error;
 
 /** Returns the message of a caught value. @param {unknown} error */
 export function messageOf(error) {

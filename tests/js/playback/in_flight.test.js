@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 
+import { errorReporter, showsFlightLimit } from '../../../static/js/lib/error_text.js';
 import { changedSettings } from '../../../static/js/queries/cluster/changed_settings.js';
 import '../../../static/js/views/tools/random_faults.js'; // Loaded now, so that lazy imports end within a frame.
 import '../../../static/js/commands/restore_defaults.js';
@@ -43,6 +44,13 @@ test.slow('a run with too many messages in flight plays only after the offered a
   await room.until(() => page.model().live && Object.keys(page.model().view.messages).length < 100);
   const { timing, options } = changedSettings(page.model());
   assert.deepEqual([timing, options.map(({ name }) => name), isOffered()], [[], ['conflict_hints'], false]);
+});
+
+test('a canceled command offers the same action as stopped playback', () => {
+  const error = Object.assign(new Error('canceled'), { kind: 'flight.canceled' });
+  const uiState = { error: null, refusal: null };
+  errorReporter(uiState, () => {})(error);
+  assert.ok(showsFlightLimit(uiState));
 });
 
 test.slow('playback that another page starts clears the stop, but no other error', async (context) => {

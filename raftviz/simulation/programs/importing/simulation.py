@@ -64,7 +64,9 @@ class TraceSimulation(ProgramSimulation):
         names = (each.name for each in (*PROGRAM.promises, LINEARIZABILITY))
         return tuple(name for name in names if name not in self.trace.checks)
 
-    def doing(self, command: object, stop: int | None = None) -> NoReturn:
+    def doing(
+        self, command: object, stop: int | None = None, *, max_in_flight: int | None = None
+    ) -> NoReturn:
         """Reject a command."""
         raise CommandError(kind="trace.readonly")
 
