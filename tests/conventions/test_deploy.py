@@ -44,6 +44,14 @@ def test_server_reads_every_configured_setting() -> None:
         assert Settings.from_environment(settings).host == "0.0.0.0"
 
 
+def test_systemd_unit_serves_the_documented_proxy() -> None:
+    unit = (DEPLOY / "raftviz.service").read_text("utf-8")
+    settings = dict(re.findall(r"^Environment=(RAFTVIZ_\w+)=(.+)$", unit, re.MULTILINE))
+    assert Settings.from_environment(settings).deployment.proxies
+    ((host, port),) = re.findall(r"^ExecStart=.* --host (\S+) --port (\d+)$", unit, re.MULTILINE)
+    assert f"proxy_pass http://{host}:{port};" in (ROOT / "docs/operations.md").read_text("utf-8")
+
+
 def test_image_copies_exactly_what_the_server_needs() -> None:
     allowed = re.findall(r"^!(.+)$", (DEPLOY / "Dockerfile.dockerignore").read_text("utf-8"), re.M)
     copied = [source for line in instructions("COPY") for source in line.split()[:-1]]

@@ -171,6 +171,7 @@ def test_documented_server_limits_are_up_to_date() -> None:
         f"| events in memory | | | {limits.total_events:,} |",
         f"| users | {limits.viewers} |",
         f"| messages in flight before playback stops | {limits.messages_in_flight:,} |",
+        f"| messages in flight before a command is canceled | {limits.command_messages_in_flight:,} |",
         f"| branches | {limits.branches} |",
         f"| events in an uploaded session | {limits.session_events:,} |",
     ]
