@@ -108,10 +108,10 @@ def test_internal_error_is_reported_without_details(
 ) -> None:
     harness = manual()
 
-    def broken(_command: object) -> None:
+    def broken(_command: object, **_limits: int) -> None:
         raise ZeroDivisionError("secret")
 
-    monkeypatch.setattr(harness.room.active.simulation, "do", broken)
+    monkeypatch.setattr(harness.room.active.simulation, "doing", broken)
     error = harness.do_rejected({"timeout": "node1"})
     assert isinstance(error, RequestError)
     assert error.code is ErrorCode.INTERNAL
