@@ -540,6 +540,18 @@ class Simulation(SimulationQueries):
         self._events.withheld = self._cluster.last_seq - last
         return self
 
+    def end_at(self, last: int) -> None:
+        """Show the last step only up to event `last`, as in a fork that was taken there.
+
+        A later event shows the whole step. An event of an earlier step changes nothing.
+        """
+        shown, end = len(self._events), self._cluster.last_seq
+        if last < shown and self._restore(last, last)._cluster.last_seq < end:
+            return
+        self._events.withheld = max(0, end - last)
+        self._event_lists.truncate(last)
+        self._event_lists.extend(self._events[shown:])
+
     def forget(self, keeping: int = 0) -> None:
         """Free the memory used by all but roughly the last `keeping` events.
 

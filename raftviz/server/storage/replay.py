@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable, Generator, Mapping
 
+from raftviz.engine.core.cluster import NEVER
 from raftviz.server.content.saved_session import branch_collector, lazy_count
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import one_line, room_extra
@@ -15,6 +16,16 @@ from raftviz.simulation.session.schema import BranchDocument, SavedCluster
 from raftviz.utils.generators import finish, yielding
 
 _log = logging.getLogger("raftviz.rooms")
+
+
+def reveal_step(branch: Branch, seq: int) -> None:
+    """Show all of a branch's last step if its room refers to an event `seq` beyond the saved ones.
+
+    Up to version 0.11.0, a restart showed the rest of a fork's step without saving the new count.
+    """
+    if seq > branch.last:
+        branch.simulation.end_at(NEVER)
+        branch.collect()
 
 
 class RoomReplay:
@@ -30,6 +41,8 @@ class RoomReplay:
 
     def add(self, saved: BranchDocument, snapshot: bytes | None) -> Generator[None, None, None]:
         """Rebuild a branch, yielding regularly. An unusable `snapshot` is ignored."""
+        if (parent := self.branches.get(saved.get("parent") or "")) is not None:
+            reveal_step(parent, saved["at"] or 0)
         if snapshot is not None:
             try:
                 yield from self._resume(saved, snapshot)

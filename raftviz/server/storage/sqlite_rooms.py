@@ -39,7 +39,7 @@ from raftviz.server.storage.changes import (
     branch_prefix,
     serialize_initial_state,
 )
-from raftviz.server.storage.replay import RoomReplay
+from raftviz.server.storage.replay import RoomReplay, reveal_step
 from raftviz.server.storage.snapshots import SnapshotStore, engine_version
 from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_journal import (
@@ -309,6 +309,10 @@ class RoomStore:
             self._questions(room_id),
             self._assignments(room_id),
         )
+        position = classroom.position or {}
+        for branch in start.branches:
+            if branch.id == position.get("branch") and isinstance(seq := position.get("seq"), int):
+                reveal_step(branch, seq)
         return StoredRoom(room_id, key, start, classroom, fork_count, json.loads(playing), waiting)
 
     def _replay(

@@ -82,8 +82,9 @@ def replay(
     """Load a session incrementally, yielding the number of new events every few milliseconds.
 
     The generator returns the session. No command may cause more than `max_events` events.
-    `on_event` is called for every replayed event. `follow` is called with the current branch before
-    each yield, even in the middle of a command, and may free memory it no longer needs.
+    `on_event` is called for every replayed event. `follow` is called regularly with the current
+    branch, even in the middle of a command, and may free memory it no longer needs. It never sees
+    the events that a fork withholds.
 
     Raise SessionError with the path in the file if the session is invalid.
     """
@@ -112,20 +113,19 @@ def redo(
     differs: list[str] = []
     for position, branch in enumerate(saved["branches"]):
         where = f"session.branches[{position}]"
-        line = (started or {}).get(branch["id"])
-        line = line or _start_branch(config, branch, lines, where, max_events)
+        resumed = (started or {}).get(branch["id"])
+        line = resumed or _start_branch(config, branch, lines, where, max_events)
+        earliest_end = len(line.simulation.event_log) if resumed else line.at or 1
+        line.simulation.on_event = on_event
+        for written in _replay_log(line, branch["log"], legacy_bugs, where, check):
+            if follow is not None and not _may_withhold(line.simulation, branch["events"], written):
+                follow(line)
+            yield written
+        line.simulation.on_event = None
+        if branch["events"] >= earliest_end:
+            line.simulation.end_at(branch["events"])  # The log can only stop between two steps.
         if follow is not None:
             follow(line)
-        yield len(line.simulation.event_log) - (line.at or 0)
-        line.simulation.on_event = on_event
-        for number, entry in enumerate(branch["log"]):
-            if "command" in entry:
-                entry = {**entry, "command": command_with_bugs(entry["command"], legacy_bugs)}
-            for written in _replay_entry(line.simulation, entry, f"{where}.log[{number}]", check):
-                if follow is not None:
-                    follow(line)
-                yield written
-        line.simulation.on_event = None
         lines[line.id] = line
         saved_digest = branch.get("digest")
         same = len(line.simulation.event_log) == branch["events"]
@@ -189,6 +189,30 @@ def _start_branch(
     simulation.max_events = max_events
     inherited = simulation.command_log if parent is not None else ()
     return SavedBranch(branch["id"], branch["name"], simulation, parent, at, inherited)
+
+
+def _replay_log(
+    line: SavedBranch,
+    log: Sequence[CommandLogItem],
+    legacy_bugs: Sequence[str],
+    where: str,
+    check: Check | None,
+) -> Generator[int, None, None]:
+    """Replay a branch's log, yielding event counts. The first counts the events it already has."""
+    yield len(line.simulation.event_log) - (line.at or 0)
+    for number, entry in enumerate(log):
+        if "command" in entry:
+            entry = {**entry, "command": command_with_bugs(entry["command"], legacy_bugs)}
+        yield from _replay_entry(line.simulation, entry, f"{where}.log[{number}]", check)
+
+
+def _may_withhold(simulation: Simulation, saved_events: int, written: int) -> bool:
+    """Return whether the events beyond `saved_events` may be the rest of a fork's last step.
+
+    `written` is the number of new events. If they only add to an excess, the replay differs.
+    """
+    excess = len(simulation.event_log) - saved_events
+    return excess > 0 and not 0 < written < excess
 
 
 def _replay_entry(
