@@ -164,7 +164,7 @@ export function lossNote(request, { detail }) {
 }
 
 /**
- * Words the label of a reply. It always keeps the verdict's mark, and the ballots that a promise reports.
+ * Words the label of a reply. It always keeps the verdict, and the ballots that a promise reports.
  * @param {Leg} reply
  * @param {Leg|null} request
  * @param {Style} style
@@ -183,6 +183,9 @@ export function replyLabel(reply, request, style) {
   if (detail === 'bare') {
     if (!layouts) return plate([mark, fact], maxLines);
     const noun = fitted(layouts.at(-1)?.[0][0].text ?? '', style);
+    // Two lines have no room for both a verdict and a reported ballot, and the word "promise" is a verdict already.
+    const isPromise = protocol.family === 'paxos' && verdictOf(message, protocol) === 'yes';
+    if (maxLines === 2 && isPromise && fact.length > 0) return plate([noun, wholeFact], maxLines);
     // Replies may stand on neighboring lifelines, so the lowest rows have no room for a second line.
     const [verdict = mark] = maxLines > 1 ? narrowLines([[...mark, ...words(t('lanes.reply'))]], style) : [];
     return plate([noun, verdict, wholeFact], maxLines);

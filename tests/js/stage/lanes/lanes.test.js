@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { composeStage } from '../../../../static/js/stage/composition.js';
+import { replyLabel } from '../../../../static/js/stage/lanes/labels.js';
 import { modelOfOtherRun } from '../../../../static/js/features/compare/other_model.js';
 import { all, openBareRoom } from '../../room_page.js';
 import { test } from '../../suite.js';
@@ -249,3 +250,11 @@ for (const [protocol, nodes] of [
     assert.ok(arrows > 100);
   });
 }
+
+test.slow('a promise that reports a ballot fits two narrow lines', async () => {
+  const model = inRows(await atStep('flp', 6));
+  const { leg } = lanesOf(model).arrows.find(({ leg }) => leg.message.reply && leg.message.entries?.length > 0);
+  const form = replyLabel(leg, null, { ...model, detail: 'bare', maxLines: 2, maxWidth: 62 });
+  assert.ok(form.width <= 62, textOf({ form }));
+  assert.match(textOf({ form }), /promise.*from b11/);
+});
