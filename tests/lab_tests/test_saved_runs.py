@@ -142,7 +142,8 @@ def test_run_of_a_built_in_protocol_is_saved_at_any_size(monkeypatch) -> None:
 def test_recorded_answer_is_validated_like_a_live_one() -> None:
     file = read(RECORDING)
     file["cluster"]["recording"]["steps"][0][2] = '{"do":[{"send":"node9"}],"state":{}}'
-    file["branches"] = [{"id": "main", "name": "Main", "log": [], "events": 1}]
+    # A count within the startup events would describe a fork that was taken before the fault.
+    file["branches"] = [{"id": "main", "name": "Main", "log": [], "events": 1000}]
     file.pop("moment", None)
     (fault,) = session.load(file).line().simulation.faults
     assert fault.data["reason"] == "invalid"
