@@ -63,7 +63,7 @@ class Document(TypedDict):
     body: str
     #: A search that contains one of these lists the document first.
     phrases: NotRequired[list[str]]
-    #: A lesson's steps and the points of its recap, each as lines that are searched like `body`.
+    #: A lesson's steps and the points of its recap, each as lines that `body` has too.
     #: The first line is shown: a step's title, or the point itself.
     steps: NotRequired[list[list[str]]]
     recap: NotRequired[list[list[str]]]
@@ -165,7 +165,6 @@ def _lesson(
     document = _outlined(course, course.lessons[lesson_id], f"/lesson/{lesson_id}", place)
     document["weight"] = 1
     document["topics"] = _joined([document["topics"], text["topics"]])
-    document["body"] = _joined([document["body"], text["body"]])
     document["phrases"] = [phrase for term in _terms(lesson_id) for phrase in term["phrases"]]
     versions = [
         each for key, each in sorted(text["versions"].items(), key=lambda item: item[0] != language)
@@ -177,6 +176,8 @@ def _lesson(
     # A teacher's translation may have more or fewer points than the original.
     points = zip_longest(*(each["recap"] for each in versions), fillvalue="")
     document["recap"] = [list(point) for point in points]
+    passages = (line for lines in (*document["steps"], *document["recap"]) for line in lines)
+    document["body"] = _joined([document["body"], text["body"], *passages])
     return document
 
 

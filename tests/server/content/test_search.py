@@ -51,7 +51,7 @@ def test_teachers_lesson_is_searched_even_with_a_builtin_id(static: Path) -> Non
     mine = replace(starter, steps=(replace(starter.steps[0], say="aardvark"),))
     library = LessonLibrary([*LIBRARY.lessons(), mine, replace(mine, id="election")])
     documents = search_documents(library, "en", static)
-    found = [each["path"] for each in documents if "aardvark" in str(each.get("steps"))]
+    found = [each["path"] for each in documents if "aardvark" in each["body"]]
     assert found == ["/lesson/election", f"/lesson/{mine.id}"]
 
 

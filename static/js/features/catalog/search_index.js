@@ -131,11 +131,9 @@ async function buildIndex(MiniSearch, documents, split) {
   const [wholes, paragraphs] = [DOCUMENT_BM25, PARAGRAPH_BM25].map(createIndex);
   let sliceStart = performance.now();
   for (const [id, document] of documents.entries()) {
-    const { names, topics, steps = [], recap = [] } = document;
-    const body = [...new Set([document.body, ...steps.flat(), ...recap.flat()])].join('\n');
-    const fields = { names, topics, body };
+    const { names, topics, body } = document;
     // In separate fields, a word as common as "leader" would pass for a rare one, because few titles have it.
-    const text = WEIGHTS.map(([field, weight]) => `${fields[field]}\n`.repeat(weight)).join('');
+    const text = WEIGHTS.map(([field, weight]) => `${document[field]}\n`.repeat(weight)).join('');
     wholes.add({ id, document, names, text });
     const lines = `${topics}\n${body}`.split('\n');
     paragraphs.addAll(lines.map((line, at) => ({ id: `${id}.${at}`, document, text: `${names} ${line}` })));

@@ -101,7 +101,6 @@ const LESSON = {
   weight: 1,
   names: 'Fruit',
   topics: '',
-  body: '',
   steps: [
     ['Start', 'An apple falls.'],
     ['Ripening', 'A banana turns yellow.', '成熟', '香蕉变黄。'],
@@ -112,6 +111,7 @@ const LESSON = {
     ['Bananas turn yellow.', '香蕉变黄。'],
   ],
 };
+LESSON.body = [...new Set([...LESSON.steps, ...LESSON.recap].flat())].join('\n');
 
 /** Returns the answer of each lesson that a search finds. */
 const answers = async (typed, lessons = [LESSON]) =>
