@@ -313,8 +313,9 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
     return arrows.values();
   }
 
-  /** Moves the dots along their tracks. Their elements and arrows stay as they are. @param {Flight[]} flights */
-  function moveDots(flights) {
+  /** Moves the dots along their tracks. Their elements and arrows stay as they are. @type {(flights: Flight[]) => void} */
+  let moveDots;
+  IN_MOTION: moveDots = (flights) => {
     for (const flight of flights) {
       const before = placements.get(flight.id);
       const dot = lanes?.dots.get(flight.id);
@@ -325,7 +326,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       placements.set(flight.id, placement);
       moveOnTrack(element, placement);
     }
-  }
+  };
 
   /** Returns the route on which the canvas draws a message. @param {Layout} layout @param {Flight['message']} message */
   function canvasRouteOf(layout, message) {
@@ -406,7 +407,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
         const unloaded = transfers.length > earlier;
         return { flight, model, scale, route: routeOf(layout, flight.message, flight.dies), unloaded };
       });
-      hasOnlyDots =
+      IN_MOTION: hasOnlyDots =
         mode === 'alone' &&
         !still &&
         (model.playing || !lanes?.dots.size) &&
