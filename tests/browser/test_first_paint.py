@@ -148,3 +148,26 @@ def test_complete_fonts_load_only_for_characters_outside_the_subsets(
     assert len(set(families)) == len(families) == 4
     with page.expect_request("**/*-inter-latin-wght-normal.woff2"):
         page.evaluate("document.querySelector('.skip').append('Ångström')")
+
+
+def test_drag_that_ends_before_the_lazy_parts_arrive_still_counts(
+    context: Callable[..., BrowserContext], server: Server
+) -> None:
+    page = context().new_page()
+    held: list[Route] = []
+    page.route(LAZY_CHUNK, lambda route: held.extend([route]))
+    with page.expect_request(LAZY_CHUNK):
+        page.goto(f"{server.url}/sandbox?nodes=3&seed=1&play=no")
+    room = Room(page)
+    room.wait_until_open()
+    stage = page.locator("#stage").bounding_box()
+    assert stage is not None
+
+    room.node("node1").locator(".card-frame").hover(force=True)
+    page.mouse.down()
+    page.mouse.move(stage["x"] + 10, stage["y"] + 10, steps=3)
+    page.mouse.up()
+    assert room.model("view.links['node1>node2']?.cut") is not True
+
+    held[0].continue_()
+    room.wait_for("model.view.links['node1>node2']?.cut")

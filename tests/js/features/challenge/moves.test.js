@@ -8,7 +8,7 @@ import { readSolution } from '../../../../static/js/features/export/solution_fil
 import { planCut } from '../../../../static/js/stage/geometry/cut_line.js';
 import { CHALLENGES_KEY, readBest, readResults, storeResult } from '../../../../static/js/saved/challenge_progress.js';
 import { PROTOCOLS } from '../../../../static/js/queries/cluster/protocols.js';
-import { asFewestMoves } from '../../../../static/js/views/stage/gestures.js';
+import { asFewestMoves } from '../../../../static/js/views/stage/drag_preview.js';
 import { menuFor, quickItemsFor } from '../../../../static/js/views/stage/menu_items.js';
 import { test } from '../../suite.js';
 
