@@ -389,7 +389,7 @@ COMMANDS: dict[str, Spec] = {
         ),
         "make a client follow redirects and try another node after `patience` ms (default: "
         "500), for at most `tries` attempts (default: 10). By default, redirects can send it back "
-        "and forth between the same nodes. With `rotate`, it goes on to the nodes that it has not tried",
+        "and forth between the same nodes. With `rotate`, it tries the remaining nodes instead",
         {"client": "ann", "patience": 150, "tries": 5},
         retries=True,
         builtin_only=True,
