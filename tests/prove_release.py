@@ -46,7 +46,22 @@ RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "0.7.0": "25d3bfde"}
 
 INTENDED: dict[str, str] = {
     r"\[say\]\[1\]\[learner\] is missing$": "A reworded sentence lists its learners.",
-    r"\[events\]\[\d+\]\[moment\]": "The story tells consequences, and summarizes repeats.",
+    r"\[moment\]\[(say|reading|pace\]\[seconds)\]": (
+        "The story's sentences tell a fault's consequence, so they also take longer to read."
+    ),
+    r"(breaking-paxos|duel in zab|figure-8|half-dead-switch|timers)\].*\[moment\]\[messages\]": (
+        "A corrected sentence is about other messages."
+    ),
+    r"timers\]\[events\]\[453\]\[moment\] is missing$": "The story summarizes repeated elections.",
+    r"more-servers\]\[events\]\[80[13]\]\[moment\]\[verdict\] is missing$": (
+        "The story does not repeat that the leader still reaches a majority."
+    ),
+    r"possible-logs\]\[events\]\[403\]\[moment\]\[(about|kind|nodes)\]": (
+        "The story tells that the leader backs up `nextIndex`."
+    ),
+    r"search/en\.json\]\[1\]\[documents\]\[\d+\]\[body\] was": (
+        "The recaps are reworded, and a lesson's lines come in another order."
+    ),
     r"(^|zab\]|four-phases\])\[events\]\[0\]\[(data\].*\[bugs|changes\]\[1\]\[1)\] had 0 items, and has 1$": (
         "An older ZAB run starts with the fixed bug broadcast-before-sync."
     ),
