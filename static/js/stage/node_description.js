@@ -43,14 +43,14 @@ export function describeNode(id, model) {
   const role = t(`role.${status}`);
   const showsPromise = protocol.oneDecision && hasRole(view.options, 'acceptor', id);
   const termClause = showsPromise ? promiseText(node) : termText(protocol, node.term);
-  const describeData = protocol.oneDecision ? describeValue : describeLog;
+  const describeData = () => (protocol.oneDecision ? describeValue(view.options, id, node) : describeLog(id, model));
   const clauses = [
     `${joinClauses(role, ...standingLabels(model, id, role))}${transferSuffix(node)}`,
     phaseLabel(node),
     showsTerm(view.options, id, node) ? termClause : '',
     vote ? t('node.voted', { whom: vote.whom ?? t('node.nobody') }) : '',
     tallyText(protocol, view.options, id, node),
-    ...(hasLog(protocol) ? describeData(id, model) : describePlainFields(protocol, node)),
+    ...(hasLog(protocol) ? describeData() : describePlainFields(protocol, node)),
     clockRateText(node),
   ];
   return t('node.says', { id, facts: joinClauses(...clauses, ...iconDescriptions(node)) });
@@ -70,12 +70,16 @@ function describeLog(id, { protocol, view }) {
 /** @param {NodeView} node @returns {string} The ballot that an acceptor has promised. */
 const promiseText = ({ term }) => (term > 0 ? t('node.promised', { term }) : t('node.promised.none'));
 
-/** @param {string} id @param {Model} model @returns {string[]} What a single-decree node has accepted and learned. */
-function describeValue(id, { view }) {
-  const node = view.nodes[id];
+/**
+ * @param {Record<string, any>|undefined} options
+ * @param {string} id
+ * @param {NodeView} node
+ * @returns {string[]} What a single-decree node has accepted and learned.
+ */
+function describeValue(options, id, node) {
   const entry = entryAt(node, 1);
   const hasLearned = !node.crashed && node.commitIndex > 0;
-  if (!hasRole(view.options, 'acceptor', id))
+  if (!hasRole(options, 'acceptor', id))
     return hasLearned && entry ? [t('node.learned', { value: entryLabel(entry) })] : [];
   return [
     entry ? t('node.accepted', { value: entryLabel(entry), term: entry.term }) : t('node.accepted.none'),
@@ -130,7 +134,7 @@ export function accessibleName({ id, node, memory, status, replaced, member, sce
     showsTerm(options, id, node) && termText(protocol, heardTerm(node)),
     vote && (vote.name === 'vote' ? t('node.vote', { whom }) : `${vote.name} ${whom}`),
     ...(hasLog(protocol)
-      ? [canLearn(protocol, options, id) && t('node.commit', { index: heardCommit(node) })]
+      ? [!protocol.oneDecision && canLearn(protocol, options, id) && t('node.commit', { index: heardCommit(node) })]
       : describePlainFields(protocol, node)),
     clockRateText(node),
   ];
@@ -142,6 +146,10 @@ export function accessibleName({ id, node, memory, status, replaced, member, sce
     ...iconDescriptions(node),
     isAtStake ? t('card.alarm', { index: scene.violation?.entry?.index ?? 0 }) : '',
   );
+  if (protocol.oneDecision && node.heard === undefined) {
+    const facts = scene.hidden.includes('logs') ? [] : describeValue(options, id, node);
+    return joinClauses(state, ...facts);
+  }
   const deleted = scene.trail?.deleted.filter((each) => each.node === id).map(({ entry }) => entry);
   return joinParts(state, ...describeLogAndStore(node, memory, scene, deleted));
 }

@@ -549,8 +549,8 @@ test('a Paxos card names its roles and shows only their fields', () => {
   assert.deepEqual(textsOn(model, 'A'), ['A', 'Acceptor', 'promised', 'ballot 4', 'accepted', 'x=A', 'ballot 2']);
   assert.match(textsOn(model, 'C').join(), /^C,Acceptor, learner,promised.*has not learned a value,store/);
   assert.deepEqual(textsOn(model, 'L'), ['L', 'Learner', 'has not learned a value']);
-  assert.match(accessibleName(cardIn(model, 'A')), /^A acceptor ballot 4;/);
-  assert.match(accessibleName(cardIn(model, 'L')), /^L learner commit 0;/);
+  assert.equal(accessibleName(cardIn(model, 'A')), 'A acceptor ballot 4, accepted x=A in ballot 2');
+  assert.equal(accessibleName(cardIn(model, 'L')), 'L learner');
   const learned = separateRoles('paxos', { term: 2, log: [entry(1, 2, 'A')], commitIndex: 1 });
   assert.deepEqual(textsOn(learned, 'P'), ['P', 'Proposer', 'ballot 2', 'learned', 'x=A', 'ballot 2']);
 });
