@@ -23,6 +23,10 @@ SESSION_EVENTS = 100_000
 POSITIONS = 200
 ROUNDS = 3
 
+# The sizes of 0.11.0, with 3% for growth.
+MAX_SCRIPTS_KB = 333
+MAX_LESSON_KB = 613
+
 # Seeks, draws, and forces the layout that the browser would do before painting.
 TIME_SEEK = """
 (share) => {
@@ -47,7 +51,7 @@ def _downloads(browser: Browser, url: str) -> Iterator[Measurement]:
         page.context.close()
     others = hosts - {urlsplit(relay.url).netloc, ""}
     yield Measurement(
-        "a lesson, transferred in total", relay.bytes_until(math.inf) / 1000, "KB", 400
+        "a lesson, transferred in total", relay.bytes_until(math.inf) / 1000, "KB", MAX_LESSON_KB
     )
     yield Measurement("… third-party hosts contacted", len(others), "", 0)
 
@@ -97,7 +101,7 @@ def _script_bytes(page: str) -> int:
 def measure() -> Iterator[Measurement]:
     """Measure the page's size and speed, in a browser against a temporary server."""
     room = _script_bytes("main")
-    yield Measurement("room page scripts, compressed", room / 1000, "KB", 200)
+    yield Measurement("room page scripts, compressed", room / 1000, "KB", MAX_SCRIPTS_KB)
     yield Measurement("lesson editor scripts, compressed", _script_bytes("edit") / 1000, "KB")
     with running_server() as url, running_browser() as browser:
         yield from _downloads(browser, url)

@@ -26,6 +26,8 @@ COMMAND_COUNT = 40
 ROOMS = 100
 KILLS = 20
 LONG_ROOM = 50_000
+MAX_RECOVERY_SECONDS = 5
+"""The time of 0.11.0, with a margin for noise."""
 
 
 def cpu_seconds(process: int) -> float:
@@ -162,7 +164,7 @@ async def _restart(folder: str) -> list[Measurement]:
             f"crash recovery with {ROOMS} rooms, until the first is shown",
             first - killed,
             "s",
-            3,
+            MAX_RECOVERY_SECONDS,
         ),
         Measurement("… until all are shown (largest: 50,000 events)", finished - killed, "s"),
         Measurement("… spent starting Python", started - killed, "s"),

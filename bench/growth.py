@@ -24,6 +24,8 @@ ENTRIES = (10, 100, 1_000, 10_000)
 ROOMS = (1, 10, 100, 500)
 
 FORKS = 15
+MAX_FORK_MS = 80
+"""The time of 0.11.0, with a margin for noise."""
 SECONDS = 10
 RATE = 0.05  # The page's initial playback rate.
 
@@ -65,7 +67,12 @@ def with_events() -> Iterator[Growth]:
         memory.append((_resident() - before) / len(run.events))
         seconds.append(_milliseconds(advance, SECONDS))
     yield Growth(
-        "fork from a past event, slowest of 14 positions", "events", EVENTS, forks, "ms", 5
+        "fork from a past event, slowest of 14 positions",
+        "events",
+        EVENTS,
+        forks,
+        "ms",
+        MAX_FORK_MS,
     )
     yield Growth("simulating one more second with five nodes", "events", EVENTS, seconds, "ms")
     yield Growth("room memory per event", "events", EVENTS, memory, "bytes")

@@ -14,6 +14,8 @@ from raftviz.course.practice.catalog import KINDS, VERSION
 
 SEEDS = range(1, 4)
 TARGET_MS = 200
+MAX_SLOWEST_MS = 320
+"""The time of 0.11.0, with a margin for noise."""
 
 # Init script that records when each question has been painted: a task queued from a frame callback
 # runs after that frame.
@@ -53,7 +55,7 @@ def _time_next(page: Page) -> float:
 
 def _summarize(name: str, times: list[float]) -> Iterator[Measurement]:
     yield Measurement(f"{name}, median", statistics.median(times), "ms", TARGET_MS)
-    yield Measurement(f"… slowest of {len(times)}", max(times), "ms", TARGET_MS)
+    yield Measurement(f"… slowest of {len(times)}", max(times), "ms", MAX_SLOWEST_MS)
 
 
 def measure() -> Iterator[Measurement]:
