@@ -267,7 +267,7 @@ def test_a_damaged_link_opens_the_challenge_and_a_drawn_line_is_one_move(
     room.page.mouse.down()
     room.page.mouse.move(upper["x"] + upper["width"] + 60, between, steps=4)
     room.page.mouse.up()
-    expect(room.page.locator(".wall-mend")).to_be_visible()
+    expect(room.page.locator(".wall-heal")).to_be_visible()
     wait_until_ready(room)
     expect_progress(room, goals=0, moves=1)
 

@@ -43,22 +43,23 @@ export function describeNode(id, model) {
   const role = t(`role.${status}`);
   const showsPromise = protocol.oneDecision && hasRole(view.options, 'acceptor', id);
   const termClause = showsPromise ? promiseText(node) : termText(protocol, node.term);
-  const describeData = () => (protocol.oneDecision ? describeValue(view.options, id, node) : describeLog(id, model));
   const clauses = [
     `${joinClauses(role, ...standingLabels(model, id, role))}${transferSuffix(node)}`,
     phaseLabel(node),
     showsTerm(view.options, id, node) ? termClause : '',
     vote ? t('node.voted', { whom: vote.whom ?? t('node.nobody') }) : '',
     tallyText(protocol, view.options, id, node),
-    ...(hasLog(protocol) ? describeData() : describePlainFields(protocol, node)),
+    ...describeData(id, model),
     clockRateText(node),
   ];
   return t('node.says', { id, facts: joinClauses(...clauses, ...iconDescriptions(node)) });
 }
 
-/** @param {string} id @param {Model} model @returns {string[]} The length of the node's log, and its commit index. */
-function describeLog(id, { protocol, view }) {
+/** @param {string} id @param {Model} model @returns {string[]} The node's plain fields, its value or its log. */
+function describeData(id, { protocol, view }) {
   const node = view.nodes[id];
+  if (!hasLog(protocol)) return describePlainFields(protocol, node);
+  if (protocol.oneDecision) return describeValue(view.options, id, node);
   return [
     node.snapshot
       ? t('node.log.snapshot', { last: lastIndex(node), index: node.snapshot.index })

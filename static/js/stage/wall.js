@@ -111,7 +111,7 @@ export function createWall(layer, labelLayer) {
     if (!wall) return { labelBox: null, button: null };
     const measure = (/** @type {string} */ caption) =>
       caption ? (textWidth(caption, LABEL.fontSize) + 2 * LABEL.padding) * scale : 0;
-    const buttonWidth = canHeal ? measure(t('wall.mend')) : 0;
+    const buttonWidth = canHeal ? measure(t('wall.heal')) : 0;
     const stops = stopAreas(wall, layout);
     /** @param {string[]} captions @param {Arm[]} along @param {Box[]} avoided */
     const place = (captions, along, avoided) =>

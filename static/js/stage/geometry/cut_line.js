@@ -9,7 +9,7 @@ import { pairsOf, routePoints } from './routes.js';
 
 /**
  * @typedef {object} Plan The effect of a drawn line.
- * @property {'cut'|'mend'|'none'} kind
+ * @property {'cut'|'heal'|'none'} kind
  * @property {Pair[]} pairs The affected links.
  * @property {Array<Record<string, any>>} commands
  */
@@ -38,5 +38,5 @@ export function crossedLinks(from, to, { ids, arrangement, boxes, link }) {
 export function planCut(pairs, links) {
   const uncut = pairs.filter(([a, b]) => !links[`${a}>${b}`]?.cut || !links[`${b}>${a}`]?.cut);
   if (uncut.length > 0) return { kind: 'cut', pairs: uncut, commands: uncut.map((pair) => ({ cut: pair })) };
-  return { kind: pairs.length > 0 ? 'mend' : 'none', pairs, commands: pairs.map((pair) => ({ heal: pair })) };
+  return { kind: pairs.length > 0 ? 'heal' : 'none', pairs, commands: pairs.map((pair) => ({ heal: pair })) };
 }

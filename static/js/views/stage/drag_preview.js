@@ -77,7 +77,7 @@ export function createDragPreview(svgRoot, links, root) {
   /** What the drag would do if it ended now. */
   let latestPlan = EMPTY_PLAN;
 
-  /** @param {string} message @param {'cut'|'mend'|'none'} kind */
+  /** @param {string} message @param {'cut'|'heal'|'none'} kind */
   function showHint(message, kind) {
     text(hint, message && hasKeyboard ? t('gesture.cancel', { says: message }) : message);
     attr(hint, 'data-kind', kind);
@@ -91,7 +91,7 @@ export function createDragPreview(svgRoot, links, root) {
     for (const each of links.children) {
       const on = lit.has(each.getAttribute('data-link') ?? '');
       toggle(each, 'will-cut', on && kind === 'cut');
-      toggle(each, 'will-mend', on && kind === 'mend');
+      toggle(each, 'will-heal', on && kind === 'heal');
     }
   }
 
@@ -150,8 +150,8 @@ export function createDragPreview(svgRoot, links, root) {
         return was !== cut && Boolean(shown[`${a}>${b}`]?.cut) === cut;
       });
     const cuts = command ? changedPairs(true) : [];
-    const kind = cuts.length > 0 ? 'cut' : command ? 'mend' : 'none';
-    highlightLinks(kind, kind === 'mend' ? changedPairs(false) : cuts);
+    const kind = cuts.length > 0 ? 'cut' : command ? 'heal' : 'none';
+    highlightLinks(kind, kind === 'heal' ? changedPairs(false) : cuts);
     return { kind, pairs: cuts, commands: command ? [command] : [] };
   }
 
@@ -223,7 +223,7 @@ export function createDragPreview(svgRoot, links, root) {
       else if (arm) latestPlan = dragWall(arm, from, to, model, layout);
       else latestPlan = dragCutLine(from, to, model, layout);
     },
-    /** Removes the preview, and returns the commands that would carry it out. */
+    /** Removes the preview, and returns the commands that apply the previewed change. */
     end() {
       const { commands } = latestPlan;
       latestPlan = EMPTY_PLAN;

@@ -30,12 +30,12 @@ export function createStage(root, dispatch) {
     'button',
     {
       type: 'button',
-      class: 'wall-mend',
-      'aria-label': t('wall.mend.all'),
+      class: 'wall-heal',
+      'aria-label': t('wall.heal.all'),
       hidden: true,
       onclick: () => dispatch({ type: 'gesture', commands: [{ heal: true }] }),
     },
-    [html('span', { text: t('wall.mend') })],
+    [html('span', { text: t('wall.heal') })],
   );
 
   /** @type {Model|null} */

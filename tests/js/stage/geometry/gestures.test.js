@@ -55,7 +55,7 @@ test('a line cuts intact and one-way links, and heals only if every crossed link
     { cut: ['node1', 'node3'] },
   ]);
   assert.deepEqual(planCut(pairs, cutBoth(pairs)), {
-    kind: 'mend',
+    kind: 'heal',
     pairs,
     commands: pairs.map((pair) => ({ heal: pair })),
   });

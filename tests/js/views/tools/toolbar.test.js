@@ -75,7 +75,7 @@ test('the first partition leaves the leader in a minority', () => {
   assert.deepEqual(sizes, [undefined, '1|1', '1|2', '1|3', '2|3', '2|4']);
 });
 
-test('Heal mends cuts, then offers Restart, and resets the links last', () => {
+test('Heal restores cut links, then offers Restart, and resets the links last', () => {
   const nodes = { b: { crashed: true } };
   const links = { 'a>b': { cut: true }, 'a>c': { loss: 0.5 } };
   const offer = (/** @type {object} */ changes) => {
