@@ -143,13 +143,27 @@ def tell_heal(outcome: Outcome) -> Iterator[Sentence]:
     for node in others:
         if outcome.after[node]["term"] < term:
             yield say(outcome, "unaware", node=node, other=leader, term=term)
-    entries = entries_of(outcome.after[leader]).values()
+    entries = [*entries_of(outcome.after[leader]).values()]
     nodes = outcome.voters_among(outcome.after) if outcome.protocol.has_acceptors else outcome.after
-    lacked = {n: {e["index"] for e in entries if n not in outcome.holders(e)} for n in nodes}
-    if conflicting := [n for n in nodes if lacked[n] & entries_of(outcome.after[n]).keys()]:
-        yield say(outcome, "heal.conflicts", nodes=conflicting, node=leader)
-    if behind := [n for n in nodes if lacked[n] and n not in conflicting]:
-        yield say(outcome, "heal.behind", nodes=behind, node=leader)
+    claims = {node: _compare_log(outcome, node, entries) for node in nodes}
+    for claim in ("heal.conflicts", "heal.behind"):
+        if differing := [node for node in nodes if claims[node] == claim]:
+            yield say(outcome, claim, nodes=differing, node=leader)
+
+
+def _compare_log(outcome: Outcome, node: str, entries: list[ev.Entry]) -> str | None:
+    """Return the claim that a node's log conflicts with the leader's `entries` or lacks some."""
+    state = outcome.after[node]
+    own = entries_of(state)
+    # Most entries are plainly equal, and asking for the holders of each would be slow.
+    unequal = [entry for entry in entries if own.get(entry["index"]) != entry]
+    rivals = [entry for entry in unequal if entry["index"] in own]
+    if not all(outcome.holders(entry, {node: state}) for entry in rivals):
+        return "heal.conflicts"
+    # A snapshot covers the earliest entries, so a missing one is found soonest from the end.
+    if not all(outcome.holders(entry, {node: state}) for entry in reversed(unequal)):
+        return "heal.behind"
+    return None
 
 
 def tell_unreachable(outcome: Outcome, needed: int) -> Iterator[Sentence]:

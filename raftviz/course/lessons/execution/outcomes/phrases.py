@@ -69,11 +69,12 @@ def introduce(
     """
     if len(entries) > 1 and all(unnamed(outcome, entry) for entry in entries):
         return _by_index(outcome, entries)
+    counted = sentence("story.moment.entry.count", count=len(entries))
+    if len(entries) > MAX_NAMED_ENTRIES:
+        return counted
     taken = set(map(format_write, unlike))
     labels = [_label(outcome, entry, format_write(entry) in taken) for entry in entries]
-    if len(entries) > MAX_NAMED_ENTRIES or any(labels.count(each) > 1 for each in labels):
-        return sentence("story.moment.entry.count", count=len(entries))
-    return labels
+    return counted if any(labels.count(each) > 1 for each in labels) else labels
 
 
 def refer(outcome: Outcome, entries: Sequence[ev.Entry]) -> dict[str, Value]:
