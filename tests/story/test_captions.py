@@ -16,6 +16,7 @@ from raftviz.course.lessons.execution.captions import (
     automatic_caption,
     caption_sentences,
 )
+from raftviz.course.lessons.execution.shorthand_texts import title
 from raftviz.server.http.catalogs import narration_json
 from tests.lessons import shorthand_examples
 from tests.story.caption_stories import PROTOCOLS, random_story
@@ -163,23 +164,54 @@ def test_violation_after_an_impossible_start_says_so(term, is_impossible):
     assert ("impossible_start" in claims) == is_impossible
 
 
+def count_calls(run, index):
+    """Return the number of Python calls that the caption of a step takes."""
+    result = run.steps[index]
+    span, calls = (result.start_seq, result.end_seq), []
+    views = {seq: run.simulation.view_at(seq) for seq in span}
+    previous = sys.getprofile()
+    sys.setprofile(lambda _frame, event, _argument: calls.append(event))
+    try:
+        caption_sentences(result.expanded, run.simulation, *span, views)
+    finally:
+        sys.setprofile(previous)
+    return calls.count("call")
+
+
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
 def test_caption_takes_about_as_many_calls_late_in_a_run(protocol):
     writes = [f"write: V{number}" for number in range(40)]
     run = shorthand_examples.run("elect: node1", *writes, cluster=f"{{protocol: {protocol}}}")
+    assert count_calls(run, -1) < 1.05 * count_calls(run, 3)
 
-    def count_calls(result):
-        span, calls = (result.start_seq, result.end_seq), []
-        views = {seq: run.simulation.view_at(seq) for seq in span}
-        previous = sys.getprofile()
-        sys.setprofile(lambda _frame, event, _argument: calls.append(event))
-        try:
-            caption_sentences(result.expanded, run.simulation, *span, views)
-        finally:
-            sys.setprofile(previous)
-        return calls.count("call")
 
-    assert count_calls(run.steps[-1]) < 1.05 * count_calls(run.steps[3])
+@pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
+@pytest.mark.parametrize(
+    ("fault", "repair"),
+    [("crash: S2", "restart: S2"), ("partition: [[S1, S2], [S3]]", "heal: true")],
+)
+def test_caption_of_a_repair_takes_no_more_calls_with_longer_logs(protocol, fault, repair):
+    def calls_after(count):
+        write = f"{{write: {[*range(count)]}, reaches: S2}}"
+        cluster = f"{{protocol: {protocol}, nodes: [S1, S2, S3]}}"
+        run = shorthand_examples.run("elect: S1", write, fault, repair, cluster=cluster)
+        return count_calls(run, -1)
+
+    assert calls_after(20) <= calls_after(5)
+
+
+@pytest.mark.slow
+@each_example
+def test_chinese_texts_have_spaces_only_beside_latin_letters_and_digits(path):
+    assert not re.findall(r"[一-鿿] [一-鿿]|[，。；：、（）] | [，。；：、（）]", transcribe(path))
+
+
+def test_chinese_texts_keep_the_spaces_within_a_value():
+    run = shorthand_examples.run("elect: S1", "write: 张 三")
+    step, result = run.lesson.steps[-1], run.steps[-1]
+    caption = automatic_caption(step, run.simulation, result.start_seq, result.end_seq, "zh")
+    assert "追加张 三。" in caption
+    assert "收到张 三" in title(step.shorthand, "zh")
 
 
 @pytest.mark.slow
