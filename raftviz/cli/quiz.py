@@ -46,8 +46,8 @@ def configure(command: argparse.ArgumentParser) -> None:
     )  # fmt: skip
     command.add_argument(
         "--generator", type=int_in_range(FIRST_VERSION, VERSION), default=None, metavar="N",
-        help=f"version of the question generator; {VERSION} is harder to guess (default: {VERSION}; "
-        f"with --seed, the first of its 16 digits, or {FIRST_VERSION} if it is shorter)",
+        help=f"version of the question generator; the answers of version {VERSION} are harder to "
+        f"guess (default: {VERSION}, or with --seed, the version that the seed belongs to)",
     )  # fmt: skip
     command.add_argument(
         "--format", type=partial(match_name, known=FORMATS), choices=list(FORMATS), default=None,
