@@ -64,6 +64,7 @@ def _quiz(arguments: argparse.Namespace) -> int:
     lang = output_language(arguments, human_readable=name != "json")
     output = arguments.output or (files.STDIO if name == "json" else f"bank{FORMATS[name].suffix}")
     writers = _writers(FORMATS[name], output)
+    # Even an unedited bank needs --force, because it may hold the only key to a printed exam.
     for path in writers:
         files.check_overwrite(path, arguments.force)
     seed = random_seed(VERSION) if arguments.seed is None else arguments.seed

@@ -60,6 +60,7 @@ def stem(found: Reproduction) -> str:
     failure = found.failure
     name = f"fault {found.fault}" if failure.check == stages.FAULT else failure.check
     name = re.sub(r"\W+|_", "-", name.removeprefix("lab.").lower())
+    # A later failure with the same stage and reason gets the same name, and so replaces this one.
     return f"stage{failure.stage}-{name}"
 
 

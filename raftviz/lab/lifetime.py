@@ -2,6 +2,7 @@
 
 Cleanup code cannot do that, because SIGKILL skips it. On POSIX, a supervisor process kills the
 program when a pipe from this process closes. On Windows, a job object does the same.
+On macOS and BSD, a descendant that leaves its process group survives.
 """
 
 from __future__ import annotations

@@ -165,7 +165,7 @@ def explain_link(text: str) -> Error | None:
 
 
 def _undo_rewriting(text: str) -> str:
-    """Decode the links that mail services have wrapped in their own, possibly several times."""
+    """Decode the links that Safe Links, Proofpoint or Google has wrapped, possibly several times."""
     if "=3D" in text:  # Quoted-printable, as in a saved email.
         text = text.replace("=\n", "").replace("=3D", "=")
     for _ in range(3):

@@ -41,6 +41,7 @@ _DATED = re.compile(
 _DEFAULT_GROUP = re.compile(r"(?:^|/)[^/_]+_assignsubmission_")
 """Moodle's folder for the students who are in no group. Only this folder has no id."""
 
+# A group with any other kind of name cannot be told from a student.
 _GROUP_NAME = re.compile(
     r"[^-]*(?:\b(?:group|team|pair|gruppe|groupe|grupo)(?![^\W\d])|[组队])[^-]*(?:-\w{1,3})?",
     re.IGNORECASE,

@@ -2,6 +2,7 @@
 
 A *setup* is a schedule with automatic timers that leaves a majority running and connected. A probe
 then sends one write and waits. A stall counts only if it recurs with other random timeouts.
+Followers that never learn of a commit are not a stall, because the leader still answers its clients.
 """
 
 from __future__ import annotations

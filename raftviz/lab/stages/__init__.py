@@ -2,6 +2,7 @@
 
 A verdict depends only on the stage, the cluster settings and the commands. `judge` therefore works
 on any list of commands, such as a shrunk or a randomly generated one.
+No stage forges a message or edits a disk.
 """
 
 from __future__ import annotations

@@ -38,6 +38,7 @@ def blueprint(network: NetworkSwitch | None) -> flask.Blueprint:
 
     def available_switch() -> NetworkSwitch | None:
         request = flask.request
+        # A local address is not enough, because proxied visitors also connect from 127.0.0.1.
         return network if is_local(request.host) and not is_proxied(request.environ) else None
 
     @routes.before_app_request

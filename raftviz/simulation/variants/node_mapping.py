@@ -2,7 +2,7 @@
 
 If the variant elects a different leader, the two leaders swap: a command for the leader still
 targets the leader, and one for a follower still targets a follower. A recovery command targets the
-same node as the fault that it ends.
+same node as the fault that it ends. Commands for links, clocks, disks and membership keep their nodes.
 """
 
 from __future__ import annotations

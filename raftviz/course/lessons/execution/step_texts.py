@@ -22,7 +22,7 @@ _MAX_SHORT_TITLE_LENGTH = 70
 
 
 def importance(moment: StoryMoment) -> tuple[bool, ...]:
-    """Return a sort key for choosing among moments."""
+    """Return a sort key that ranks violations highest, then lost entries, then outcomes."""
     is_major = moment.is_outcome and KINDS[moment.kind].rank < ORDINARY
     return moment.kind == "violation", moment.loss is not None, is_major, moment.is_outcome
 

@@ -90,6 +90,7 @@ def completions(
     accepted = (
         entry.ballot for each in states.values() for entry in each.persistent.slots.since(1)
     )
+    # A leader's ballot is never guessed.
     omitting = [
         each for each in nodes if "promised" not in readers[each].given and each not in leaders
     ]

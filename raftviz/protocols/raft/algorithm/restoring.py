@@ -25,6 +25,7 @@ def restore_by_rules(node: Core, lost_commit_index: Index) -> None:
         node.note(ev.VOTE_CLEARED, {"for": saved.voted_for, "term": term}, state)
     elif vote is not None and vote != saved.voted_for:
         node.note(ev.VOTED, {"for": vote, "granted": True, "term": term, "why": "rule"}, state)
+    # This rule is asked last, and the entries that it drops leave the disk too.
     kept = node.decide("restart_log", saved.log.last_index, commitIndex=lost_commit_index)
     if kept < saved.log.last_index:
         appending.truncate(node, kept + 1, "restart")

@@ -37,6 +37,7 @@ type call struct {
 
 // call implements ClientEnd.Call. A call fails if it has no reply after two election timeouts,
 // which is long enough for a reply to arrive in a later term.
+// The course fails a dropped call within 27 ms, so a Raft that waits for each call recovers more slowly here.
 func (n *node) call(to int, method string, args, reply any) bool {
 	n.world.ExitIfEnded()
 	data := encode(args)
