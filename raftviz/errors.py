@@ -179,11 +179,12 @@ class LessonError(Error):
     """A lesson is malformed. `file` and `line` (1-based) give the location.
 
     `others` are further errors in the same file. `has_more` means that checking stopped at the
-    limit on errors.
+    limit on errors. `path` leads to the value that violates the schema, if that is the error.
     """
 
     others: tuple[LessonError, ...] = ()
     has_more = False
+    path: tuple[str | int, ...] | None = None
 
     @property
     def errors(self) -> list[LessonError]:

@@ -5,7 +5,7 @@ it. Message fragments have only a `text`. An entry with plural forms selects one
 parameter.
 
 The lesson editor's form shows no YAML. An entry's `form` replaces its `remedy` there, or the `text`
-of a fragment.
+of a fragment. Its `form_text` replaces a `text` that quotes a key.
 """
 
 from __future__ import annotations
@@ -36,6 +36,7 @@ class ErrorEntry(TypedDict, total=False):
     text: Template
     remedy: str
     form: str
+    form_text: str
 
 
 _CATALOG: Catalog[ErrorEntry] = Catalog(CATALOG_ROOT / "errors")

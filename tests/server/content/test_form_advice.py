@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import random
+import re
 from typing import Any
 
 import pytest
@@ -112,3 +113,58 @@ def test_refusals_of_random_stories_quote_no_yaml_in_the_form(protocol: str) -> 
             kinds.add(error.kind)
             assert "`" not in str(form_wording(error) or [str(error), error.localize("zh")])
     assert len(kinds) > 4
+
+
+def errors_of(**changes: Any) -> list[dict[str, Any]]:
+    lesson = {"id": "a", "title": "A", "summary": "A.", "steps": [{"title": "A"}]} | changes
+    response = post(browser(), "/api/draft", yaml.safe_dump(lesson))
+    return list(response["errors"])
+
+
+QUESTION = {"question": "Why?", "choices": ["A", "B"], "answer": "A"}
+PAXOS = {"protocol": "paxos"}
+
+
+@pytest.mark.parametrize(
+    ("changes", "words"),
+    [
+        ({"title": ""}, "“Lesson title” is empty"),
+        ({"summary": "A" * 301}, "“Summary” is longer"),
+        ({"cluster": {"nodes": ["1a", "b"]}}, "An item of “Node names” cannot"),
+        ({"cluster": {"nodes": list("abcdefghij")}}, "“Node names” cannot"),
+        ({"cluster": {"nodes": ["leader"]}}, "reserved word and"),
+        ({"cluster": PAXOS | {"options": {"acceptors": []}}}, "select at least one node"),
+        ({"given": {"node1": {"commitIndex": -1}}}, "“Commit index” must be at least 0"),
+        ({"given": {"node1": {"log": ["x"]}}}, "An item of “Log” cannot"),
+        ({"given": {"node1": {"accepted": [2, "A"]}}}, "“Accepted” is not part"),
+        ({"cluster": PAXOS, "given": {"node1": {"term": 1, "promised": 2}}}, "Two parts"),
+        ({"given": {"1a": {"term": 1}}}, "valid name in “Starting logs and states”"),
+        ({"steps": [{}]}, "type a title or a caption"),
+        ({"steps": [{"title": "A" * 121}]}, "“Step title” is longer"),
+        ({"steps": [{"ask": QUESTION | {"why": "A" * 8001}}]}, "“Why it is right” is longer"),
+        ({"steps": [{"elect": "1a"}]}, "“Node” cannot"),
+        ({"steps": [{"elect": "node1", "term": "two"}]}, "“Term” must be an integer"),
+        ({"steps": [{"write": ""}]}, "“Value” cannot"),
+        ({"cluster": PAXOS, "steps": [{"prepare": "node1", "ballot": 0}]}, "“Ballot” must"),
+        ({"cluster": PAXOS, "steps": [{"elect": "node1"}]}, "no step of this kind"),
+        ({"cluster": {"protocol": "zab"}, "steps": [{"elect": "node1", "term": 2}]}, "a setting"),
+    ],
+)
+def test_invalid_value_in_a_control_is_refused_without_its_key(
+    changes: dict[str, Any], words: str
+) -> None:
+    (error,) = errors_of(**changes)
+    assert words in error["form"]["en"]
+    assert set(re.findall("`(.*?)`", str(error["form"]))) <= {"leader", "1a"}  # Typed node names.
+
+
+@pytest.mark.parametrize(
+    "step", [{"expect": {"node1": {"term": "two"}}}, {"elect": "node1", "titel": "A"}]
+)
+def test_invalid_value_without_a_control_is_refused_with_its_key(step: dict[str, Any]) -> None:
+    assert [error["form"] for error in errors_of(steps=[step])] == [None]
+
+
+def test_typo_in_a_control_keeps_the_name_of_its_character() -> None:
+    (error,) = errors_of(steps=[{"elect": "node1", "term": "1，2"}])
+    assert (error["kind"], error["form"]) == ("typed.sign", None)

@@ -26,6 +26,12 @@ _QUOTED_NUMBER = re.compile(r"'[-+]?\d+(\.\d+)?'")
 
 def schema_error(problem: Problem, schema: Schema, tree: Tree, file: str) -> LessonError:
     """Convert a schema validation problem to a LessonError with its line and any likely typo."""
+    error = _most_helpful_error(problem, schema, tree, file)
+    error.path = problem.path
+    return error
+
+
+def _most_helpful_error(problem: Problem, schema: Schema, tree: Tree, file: str) -> LessonError:
     if typo := shorthand_typos.find(problem, tree):
         return typo.error(file, tree.line(problem.path))
     problem = problem.without(_refused_choices(problem, tree))

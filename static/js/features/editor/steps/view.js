@@ -137,8 +137,10 @@ export function createStepsView(bar, list, host) {
     const message = problem.formMessage ?? problem.message;
     if (isInCluster(line)) return { ...problem, message, place: t('edit.cluster') };
     const step = lesson.steps[stepAt(line)];
-    if (!step || line > step.lines[1]) return problem;
-    return { ...problem, ...(step.verb && { message }), place: t('edit.step', { number: stepAt(line) + 1 }) };
+    // The server rewords an invalid value only if a control edits it. Other advice fits only a shorthand step.
+    const reworded = problem.kind?.startsWith('file.') ? { ...problem, message } : problem;
+    if (!step || line > step.lines[1]) return reworded;
+    return { ...reworded, ...(step.verb && { message }), place: t('edit.step', { number: stepAt(line) + 1 }) };
   }
 
   return {

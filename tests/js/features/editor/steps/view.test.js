@@ -395,6 +395,13 @@ test('one press fills in the blank terms', (context) => {
   assert.equal(field('S3: Term').value, '2');
 });
 
+test('an invalid value is refused by the name of its control, outside shorthand steps too', (context) => {
+  const { view } = openView(context, 'title: ""\nsteps:\n  - title: A\n');
+  const shown = (line, kind) => view.locate({ line, kind, message: 'Key', formMessage: 'Control' }).message;
+  assert.deepEqual([shown(1, 'file.empty'), shown(3, 'file.long')], ['Control', 'Control']);
+  assert.equal(shown(3, 'propose.value'), 'Key');
+});
+
 test("ZAB's tie-break is among the options", (context) => {
   const { code, field } = openView(context, STORY.replace('{nodes', '{protocol: zab, nodes'));
   field('Tie-break').value = 'highest_id';
