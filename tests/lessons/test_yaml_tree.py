@@ -92,3 +92,19 @@ def test_negation_that_yaml_drops_from_a_rule_gets_a_warning(rule: str, lines: l
         f"  options: {{rules: {{vote_resets_timer: {rule}}}}}\nsteps: [{{say: A}}]"
     )
     assert [each.line for each in lessons.loads(text, "a.yaml").warnings] == lines
+
+
+@pytest.mark.parametrize(
+    ("text", "line", "hint"),
+    [
+        ("steps: [", 1, "yaml.bracket"),
+        ("steps: [{elect: node1", 1, "yaml.brace"),
+        ("steps: [\n  {elect: node1},\n  {write: '[C1]'},", 1, "yaml.bracket"),
+        ("steps:\n  - {elect: node1\n  - {crash: [node1]}", 2, "yaml.brace"),
+        ("steps: [\n  {elect: node1}\n  {write: C1}\n]", 3, "yaml.bracket"),  # A missing comma.
+    ],
+)
+def test_unclosed_bracket_is_reported_where_it_opens(text: str, line: int, hint: str) -> None:
+    with pytest.raises(LessonError) as caught:
+        parse(f"{text}\nid: a\ntitle: A\n", "lesson.yaml")
+    assert (caught.value.line, caught.value.params["right"].kind) == (line, hint)

@@ -57,6 +57,11 @@ _HINTS = (
 )
 #: The contexts of errors that PyYAML reports where it gave up, which is past the faulty line.
 _UNFINISHED = ("while scanning a simple key", "while scanning a quoted scalar")
+#: The token that each closing bracket matches.
+_OPENING_TOKENS: dict[type, type] = {
+    yaml.FlowSequenceEndToken: yaml.FlowSequenceStartToken,
+    yaml.FlowMappingEndToken: yaml.FlowMappingStartToken,
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -175,10 +180,38 @@ def _from_yaml(error: yaml.MarkedYAMLError, text: str, file: str) -> LessonError
     )
     if typo:
         return typo.error(file, line)
+    # PyYAML reports an unclosed bracket where it gives up, which may be many lines later.
+    if (opening := _unclosed_bracket(text)) and opening.start_mark.line < line:
+        bracket = text[opening.start_mark.index]
+        return LessonError(
+            kind="yaml",
+            file=file,
+            line=opening.start_mark.line + 1,
+            problem=Part("yaml.unclosed", bracket=bracket),
+            right=Part("yaml.brace" if bracket == "{" else "yaml.bracket"),
+        )
     problem = error.problem or "?"
     message = f"{error.context or ''} {problem}"
     hint = Part(next((kind for part, kind in _HINTS if part in message), "yaml.any"))
     return LessonError(kind="yaml", file=file, line=line, problem=problem, right=hint)
+
+
+def _unclosed_bracket(text: str) -> yaml.Token | None:
+    """Return the innermost bracket that is open at the end of `text`, or None if that is unclear."""
+    opened: list[yaml.Token] = []
+    try:
+        for token in yaml.scan(text, Loader=Loader):
+            yield_point()
+            expected = _OPENING_TOKENS.get(type(token))
+            if expected and not (opened and isinstance(opened.pop(), expected)):
+                return None
+            if type(token) in _OPENING_TOKENS.values():
+                opened.append(token)
+            if len(opened) > MAX_DEPTH:
+                return None  # The scanner slows down with each level.
+    except yaml.YAMLError:
+        return None
+    return opened[-1] if opened else None
 
 
 def _line_of(error: yaml.MarkedYAMLError) -> int:

@@ -16,9 +16,10 @@ function withDefaults(source) {
   const { preamble, body, indent, isFlow, keys } = scanKeys(source);
   if (!isFlow && (keys.size === 0 || body.startsWith('-'))) return source; // The server says what is wrong.
   const defaults = { id: 'linked-lesson', title: t('published.typed.title'), summary: t('published.typed.summary') };
+  // The values are not quoted, because a quote would close one that the author has left open.
   const missing = Object.entries(defaults)
     .filter(([key]) => !keys.has(key))
-    .map(([key, value]) => `${key}: ${JSON.stringify(value)}`);
+    .map(([key, value]) => `${key}: ${value}`);
   if (missing.length === 0) return source;
   if (isFlow) return `${preamble}{${missing.map((each) => `${each}, `).join('')}${body.slice(1)}`;
   const added = missing.map((each) => `\n${indent}${each}`).join('');

@@ -35,9 +35,16 @@ test('only the missing id, title and summary are added, and no line moves', asyn
 test('keys are added inside a code fence and before the end of the document', async () => {
   for (const ending of ['\n```', '\n```\n\n', '\n...\n```\n']) {
     const read = await readLesson(typed(`\`\`\`yaml\nTitle: Mine\nsummary: Mine\nsteps: []${ending}`));
-    assert.equal(read, `\`\`\`yaml\nTitle: Mine\nsummary: Mine\nsteps: []\nid: "linked-lesson"${ending}`);
+    assert.equal(read, `\`\`\`yaml\nTitle: Mine\nsummary: Mine\nsteps: []\nid: linked-lesson${ending}`);
   }
   assert.equal(parse(await readLesson(typed('steps: []\n...\n'))).id, 'linked-lesson');
+});
+
+test('the added keys do not close a quote that the author left open', async () => {
+  for (const quote of ['"', "'"]) {
+    const read = await readLesson(typed(`steps:\n  - say: ${quote}Hello`));
+    assert.equal(read.split(quote).length - 1, 1);
+  }
 });
 
 test('a complete lesson, or a text without keys, reaches the server as typed', async () => {
