@@ -30,6 +30,7 @@ from pathlib import Path
 from typing import Literal, TypedDict
 
 import flask
+from jinja2.utils import htmlsafe_json_dumps
 from markupsafe import Markup
 
 from raftviz.server.http.assets import read_manifest
@@ -73,7 +74,7 @@ class Opening:
         link = Markup(' href="{}/').format(flask.request.script_root)
         self.markup = Markup(entry["markup"].replace(' href="/', link))
         self.has_messages = bool(entry["still"]["flights"])
-        self.picture = json.dumps(
+        self.picture = htmlsafe_json_dumps(
             {"words": words, "still": entry["still"]}, ensure_ascii=False, separators=(",", ":")
         )
 

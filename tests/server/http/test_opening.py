@@ -6,7 +6,6 @@ import json
 import re
 import time
 from dataclasses import replace
-from html import unescape
 from pathlib import Path
 
 import flask
@@ -57,7 +56,7 @@ def test_only_the_first_step_is_prerendered(
 def test_opening_is_in_the_language_of_the_page(app: flask.Flask) -> None:
     page = app.test_client().get("/lesson/partition?lang=zh").text
     assert re.search(r'<h2 class="lesson-title">[^<]*[\u4e00-\u9fff]', page)
-    picture = json.loads(unescape(re.findall(r'data-opening="([^"]+)"', page)[0]))
+    picture = json.loads(re.findall(r"data-opening='([^']+)'", page)[0])
     assert "跟随者" in picture["words"].values()
 
 
