@@ -183,19 +183,3 @@ export function baysOf(columns, maySplit) {
   }
   return [...placed, ...pending];
 }
-
-/**
- * Leaves out the requests in flight that stand between the two parts of an overtaken request with a higher claim.
- * For example, if Accept b12 stood just before the rejections of Accept b11, they would seem to answer it.
- * @param {Bay[]} bays From left to right.
- * @returns {Bay[]}
- */
-export function withoutPassedFlights(bays) {
-  const start = bays.findIndex(({ stops }) => stops.length === 0);
-  if (start < 0) return bays;
-  const { column } = bays[start].sends[0];
-  const end = bays.findIndex(({ stops }) => stops.some((stop) => stop.column === column && stop.reply));
-  const isMinor = (/** @type {Stop} */ stop) =>
-    stop.request?.isFlying && stop.column.exchange.claim < column.exchange.claim;
-  return bays.filter(({ stops }, i) => i <= start || i >= end || !stops.every(isMinor));
-}

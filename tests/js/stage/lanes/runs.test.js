@@ -6,7 +6,7 @@ import { duelCommand } from '../../../../static/js/commands/quick_commands.js';
 import { latestMoment } from '../../../../static/js/queries/run/moments.js';
 import { openBareRoom } from '../../room_page.js';
 import { sampleOf, test } from '../../suite.js';
-import { STAGES, faultsOf, inRows, lanesOf, readingOf, textOf } from './rules.js';
+import { STAGES, faultsOf, inRows, lanesOf, readingOf } from './rules.js';
 
 const SEEDS = sampleOf([1, 2, 3, 4, 7], [1]);
 
@@ -188,17 +188,18 @@ test.slow('the dots of a new Accept keep clear of the long arrows of the Accept 
   assert.deepEqual(faultsOf(lanes, model), []);
 });
 
-test.slow('a rejection that stands apart from its Accept names its ballot, and follows no other Accept', async () => {
-  const room = await runDuel({ protocol: 'paxos', nodes: 5, seed: 7 });
-  const rejection = room.model().arrows.find(({ message }) => message.type === 'Accept' && message.reply);
-  room.seek(room.model().pOf(rejection.endSeq));
-  const lanes = lanesOf(inRows(room.model()), { ...STAGES.wide, width: 1911, height: 832 });
-  const reading = readingOf(lanes).join();
-  assert.match(reading, /Accept b11.*Prepare b12/);
-  assert.doesNotMatch(reading, /Accept b12/);
-  assert.match(lanes.notes.map(textOf).join(), /sent earlier/, 'its dots would seem to have left last');
-  assert.deepEqual(reading.match(/\(no\)[^,]*/g), Array(4).fill('(no) b11 has b12'));
-});
+test.slow(
+  "a rejection that stands apart from its Accept names its ballot, and the rival's Accept is drawn",
+  async () => {
+    const room = await runDuel({ protocol: 'paxos', nodes: 5, seed: 7 });
+    const rejection = room.model().arrows.find(({ message }) => message.type === 'Accept' && message.reply);
+    room.seek(room.model().pOf(rejection.endSeq));
+    const lanes = lanesOf(inRows(room.model()), { ...STAGES.wide, width: 1911, height: 832 });
+    const reading = readingOf(lanes).join();
+    assert.match(reading, /Accept b11.*Prepare b12.*Accept b12/);
+    assert.deepEqual(reading.match(/\(no\)[^,]*/g), Array(4).fill('(no) b11 has b12'));
+  },
+);
 
 test.slow("in the sandbox's duel, a rejected Accept is drawn with the Prepare that defeated it", async () => {
   const pictures = [...modelsOf(await runDuel({ protocol: 'paxos', nodes: 3, seed: 1 }))]
