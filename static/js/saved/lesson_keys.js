@@ -3,8 +3,8 @@
 /** Matches the comments, code fence and `---` line before a lesson's first key or its opening brace. */
 const PREAMBLE = /^\ufeff?(?:[^\S\n]*(?:(?:#|%|```|~~~).*|---(?:[^\S\n]+(?:#.*)?)?)?\r?\n)*[^\S\n]*/;
 
-/** Matches a key, a quoted string or a bracket in YAML's flow style. */
-const FLOW_TOKEN = /["']?(\w+)["']?\s*:|"(?:\\.|[^"\\])*"|\B'[^']*'|[[\]{}]|\w+/g;
+/** Matches a key, a quoted string, a comment or a bracket in YAML's flow style. */
+const FLOW_TOKEN = /["']?(\w+)["']?\s*:|"(?:\\.|[^"\\])*"|\B'[^']*'|\s#.*|[[\]{}]|\w+/g;
 
 /** @param {string} body A lesson in braces. */
 function flowKeys(body) {

@@ -4,10 +4,13 @@ import { t } from '../lib/i18n.js';
 import { scanKeys } from './lesson_keys.js';
 
 /** The longest title that the server accepts. */
-const MAX_TITLE_LENGTH = 120;
+export const MAX_TITLE_LENGTH = 120;
 
 /** The most characters of a line that tells two lessons apart. */
 const MAX_LINE_LENGTH = 80;
+
+/** Matches the comments, anchor and tag between a key and its value. */
+const BEFORE_VALUE = /^(?:\s+(?:#.*|[&!]\S+))*/;
 
 const DOUBLE_QUOTED = /^\s*"((?:\\[^]|[^"\\])*)"/;
 const SINGLE_QUOTED = /^\s*'((?:''|[^'])*)'/;
@@ -28,10 +31,11 @@ function decodeEscape(_match, code) {
 
 /**
  * Reads the YAML scalar at the start of a text.
- * @param {string} rest The text after a key's colon.
+ * @param {string} text The text after a key's colon.
  * @param {ReturnType<typeof scanKeys>} lesson
  */
-function readScalar(rest, { indent, isFlow }) {
+function readScalar(text, { indent, isFlow }) {
+  const rest = text.replace(BEFORE_VALUE, '');
   const [double, single] = [DOUBLE_QUOTED, SINGLE_QUOTED].map((quoted) => quoted.exec(rest)?.[1]);
   if (double !== undefined) return double.replace(ESCAPE, decodeEscape);
   if (single !== undefined) return single.replaceAll("''", "'");
@@ -44,15 +48,11 @@ function readScalar(rest, { indent, isFlow }) {
  * @param {string} lesson
  */
 export function titleOf(lesson) {
-  const scanned = scanKeys(lesson);
+  const scanned = scanKeys(lesson.replace(/\r\n?/g, '\n'));
   const position = scanned.keys.get('title');
   const title = position === undefined ? '' : readScalar(scanned.body.slice(position), scanned);
-  return (
-    title
-      .trim()
-      .replace(/\s*\n\s*/g, ' ')
-      .slice(0, MAX_TITLE_LENGTH) || t('draft.title')
-  );
+  const characters = [...title.trim().replace(/\s*\n\s*/g, ' ')];
+  return characters.slice(0, MAX_TITLE_LENGTH).join('') || t('draft.title');
 }
 
 /**

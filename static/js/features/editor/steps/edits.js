@@ -2,6 +2,7 @@
 
 import { Pair, YAMLMap, isMap, isNode } from 'yaml';
 import { t } from '../../../lib/i18n.js';
+import { MAX_TITLE_LENGTH } from '../../../saved/lesson_titles.js';
 import { verbOf } from './grammar.js';
 import { editLesson, itemsOf, keysOf, textOf } from './lesson_source.js';
 import {
@@ -31,7 +32,6 @@ import {
 
 /** The lesson format's limits. */
 const MAX_COMMANDS = 100;
-const MAX_TITLE_LENGTH = 120;
 const MAX_ID_LENGTH = 60;
 
 /** The id of a new lesson, and of a recording whose title has no ASCII letter or digit. */
