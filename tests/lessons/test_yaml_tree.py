@@ -27,6 +27,7 @@ from tests.errors import is_error
         ("[x?y, Who leads?, a ? b]", ["x?y", "Who leads?", "a ? b"]),
         ("{question: Who?, ? key : 1}", {"question": "Who?", "key": 1}),
         ("[&a 1, *a, &a [2], *a]", [1, 1, [2], [2]]),
+        (r'{"\ud83d\ude42": "\ud83d\ude42"}', {"🙂": "🙂"}),
     ],
 )
 def test_valid_yaml_has_its_standard_value(text: str, value: object) -> None:

@@ -271,7 +271,7 @@ class _Builder:
             line = key_node.start_mark.line + 1
             if not isinstance(key_node, yaml.ScalarNode):
                 raise self._error("yaml.word", line)
-            key: str = key_node.value
+            key = _text_of(key_node)
             if key == "<<" and key_node.style is None:
                 raise self._error("yaml.merge", line)
             if key in result:
@@ -282,7 +282,7 @@ class _Builder:
         return result
 
     def _scalar(self, node: yaml.ScalarNode, line: int) -> str | int | float | bool | None:
-        text: str = node.value
+        text = _text_of(node)
         if node.tag == UNTAGGED:
             # The style of a plain scalar is None, or "" with libyaml.
             return text if node.style else plain_scalar(text)
@@ -297,6 +297,14 @@ class _Builder:
 
     def _error(self, kind: str, line: int, **params: Any) -> LessonError:
         return LessonError(kind=kind, file=self.file, line=line, **params)
+
+
+def _text_of(node: yaml.ScalarNode) -> str:
+    """Return a scalar's text. JSON escapes an emoji as two surrogates, which PyYAML leaves apart."""
+    text: str = node.value
+    if node.style != '"':
+        return text
+    return text.encode("utf-16", "surrogatepass").decode("utf-16", "surrogatepass")
 
 
 def plain_scalar(text: str) -> str | int | float | bool | None:
