@@ -179,7 +179,7 @@ class LessonError(Error):
     """A lesson is malformed. `file` and `line` (1-based) give the location.
 
     `others` are further errors in the same file. `has_more` means that checking stopped at the
-    limit on errors. `path` leads to the value that violates the schema, if that is the error.
+    limit on errors. `path` leads to the value that violates the schema, unless a typo explains it.
     """
 
     others: tuple[LessonError, ...] = ()

@@ -93,7 +93,7 @@ def test_synonym_of_a_key_suggests_the_key(step: str, keys: list[str]) -> None:
         (HEAD + "steps:\n  - do: crash: node1\n", [5]),
         (HEAD + "step: 1\nsteps:\n  - 7\n  - do: {kill: node1}\n", [4, 6, 7]),
         ("id:a\ntitle: A: b\nsummary：A\nsteps:\n  - say: {node1.term} it is\n  - 7", [1, 2, 3, 5, 6]),
-        (HEAD + "steps: [\n  {title: 7}", [5]),
+        (HEAD + "steps: [\n  {title: 7}", [4]),
         (HEAD + "level: x\ncluster: {options: {x: 1}}\nsteps: [{title: A}]", [4, 5]),
         (HEAD + "level: x\nsteps:\n- do: [add_node: n4, crash: n4, crash: leader]", [4]),
     ],

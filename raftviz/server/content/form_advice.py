@@ -44,7 +44,7 @@ _LABELS: Mapping[tuple[str, ...], str] = {
 def form_wording(error: Error) -> dict[str, str] | None:
     """Return an error's text for the form in each language, or None if its usual text fits."""
     path = error.path if isinstance(error, LessonError) else None
-    if path is not None and error.kind.startswith("file."):
+    if path is not None:
         label = _label_at(path)
         if label is None:
             return None  # No control edits this value, so its author has typed the key.

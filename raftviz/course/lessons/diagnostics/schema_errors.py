@@ -26,12 +26,6 @@ _QUOTED_NUMBER = re.compile(r"'[-+]?\d+(\.\d+)?'")
 
 def schema_error(problem: Problem, schema: Schema, tree: Tree, file: str) -> LessonError:
     """Convert a schema validation problem to a LessonError with its line and any likely typo."""
-    error = _most_helpful_error(problem, schema, tree, file)
-    error.path = problem.path
-    return error
-
-
-def _most_helpful_error(problem: Problem, schema: Schema, tree: Tree, file: str) -> LessonError:
     if typo := shorthand_typos.find(problem, tree):
         return typo.error(file, tree.line(problem.path))
     problem = problem.without(_refused_choices(problem, tree))
@@ -48,16 +42,22 @@ def _most_helpful_error(problem: Problem, schema: Schema, tree: Tree, file: str)
         typo = typos.comment_typo(tree.comments[problem.path])
     if typo:
         return typo.error(file, typo.find_line(tree.text, line))
+    error = LessonError(file=file, line=line, **_with_best_hint(problem, tree, params))
+    error.path = problem.path
+    return error
+
+
+def _with_best_hint(problem: Problem, tree: Tree, params: dict[str, Any]) -> dict[str, Any]:
+    """Return an error's arguments, with a more specific hint than the schema's if there is one."""
     if better := _vocabulary_error(problem, tree, params):
-        return LessonError(file=file, line=line, **better)
+        return better
     if write := _intended_command(problem, tree):
-        params["right"] = Part("lesson.command.like", write=write)
-        return LessonError(file=file, line=line, **params)
+        return {**params, "right": Part("lesson.command.like", write=write)}
     if isinstance(problem.value, str) and _QUOTED_NUMBER.fullmatch(repr(problem.value)):
         hint = params.get("right")
-        params["right"] = Part("file.unquoted", right=hint) if hint else Part("file.unquoted.only")
-        return LessonError(file=file, line=line, **params)
-    return found
+        right = Part("file.unquoted", right=hint) if hint else Part("file.unquoted.only")
+        return {**params, "right": right}
+    return params
 
 
 def _refused_choices(problem: Problem, tree: Tree) -> set[str]:

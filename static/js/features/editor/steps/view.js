@@ -30,6 +30,9 @@ import { createSelection } from './selection.js';
  * @property {() => void} reopen Called if Undo restores a text that needs `prepare` and `open` again.
  */
 
+/** The errors in a title, a caption or a question. The form's advice on other errors fits only a shorthand step. */
+const TEXT_ERROR_KINDS = ['file.empty', 'file.long'];
+
 /** Returns what a key does to the draft's history, which replaces a field's own. @param {KeyboardEvent} event */
 function historyActionOf(event) {
   const key = event.key?.toLowerCase(); // Autofill sends events without a key.
@@ -137,8 +140,7 @@ export function createStepsView(bar, list, host) {
     const message = problem.formMessage ?? problem.message;
     if (isInCluster(line)) return { ...problem, message, place: t('edit.cluster') };
     const step = lesson.steps[stepAt(line)];
-    // The server rewords an invalid value only if a control edits it. Other advice fits only a shorthand step.
-    const reworded = problem.kind?.startsWith('file.') ? { ...problem, message } : problem;
+    const reworded = TEXT_ERROR_KINDS.includes(problem.kind ?? '') ? { ...problem, message } : problem;
     if (!step || line > step.lines[1]) return reworded;
     return { ...reworded, ...(step.verb && { message }), place: t('edit.step', { number: stepAt(line) + 1 }) };
   }
