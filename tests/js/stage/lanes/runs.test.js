@@ -188,18 +188,15 @@ test.slow('the dots of a new Accept keep clear of the long arrows of the Accept 
   assert.deepEqual(faultsOf(lanes, model), []);
 });
 
-test.slow(
-  "a rejection that stands apart from its Accept names its ballot, and the rival's Accept is drawn",
-  async () => {
-    const room = await runDuel({ protocol: 'paxos', nodes: 5, seed: 7 });
-    const rejection = room.model().arrows.find(({ message }) => message.type === 'Accept' && message.reply);
-    room.seek(room.model().pOf(rejection.endSeq));
-    const lanes = lanesOf(inRows(room.model()), { ...STAGES.wide, width: 1911, height: 832 });
-    const reading = readingOf(lanes).join();
-    assert.match(reading, /Accept b11.*Prepare b12.*Accept b12/);
-    assert.deepEqual(reading.match(/\(no\)[^,]*/g), Array(4).fill('(no) b11 has b12'));
-  },
-);
+test.slow("a rejection that stands behind a rival's Accept names its own ballot", async () => {
+  const room = await runDuel({ protocol: 'paxos', nodes: 5, seed: 7 });
+  const rejection = room.model().arrows.find(({ message }) => message.type === 'Accept' && message.reply);
+  room.seek(room.model().pOf(rejection.endSeq));
+  const lanes = lanesOf(inRows(room.model()), { ...STAGES.wide, width: 1911, height: 832 });
+  const reading = readingOf(lanes).join();
+  assert.match(reading, /Accept b11.*Prepare b12.*Accept b12/);
+  assert.deepEqual(reading.match(/\(no\)[^,]*/g), Array(4).fill('(no) b11 has b12'));
+});
 
 test.slow("in the sandbox's duel, a rejected Accept is drawn with the Prepare that defeated it", async () => {
   const pictures = [...modelsOf(await runDuel({ protocol: 'paxos', nodes: 3, seed: 1 }))]
