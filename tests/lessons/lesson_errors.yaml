@@ -11,6 +11,7 @@ long title: [2, "title: xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx
 no summary: [3, "summary:", 3, {kind: file.empty, name: '`summary`', value: {kind: file.nothing}, right: {kind: lesson.summary}}]
 picture is no number: [4, "picture: first", 4, {kind: file.type, name: '`picture`', value: {kind: file.text, text: "'first'"}, wanted: {kind: kind.integer}, right: {kind: lesson.picture}}]
 by_hand without tasks: [4, "by_hand: [1]", 4, {kind: lesson.by_hand.none, task: '1', count: 0}]
+by_hand from zero: [4, "try: Crash it.\nby_hand: [0]", 5, {kind: file.least}]
 by_hand beyond the tasks: [4, "try: Crash it.\nby_hand: [1, 2]", 5, {kind: lesson.by_hand.none, task: '2', count: 1}]
 picture of no step: [4, "picture: 4", 4, {kind: lesson.picture.none, step: '4', count: 3}]
 unknown level: [4, "level: begginer", 4, {kind: file.value, name: '`level`', value: {kind: file.text, text: "'begginer'"}, right: {kind: file.near, near: beginner}}]

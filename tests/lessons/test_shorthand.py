@@ -210,6 +210,11 @@ def test_node_cannot_act_before_it_joins():
         ([EARLY, "{prepare: P1, ballot: 1, value: B}"], "shorthand.prepare.value", {"value": "B"}),
         (["{prepare: P1, value: A, delayed: P2}"], "shorthand.acceptor", {"other": "P2"}),
         (
+            [EARLY, "crash: P1", "{prepare: P1, ballot: 1, reaches: P2}"],
+            "shorthand.acceptor",
+            {"other": "P2"},
+        ),
+        (
             [EARLY, "do: {drop: {to: A2}}", "{prepare: P1, ballot: 1, reaches: A2}"],
             "shorthand.dropped",
             {"nodes": ["A2"]},
@@ -240,6 +245,12 @@ def test_delaying_as_the_refusal_suggests_lets_the_step_run(verb):
     assert run(*map(json.dumps, steps), cluster=PAXOS).ok
 
 
+def test_refusal_also_lists_the_steps_that_would_lose_the_message_next():
+    late = [f"{{prepare: P1, ballot: 1, reaches: {node}}}" for node in ("A2", "A3")]
+    _, error = lessons.run_until_error(load(EARLY, *late, cluster=PAXOS))
+    assert error.params["steps"] == [1, 2]
+
+
 def test_form_leaves_the_number_of_the_step_that_lost_a_message_to_its_button():
     steps = [EARLY, "{prepare: P1, ballot: 1, reaches: A3}"]
     _, error = lessons.run_until_error(load("title: Start", *steps, cluster=PAXOS))
@@ -265,6 +276,11 @@ def test_prepare_without_the_ballot_leaves_delayed_prepares_in_flight():
     ]
 
 
+def test_wiped_proposer_starts_its_earlier_ballot_again():
+    steps = [EARLY, "do: [wipe: P1, restart: P1]", "{prepare: P1, ballot: 1, value: B}"]
+    assert "propose" in run(*steps, cluster=PAXOS).lesson.steps[-1].do[0]
+
+
 @for_each(
     "away",
     [
@@ -278,6 +294,21 @@ def test_zab_node_rejoins_and_adopts_the_leaders_history(away):
     simulation = run(*start, *away, "write: C", "replicate: S2", cluster=ZAB).simulation
     assert simulation.state("S1")["leader"] == "S2"
     assert simulation.state("S1")["stateMachine"] == {"A": "A", "C": "C"}
+
+
+@for_each(
+    "steps",
+    [
+        ["{replicate: S2, replies: false}"],
+        ["partition: [[S1, S2, S3, S4], [S5]]", "replicate: S2"],
+        ["{replicate: S1, reaches: S5}"],
+    ],
+)
+def test_joining_zab_node_times_out_only_in_an_exchange_with_its_leader(steps):
+    start = ["elect: S1", "crash: S5", "{elect: S2, by: [S3, S4]}", "restart: S5"]
+    start.append("{replicate: S2, reaches: S5, replies: false}")
+    finished = run(*start, *steps, cluster="{protocol: zab, nodes: [S1, S2, S3, S4, S5]}")
+    assert {"timeout": "S5"} not in finished.lesson.steps[-1].do
 
 
 def test_zab_refusal_names_a_winner_with_a_default_name():

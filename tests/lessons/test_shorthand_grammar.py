@@ -117,6 +117,8 @@ def test_nodes_can_be_written_in_several_ways(written, nodes):
 def test_all_is_a_node_if_one_has_that_name():
     lesson = load("{elect: one, by: all}", cluster="{nodes: [one, some, all]}")
     assert lesson.steps[0].shorthand.others == ("all",)
+    lesson = load("heal: all", cluster="{nodes: [one, some, all]}")
+    assert lesson.steps[0].shorthand.commands == ({"heal": "all"},)
 
 
 def test_number_that_loses_its_spelling_gets_a_warning():

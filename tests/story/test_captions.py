@@ -142,6 +142,32 @@ def test_leader_that_a_bug_lets_replace_a_commit_is_said_to_commit():
     assert "commits" in last_claims(*steps, cluster=cluster)
 
 
+def test_second_commit_at_an_index_is_not_called_open_once_all_nodes_have_forgotten_it():
+    steps = ["elect: S1", "{write: A, reaches: S3}", "{elect: S2, by: S1}"]
+    steps += ["{write: B, to: S2, reaches: S1}", "crash: [S1, S2]", "restart: [S1, S2]"]
+    cluster = "{nodes: [S1, S2, S3], options: {bugs: [vote-without-log-check]}}"
+    claims = last_claims(*steps, "{elect: S2, by: S1}", "crash: S2", cluster=cluster)
+    assert claims == ["crash.leader"]
+
+
+def test_leader_is_not_among_the_nodes_that_its_repair_changes():
+    steps = ["elect: S1", "{write: A, reaches: none}", "crash: S1", "restart: S1", "elect: S1"]
+    assert "S2 and S3 append A and B" in shorthand_examples.run(*steps, "write: B").steps[-1].say
+
+
+def test_log_with_a_leftover_value_is_not_said_to_match_the_leaders():
+    steps = ["elect: S5", "{write: [W, X, Y, Z], reaches: none}", "{elect: S1, by: [S2, S3]}"]
+    steps += ["{write: A, reaches: S2}", "{write: B, reaches: S3}", "{write: C, reaches: S4}"]
+    cluster = "{protocol: multipaxos, nodes: [S1, S2, S3, S4, S5]}"
+    caption = shorthand_examples.run(*steps, "replicate: S1", cluster=cluster).steps[-1].say
+    assert "the logs of S2, S3 and S4, which now match" in caption
+
+
+def test_heal_counts_a_crashed_node_among_those_that_are_behind():
+    steps = ["elect: S1", "partition: [[S1, S2], [S3]]", "write: A", "crash: S3", "heal: all"]
+    assert "heal.behind" in last_claims(*steps)
+
+
 @pytest.mark.parametrize("last", ["restart: node3", "{campaign: node2, reaches: node1}"])
 def test_vote_is_told_by_the_name_of_a_node(last):
     steps = ["{elect: node1, by: node3}", "crash: node3", last]

@@ -43,6 +43,25 @@ def test_late_entry_does_not_hide_a_second_one():
     assert told["sent_before_crash.entries"]["receiver"] in told["in_flight"]["nodes"]
 
 
+def test_entry_that_crosses_a_new_cut_names_only_the_nodes_behind_it():
+    sim = elected()
+    leader, behind = sim.leader, followers(sim)[:2]
+    sim.do({"network": {"latency": [20, 20]}})
+    write(sim, "y", 2, 15)  # A link is cut at its midpoint, which the messages have passed.
+    told = claims(*after(sim, *({"cut": [leader, node]} for node in behind), 100))
+    assert {told["sent_before_cut"]["receiver"], *told["in_flight"]["nodes"]} == set(behind)
+
+
+@pytest.mark.parametrize("bugs", [[], ["commit-old-terms"]])
+def test_run_with_a_bug_neither_blames_the_no_op_nor_trusts_a_snapshot(bugs):
+    sim = Simulation(3, 1, options={"snapshot_threshold": 2, "bugs": bugs})
+    after(sim, {"timeout": "node1"}, {"settle": True})
+    for value in (1, 2):
+        write(sim, "x", value, 50)
+    told = claims(*after(sim, {"crash": "node1"}, {"timeout": "node2"}, {"settle": True}))
+    assert told.keys() & {"no_noop", "stored.all"} == (set() if bugs else {"no_noop", "stored.all"})
+
+
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_new_leader_names_the_holders_of_its_entry(protocol):
     sim = elected(protocol)

@@ -88,7 +88,7 @@ test.slow(
     assert.ok(page.model().running);
     await room.until(() => !page.model().running && inFlight(page) === 0);
     assert.equal(timersOf(page), undefined);
-    assert.notEqual(nodeOf(page, 'node3').term, nodeOf(page, 'node2').term, 'leader stickiness has not run out');
+    assert.notEqual(nodeOf(page, 'node3').term, nodeOf(page, 'node2').term, 'leader stickiness has not expired');
     await page.act('play');
     await room.until(() => timersOf(page) === 'auto');
   },

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import itertools
+from contextlib import closing
 
 import pytest
 
@@ -12,6 +13,7 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.limits import Limits
 from raftviz.server.manager.registry import RoomRegistry
+from tests.server.metered import MeteredClient, MeteredServer
 
 
 @pytest.fixture
@@ -66,3 +68,13 @@ def test_serving_a_page_does_not_search(drawn):
     app = create_http_app(LessonLibrary([]), RoomRegistry(limits, lambda: 0.0), limits)
     assert app.test_client().get("/sandbox?election_timeout=150-151").status_code == 200
     assert len(drawn) == 1
+
+
+def test_room_and_detour_search(drawn):
+    racing = {"timing": {"election_timeout": [150, 151]}}
+    with closing(MeteredServer()) as server:
+        teacher = MeteredClient(server)
+        assert teacher.request("open", {"protocol": 1, "sandbox": racing})["ok"]
+        assert len(drawn) == 30
+        assert teacher.request("detour", {"number": 1, "sandbox": racing})["ok"]
+        assert len(drawn) == 60

@@ -1,4 +1,4 @@
-"""What the server gives the editor's form: normalized text, blank terms, and advice without YAML."""
+"""Tests of the normalized text, blank terms and advice that the editor's form receives."""
 
 from __future__ import annotations
 
@@ -52,6 +52,23 @@ def test_text_that_cannot_be_normalized_is_refused_with_its_line(text: str) -> N
     assert post(browser(), "/api/draft/normalized", text)["error"]["line"] == 2
 
 
+def test_alias_is_respelled_only_at_its_anchor() -> None:
+    written = "given:\n  S1: &state {Term: 1}\n  S2: *state\n"
+    response = post(browser(), "/api/draft/normalized", written)
+    assert response == {"ok": True, "text": written.replace("Term", "term")}
+
+
+def test_short_form_of_several_commands_stays_as_written() -> None:
+    written = "steps:\n  - do: [{crash: [node1, node2]}]\n"
+    assert post(browser(), "/api/draft/normalized", written) == {"ok": True, "text": written}
+
+
+def test_normalizing_is_limited_as_for_a_preview() -> None:
+    path = "/api/draft/normalized"
+    assert post(browser(address_drafts_burst=0), path, HEAD)["error"]["kind"] == "drafts.fast"
+    assert post(browser(), path, HEAD, "text/plain")["error"]["kind"] == "draft.type"
+
+
 def test_figure_7_is_safe_with_the_terms_that_its_warning_lists() -> None:
     steps = [{"crash": "L"}, {"elect": "a"}, {"write": "C1"}]
     (warning,) = post(browser(), "/api/draft", lesson_text(FIGURE_7, *steps))["warnings"]
@@ -61,6 +78,12 @@ def test_figure_7_is_safe_with_the_terms_that_its_warning_lists() -> None:
     filled = lesson_text(with_terms(FIGURE_7, warning["facts"]), *steps)
     response = post(browser(), "/api/draft", filled)
     assert (response["warnings"], response["failures"]) == ([], [])
+
+
+def test_warning_lists_the_next_term_if_the_highest_does_not_fit() -> None:
+    given = {"S1": {"log": [3]}, "S2": {"log": [2]}, "S3": {"log": [2]}}
+    (warning,) = lessons.loads(lesson_text(given, {"title": "A"}), "a").start().warnings
+    assert warning.params["fitting"] == "4"
 
 
 def test_refused_step_does_not_hide_the_warning_about_blank_terms() -> None:

@@ -25,7 +25,7 @@ import { CHINESE_STOP_WORDS, STOP_WORDS } from './stop_words.js';
 
 /**
  * @typedef {object} Match
- * @property {boolean} [isClose] Whether the document matches well, and not just in some of its words.
+ * @property {boolean} [isClose] Whether the result matches well, and not just in some of its words.
  * @property {() => import('./search_answer.js').Answer} [answer] Only a lesson has one.
  */
 

@@ -131,3 +131,27 @@ test('two tabs list the latest text of every lesson that was not deleted', () =>
     run(seed);
   }
 });
+
+/** Changes a range of a text with a selection, and returns the cause that the editor reports. */
+function causeOf(text, selection, changes, userEvent) {
+  const host = document.createElement('div');
+  const causes = [];
+  createCodeEditor(host, { schema: () => null, moved() {}, changed: (_, cause) => causes.push(cause) }).set(text);
+  const view = EditorView.findFromDOM(host.shadowRoot.querySelector('.cm-editor'));
+  view.dispatch({ selection });
+  view.dispatch({ changes, userEvent });
+  view.destroy();
+  return causes.at(-1);
+}
+
+test('only input over a selection of all lines with text replaces the lesson', () => {
+  useHappyDom();
+  const [selected, cursor] = [{ anchor: 1, head: 5 }, { anchor: 5 }];
+  const causeWith = (selection, userEvent) =>
+    causeOf('\nling\n', selection, { from: 1, to: 5, insert: '领' }, userEvent);
+  assert.equal(causeWith(selected, 'input.paste'), 'replacement');
+  assert.equal(causeWith(selected, 'input.drop'), 'replacement');
+  assert.equal(causeWith(selected, 'undo'), 'edit');
+  assert.equal(causeWith(selected, undefined), 'edit', 'the form never replaces the lesson');
+  assert.equal(causeWith(cursor, 'input.type.compose'), 'edit');
+});

@@ -32,7 +32,7 @@ test('only the missing id, title and summary are added, and no line moves', asyn
   }
 });
 
-test('keys are added inside a code fence and before the end of the document', async () => {
+test('keys are added inside a code fence and before a YAML end marker', async () => {
   for (const ending of ['\n```', '\n```\n\n', '\n...\n```\n']) {
     const read = await readLesson(typed(`\`\`\`yaml\nTitle: Mine\nsummary: Mine\nsteps: []${ending}`));
     assert.equal(read, `\`\`\`yaml\nTitle: Mine\nsummary: Mine\nsteps: []\nid: linked-lesson${ending}`);

@@ -111,3 +111,14 @@ test('a starting log can be typed in several ways, and invalid text is kept', ()
   }
   assert.equal(setGiven(setGiven(START, 'S1', 'log', '1'), 'S1', 'log', ' '), START);
 });
+
+test('a node that a changed rule mentions is not renamed', () => {
+  const source = START.replace('steps:', '  options: {rules: {vote: "candidate != S1"}}\nsteps:');
+  assert.throws(() => setNames(source, ['Oslo', 'S2', 'S3']), /S1/);
+});
+
+test('all-new names keep the roles of a story that has started', () => {
+  const roles = '{protocol: paxos, nodes: [a, b, c], options: {proposers: [c], acceptors: [a, b]}}';
+  const { cluster } = parse(setNames(`cluster: ${roles}\nsteps:\n- prepare: c\n`, ['x', 'y', 'z']));
+  assert.deepEqual(cluster.options, { proposers: ['z'], acceptors: ['x', 'y'] });
+});

@@ -155,6 +155,21 @@ test('names the line that cannot be shown as steps', () => {
   assert.deepEqual(sources.map(findUnreadableLine), [4, 2, 2]);
 });
 
+test('names the line that the server may read differently', () => {
+  const respellings = [
+    ['A story', 'A\u00a0story'],
+    ['raft', 'Raft'],
+    ['pre_vote', 'preVote'],
+    ['leader', 'Leader'],
+  ];
+  const sources = [LESSON, ...respellings.map(([standard, other]) => LESSON.replace(standard, other))];
+  assert.deepEqual(sources.map(findNonstandardLine), [0, 4, 7, 11, 14]);
+});
+
+test('an answer in another spelling of its boolean stays marked as right', () => {
+  assert.deepEqual(readOutline(LESSON.replace('answer: true', 'answer: True')).steps[4].ask.choices, CHOICES);
+});
+
 const LIBRARY = new URL('../../../../../raftviz/course/lessons/library/', import.meta.url);
 const BUILT_IN = readdirSync(LIBRARY)
   .filter((name) => !name.endsWith('.zh.yaml'))

@@ -32,7 +32,8 @@ function openView(context, lesson = LESSON) {
     undo: () => history.pop(),
   };
   const previews = [];
-  const view = createStepsView(bar, list, { code, preview: (position) => previews.push(position) });
+  const reopen = context.mock.fn();
+  const view = createStepsView(bar, list, { code, reopen, preview: (position) => previews.push(position) });
   view.open(SECOND_STEP_LINE);
   view.showCheck([], lesson, RUN);
   view.follow({ step: view.previewIndex(), event: 9, points: [3, 6, 9] });
@@ -64,7 +65,7 @@ function openView(context, lesson = LESSON) {
   const rows = () => [...list.querySelector('ol').children];
   const buttonIn = (group, label) => [...field(group).children].find((each) => each.textContent === label);
   const choose = (group, ...labels) => labels.forEach((label) => buttonIn(group, label).click());
-  return { rows, buttonIn, choose, view, code, list, previews, field, slider, press, type, requestStop, steps };
+  return { rows, buttonIn, choose, view, code, list, previews, field, slider, press, type, requestStop, steps, reopen };
 }
 
 test('writes typed text after a pause, and leaves the field alone when the check arrives', (context) => {
@@ -447,4 +448,109 @@ test('without the server, a standard text opens, and another is refused with its
   await view.prepare();
   code.change(STORY.replace('by:', 'By:'));
   await assert.rejects(view.prepare(), /line 4/);
+});
+
+/** Makes the server answer each request for a normalized text with `normalize(source)`. */
+const serveNormalized = (context, normalize) =>
+  context.mock.method(globalThis, 'fetch', async (_, { body }) => ({
+    json: async () => ({ ok: true, text: normalize(body) }),
+  }));
+
+test('an edit that changes nothing leaves the spelling of the draft alone', async (context) => {
+  const { view, code, field, type } = openView(context, STORY);
+  const written = STORY.replace('by:', 'By:');
+  code.change(written);
+  serveNormalized(context, () => STORY);
+  await view.prepare();
+  view.open(4);
+  type(field('Node names'), '');
+  view.flush();
+  assert.equal(code.text(), written);
+});
+
+test('a text that is still unreadable after normalization is refused with its line', async (context) => {
+  const { view, code } = openView(context, STORY);
+  code.change(`${STORY}- text\n`);
+  serveNormalized(context, (source) => source);
+  await assert.rejects(view.prepare(), /line 7/);
+});
+
+test('an unknown key needs the server only once', async (context) => {
+  const { view, code, choose } = openView(context, STORY);
+  code.change(`${STORY}colour: red\n`);
+  serveNormalized(context, (source) => source);
+  await view.prepare();
+  view.open(4);
+  choose('Voters', 'S3');
+  await view.prepare();
+  assert.equal(fetch.mock.callCount(), 1);
+});
+
+test('the form is inert while it waits for the server, whose failure concerns only that draft', async (context) => {
+  const { view, code, list, field } = openView(context, STORY);
+  context.mock.method(globalThis, 'fetch', () => Promise.reject(new TypeError('Failed to fetch')));
+  const inertParts = () => [list, field('Lesson title').closest('body > div')].filter(({ inert }) => inert).length;
+  code.change(STORY.replace('by:', 'By:'));
+  const prepared = view.prepare();
+  assert.equal(inertParts(), 2);
+  code.change(STORY);
+  await prepared;
+  assert.equal(inertParts(), 0);
+});
+
+test('Undo reopens the view if it restores a text that the form would misread', (context) => {
+  const { view, code, reopen } = openView(context, STORY);
+  code.change(STORY.replace('by:', 'By:'));
+  code.change(STORY);
+  view.undo();
+  assert.equal(reopen.mock.callCount(), 1);
+});
+
+test("the browser's own history never changes a field or the lesson", (context) => {
+  const { view, code, field } = openView(context);
+  const title = field('Lesson title');
+  for (const inputType of ['historyUndo', 'historyRedo']) {
+    title.value = 'Another lesson';
+    title.dispatchEvent(new window.InputEvent('input', { inputType }));
+    view.flush();
+    assert.deepEqual([title.value, code.text()], ['Mine', LESSON]);
+  }
+});
+
+test("the author's caption stays in its field when that gains and loses the focus", (context) => {
+  const lesson = STORY.replace('by: S2', 'by: S2, say: Mine.');
+  const { view, field } = openView(context, lesson);
+  view.showCheck([], lesson, [{ title: 'One', html: '<p>S1 wins.</p>' }]);
+  field('Caption').focus();
+  field('Caption').blur();
+  assert.equal(field('Caption').value, 'Mine.');
+});
+
+test('the value of an existing Prepare stays when its proposer changes', (context) => {
+  const { choose, steps } = openView(context, PAXOS);
+  choose('Node', 'P2');
+  assert.deepEqual(steps()[0], { prepare: 'P2', value: 'alice', reaches: 'A1' });
+});
+
+test('an edit withdraws a fix, which may no longer fit the lesson', (context) => {
+  const { view, rows, choose } = openView(context, STORY);
+  view.showCheck([{ line: 4, severity: 'error', message: 'No', kind: 'shorthand.refused' }], STORY, []);
+  choose('Voters', 'S3');
+  assert.equal(rows()[0].querySelector('.primary').hidden, true);
+});
+
+test('no fix is offered for a step that is gone, or without a term to fill in', (context) => {
+  const { view, list } = openView(context, PAXOS);
+  const problems = [
+    { line: 2, severity: 'warning', message: 'No', kind: 'given.unreachable', facts: { blank: [] } },
+    { line: 4, severity: 'error', message: 'No', kind: 'shorthand.prepare.lost', facts: { steps: [2], nodes: ['A2'] } },
+  ];
+  view.showCheck(problems, PAXOS, []);
+  assert.equal(list.querySelectorAll(':is(.steps-cluster, .steps-problems) > .primary:not([hidden])').length, 0);
+});
+
+test('a node named none is not read as an empty list', (context) => {
+  const { choose, steps } = openView(context, STORY.replaceAll('S2', 'none'));
+  choose('Voters', 'S3');
+  assert.deepEqual(steps()[0].by, ['none', 'S3']);
 });

@@ -1,0 +1,154 @@
+/** Checks that the editor's page loses no lesson. The server never answers a check. */
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { EditorView } from '@codemirror/view';
+import { openDraft, readDraft, readExercise, readMyLessons } from '../../../static/js/saved/draft.js';
+import { GRAMMAR, WORDS } from '../english.js';
+import { useHappyDom } from '../happy_dom.js';
+import { test } from '../suite.js';
+
+const lesson = (title) => `title: ${title}\nsteps:\n  - title: Start\n`;
+const [STARTER, MONDAY, FRIDAY] = ['Starter', 'Monday', 'Friday'].map(lesson);
+
+/** The page's body, without the template's tags and without a source for the preview. */
+const BODY = readFileSync(new URL('../../../templates/edit.html', import.meta.url), 'utf8')
+  .match(/<body.*?>([^]*)<\/body>/)[1]
+  .replace(/\{\{.*?\}\}|\{%.*?%\}/g, '')
+  .replace(/ src=".*?"/, '');
+
+const byId = (id) => document.getElementById(id);
+
+/** Resolves when the page next shows a view. */
+const viewShown = () =>
+  new Promise((resolve) => new MutationObserver(resolve).observe(document.body, { attributeFilter: ['data-view'] }));
+
+let pageCount = 0;
+
+/** Opens the YAML view with `MONDAY` as the saved draft. The user declines every question. */
+async function openPage(context) {
+  context.mock.timers.enable({ apis: ['setTimeout'] });
+  useHappyDom();
+  const items = new Map([['raftviz:editor-view', 'yaml']]);
+  Object.assign(globalThis, {
+    localStorage: {
+      getItem: (key) => items.get(key) ?? null,
+      setItem: (key, value) => items.set(key, value),
+      removeItem: (key) => items.delete(key),
+    },
+    history: window.history,
+    addEventListener: window.addEventListener.bind(window),
+    open: context.mock.fn(),
+    confirm: context.mock.fn(() => false),
+  });
+  context.mock.method(globalThis, 'fetch', async (url) =>
+    url.includes('/exercises/')
+      ? new Response(lesson('Exercise'))
+      : Response.json(url.includes('/words/') ? WORDS.en : null),
+  );
+  context.mock.method(window, 'setTimeout', () => 0);
+  document.documentElement.lang = 'en';
+  document.body.innerHTML = BODY;
+  document.body.popover = null;
+  byId('open').dataset.examples = JSON.stringify({ lessons: [], exercises: [{ id: 'first', title: 'Exercise' }] });
+  byId('steps-bar').dataset.starter = STARTER;
+  byId('steps').dataset.grammar = JSON.stringify(GRAMMAR);
+  openDraft(MONDAY);
+  // The query makes Node run the module again.
+  await import(`../../../static/js/pages/edit.js?page=${(pageCount += 1)}`);
+  const view = EditorView.findFromDOM(byId('code').shadowRoot.querySelector('.cm-editor'));
+
+  function input(anchor, text, userEvent) {
+    view.dispatch({ selection: { anchor, head: view.state.doc.length } });
+    view.dispatch(view.state.replaceSelection(text), { userEvent });
+  }
+
+  return {
+    text: () => view.state.doc.toString(),
+    type: (text) => input(view.state.doc.length, text, 'input.type'),
+    pasteOverAll: (text) => input(0, text, 'input.paste'),
+    open(label) {
+      document.querySelector('[popover]').showPopover();
+      [...document.querySelectorAll('[popover] button')].find((each) => each.textContent === label).click();
+    },
+    fillStorage() {
+      localStorage.setItem = () => assert.fail('full');
+    },
+    warnsOnLeaving: () => !window.dispatchEvent(new window.Event('beforeunload', { cancelable: true })),
+  };
+}
+
+test('a paste over the whole text starts a lesson and a history of its own', async (context) => {
+  const page = await openPage(context);
+  page.pasteOverAll(FRIDAY);
+  assert.deepEqual(readMyLessons(), [FRIDAY, MONDAY]);
+  assert.equal(byId('undo').disabled, true);
+  byId('restore').click();
+  assert.deepEqual([page.text(), readMyLessons()], [MONDAY, [MONDAY, FRIDAY]]);
+});
+
+test('a new lesson leaves the previous one listed as it was', async (context) => {
+  const page = await openPage(context);
+  page.open('New lesson');
+  assert.deepEqual([page.text(), readMyLessons()], [STARTER, [MONDAY]]);
+  assert.deepEqual([confirm.mock.callCount(), page.warnsOnLeaving()], [0, false]);
+});
+
+test('unsaved work is reported, and is not replaced or left without a question', async (context) => {
+  const page = await openPage(context);
+  const unsaved = `${MONDAY}# More`;
+  page.fillStorage();
+  page.type('# More');
+  assert.equal(byId('unsaved').hidden, false);
+  page.open('New lesson');
+  assert.equal(page.text(), unsaved);
+  page.pasteOverAll(FRIDAY);
+  assert.equal(page.text(), unsaved);
+  assert.deepEqual([confirm.mock.callCount(), page.warnsOnLeaving()], [2, true]);
+});
+
+test('unsaved work that was replaced can be restored, and is then guarded again', async (context) => {
+  const page = await openPage(context);
+  page.fillStorage();
+  page.type('# More');
+  confirm.mock.mockImplementation(() => true);
+  page.open('New lesson');
+  assert.equal(page.text(), STARTER);
+  byId('restore').click();
+  assert.deepEqual([page.text(), page.warnsOnLeaving()], [`${MONDAY}# More`, true]);
+});
+
+test('text that was just typed in the form stays with its own lesson', async (context) => {
+  const page = await openPage(context);
+  const shown = viewShown();
+  byId('view-steps').click();
+  await shown;
+  const summary = document.querySelector('[aria-label=Summary]');
+  summary.value = 'Typed';
+  summary.dispatchEvent(new window.Event('input'));
+  const reshown = viewShown();
+  page.open('New lesson');
+  await reshown;
+  assert.equal(page.text(), STARTER);
+  assert.match(readMyLessons().join(), /Monday\nsummary: Typed/);
+});
+
+test('a paste over an exercise is saved as work on that exercise', async (context) => {
+  const page = await openPage(context);
+  const shown = viewShown();
+  page.open('Exercise');
+  await shown;
+  page.pasteOverAll(FRIDAY);
+  assert.deepEqual([readExercise('first'), readMyLessons()], [FRIDAY, [MONDAY]]);
+});
+
+test("Present shows this tab's lesson, even after another tab has saved or storage is full", async (context) => {
+  const page = await openPage(context);
+  byId('present').disabled = false;
+  openDraft(FRIDAY);
+  byId('present').click();
+  assert.equal(readDraft(), MONDAY);
+  page.fillStorage();
+  byId('present').click();
+  assert.ok(open.mock.calls[1].arguments[0].endsWith(encodeURIComponent(MONDAY)));
+});
