@@ -306,7 +306,10 @@ def test_zab_node_rejoins_and_adopts_the_leaders_history(away):
 )
 def test_joining_zab_node_times_out_only_in_an_exchange_with_its_leader(steps):
     start = ["elect: S1", "crash: S5", "{elect: S2, by: [S3, S4]}", "restart: S5"]
-    start.append("{replicate: S2, reaches: S5, replies: false}")
+    # S5 accepts the epoch of S2, but its acknowledgment is lost.
+    start.append(
+        "do: [heartbeat: S2, deliver: {to: S5}, deliver: {from: S5}, deliver: {to: S5}, drop: all]"
+    )
     finished = run(*start, *steps, cluster="{protocol: zab, nodes: [S1, S2, S3, S4, S5]}")
     assert {"timeout": "S5"} not in finished.lesson.steps[-1].do
 

@@ -138,6 +138,17 @@ def test_inherited_entry_names_the_missing_no_op_right_after_its_fate():
     assert wait.reason.said[1].key == "waits.noop"
 
 
+def test_entry_beyond_the_leaders_log_names_the_missing_no_op():
+    sim = Simulation(3, 1)
+    after(sim, {"timeout": "node1"}, {"settle": True}, {"isolate": "node1"})
+    write(sim, "x", 1, 50)
+    after(sim, {"timeout": "node2"}, {"settle": True}, {"heal": True})
+    after(sim, {"heartbeat": "node2"}, {"settle": True})
+    wait = next(each for each in sim.waiting() if each.about[:2] == ("entry", "node1"))
+    keys = [each.key for each in wait.reason.said]
+    assert keys[keys.index("waits.entry.stays") - 1] == "waits.noop"
+
+
 @pytest.mark.parametrize("delivered", [[], ["node2"]])
 def test_coordinator_that_times_out_names_the_missing_votes(delivered):
     sim = Simulation(3, 1, "2pc")

@@ -149,6 +149,15 @@ test.slow("on a phone, the winner's election stays after its rival's last reply"
   }
 });
 
+test.slow("on a phone, the winner's election outranks a later rival's once the caption has moved on", async () => {
+  const room = await openBareRoom({ sandbox: { nodes: 5, seed: 1 } });
+  const race = [{ timeout: 'node1' }, { advance: 1 }, { timeout: 'node2' }, { advance: 100 }];
+  await room.run({ option: { timers: 'manual' } }, { network: { latency: [10, 10] } }, ...race, { crash: 'node5' });
+  const playing = inPlay(inRows(room.model()));
+  assert.equal(playing.view.nodes.node1.state, 'leader');
+  assert.match(readingOf(lanesOf(playing, STAGES.phone)).join(), /node1: Request ?Vote/);
+});
+
 test.slow(
   'on a phone, both confirmations of a write are drawn, even if their requests carry different entries',
   async () => {
