@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { createTrailCache } from '../../../../static/js/stage/trail/trail.js';
-import { textWidth } from '../../../../static/js/stage/geometry/labels.js';
+import { overlap, textWidth } from '../../../../static/js/stage/geometry/labels.js';
 import { composeStage } from '../../../../static/js/stage/composition.js';
 import { all, openBareRoom } from '../../room_page.js';
 import { test } from '../../suite.js';
@@ -105,6 +105,17 @@ test.slow('the requests that a wall stopped end in crosses on it', async () => {
   const crosses = all('.lane-arrow .message-death', root).map((each) => numbersIn(each, 'd'));
   assert.equal(crosses.length, 3);
   for (const [, top, , height] of crosses) assert.ok(Math.abs(top + height / 2 - wall) < 1);
+});
+
+test.slow('the cross of a message to a crashed node stands clear of its card', async () => {
+  const room = await openBareRoom({ sandbox: { nodes: 3, seed: 1 } });
+  await room.run({ crash: 'node2' }, { timeout: 'node1' });
+  const model = room.model();
+  const request = model.flights.find(({ message }) => message.to === 'node2');
+  const flights = [{ ...request, fraction: 1, dies: 1, why: 'crash', fade: 0.1 }];
+  const { root, layout } = draw({ ...model, flights }, 'ring');
+  const [left, top, width, height] = numbersIn(all('.message-arrow .message-death', root)[0], 'd');
+  assert.ok(!overlap({ x: left, y: top, width, height }, layout.boxes.node2));
 });
 
 test.slow("the columns of messages leave a link's delay uncovered", async () => {
