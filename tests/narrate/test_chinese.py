@@ -23,8 +23,8 @@ from tests.narrate.stories_rules import quotes_rule
                     "deliver": {"type": "RequestVote", "reply": True, "from": "a", "term": 2}
                 }
             },
-            "Delivered now: RequestVote replies from a in term 2.",
-            "立即送达：对 RequestVote 的回复（来自 a，任期 2）。",
+            "Delivery attempted: RequestVote replies from a in term 2.",
+            "尝试送达：对 RequestVote 的回复（来自 a，任期 2）。",
         ),
         (
             "command",

@@ -483,4 +483,4 @@ def test_control_characters_are_replaced() -> None:
 def test_selectors_are_narrated(selector: Any, expected: str) -> None:
     phrase = narrate_single_event("command", {"command": {"deliver": selector}})
     assert phrase is not None
-    assert text(phrase) == f"Delivered now: {expected}."
+    assert text(phrase) == f"Delivery attempted: {expected}."

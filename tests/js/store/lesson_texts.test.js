@@ -130,6 +130,6 @@ test('exposes placeholder values and renders an unknown nested phrase as empty',
   assert.deepEqual(sentence?.placeholders, { property: '日志匹配', message: 'x' });
   assert.equal(
     explain(event(2, { say: ['command.deliver', { messages: { say: ['constructor', {}] } }] }))?.text,
-    '立即送达：。',
+    '尝试送达：。',
   );
 });
