@@ -237,6 +237,42 @@ def test_states_of_real_runs_are_accepted(seed: int) -> None:
         assert Simulation(given=given, **arguments).warnings == ()
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", campaign(range(0, 40, 2), fast=2))
+def test_warning_lists_terms_for_real_states_with_blank_terms(seed: int) -> None:
+    for real, arguments in real_states(seed):
+        # The warning lists one term, but a deposed leader may need a lower one than the others.
+        highest = max(state["term"] for state in real.values())
+        if any(state["state"] == "leader" and state["term"] < highest for state in real.values()):
+            continue
+        kept = ("state", "log", "commitIndex", "snapshot")
+        given = {name: {key: real[name][key] for key in kept if key in real[name]} for name in real}
+        for warning in Simulation(given=given, **arguments).warnings:
+            assert warning.params["blank"], given
+            for name in warning.params["blank"]:
+                given[name]["term"] = int(warning.params["fitting"])
+            assert Simulation(given=given, **arguments).warnings == ()
+
+
+@for_each(
+    ("states", "blank", "term"),
+    [
+        ([{"state": "candidate", "log": [1]}, {"log": [1, 2]}, {"log": [1]}], [1, 3], "2"),
+        ([{"state": "leader", "log": [1]}, {"log": [1, 1]}, {"log": [1]}], [1, 2, 3], "2"),
+        ([{"state": "leader", "log": [1]}, leader(2, 1, 2), {"log": [1]}], [3], "2"),
+        ([{"state": "leader"}, {"state": "leader", "log": [2]}, {"state": "follower"}], [3], "2"),
+    ],
+)
+def test_warning_lists_the_blank_terms_of_nodes_with_roles(
+    states: list[Any], blank: list[int], term: str
+) -> None:
+    sim = start(*states)
+    (warning,) = sim.warnings
+    assert warning.params["blank"] == [f"node{number}" for number in blank]
+    assert warning.params["fitting"] == term
+    assert sim.view() == start(*states, allow_unreachable=True).view()
+
+
 def mutate(rng: random.Random, given: Given) -> None:
     """Change one field of one node at random."""
     state, other = rng.choice(list(given.values())), rng.choice(list(given.values()))

@@ -80,6 +80,15 @@ def test_figure_7_is_safe_with_the_terms_that_its_warning_lists() -> None:
     assert (response["warnings"], response["failures"]) == ([], [])
 
 
+def test_warning_also_lists_the_blank_term_of_the_leader_in_figure_7() -> None:
+    given = FIGURE_7 | {"L": {"log": FIGURE_7["L"]["log"], "state": "leader"}}
+    (warning,) = post(browser(), "/api/draft", lesson_text(given, {"title": "A"}))["warnings"]
+    assert (warning["facts"]["blank"], warning["facts"]["fitting"]) == (list("Labcdef"), "8")
+    filled = lesson_text(with_terms(given, warning["facts"]), {"replicate": "L"})
+    response = post(browser(), "/api/draft", filled)
+    assert (response["warnings"], response["failures"]) == ([], [])
+
+
 def test_warning_lists_the_next_term_if_the_highest_does_not_fit() -> None:
     given = {"S1": {"log": [3]}, "S2": {"log": [2]}, "S3": {"log": [2]}}
     (warning,) = lessons.loads(lesson_text(given, {"title": "A"}), "a").start().warnings

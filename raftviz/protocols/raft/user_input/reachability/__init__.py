@@ -8,6 +8,7 @@ to no safety violation. A rule is skipped where snapshots hide the entries that 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from itertools import chain
 from typing import Any
 
@@ -16,6 +17,7 @@ from raftviz.engine.interface.quorums import Quorums, has_custom_sizes
 from raftviz.engine.interface.rules import Rules
 from raftviz.errors import ClusterError
 from raftviz.protocols.raft.algorithm.state import NodeState
+from raftviz.protocols.raft.algorithm.types import Role
 from raftviz.protocols.raft.user_input.reachability import branches, commitment, elections, logs
 from raftviz.protocols.raft.user_input.reachability.elections import OMITTED_VOTES
 from raftviz.protocols.raft.user_input.reachability.state import ClusterState
@@ -36,17 +38,18 @@ def require_reachable(
 
     Omitted votes are filled in where a term could otherwise get a second leader. A state that is
     unreachable only because it omits terms is accepted for compatibility, with the error as its
-    warning. That error's `blank` and `fitting` parameters say which nodes to give which term. Raise
-    ClusterError for any other unreachable state.
+    warning. Raise ClusterError for any other unreachable state, including one that needs another
+    term for a leader. Either error's `blank` and `fitting` parameters, if it has them, say which
+    nodes to give which term.
     """
     given, error = _complete_votes(rules, node_ids, given)
     if error is None:
         return given, None
     states = _states(rules, node_ids, given)
     remaining = _first_error(rules, _with_terms(states, given), given)
-    if remaining is not None and remaining.kind != OMITTED_VOTES:
-        raise remaining
     fix = _fitting_terms(rules, states, given)
+    if remaining is not None and remaining.kind != OMITTED_VOTES:
+        raise ClusterError(kind=remaining.kind, where=remaining.where, **remaining.params, **fix)
     return given, ClusterError(kind=error.kind, where=error.where, **error.params, **fix)
 
 
@@ -56,14 +59,26 @@ def _fitting_terms(rules: Rules, states: States, given: Given) -> dict[str, Any]
     Prefer the highest term in the cluster, because the next one would depose its leader.
     """
     terms = {node: state.persistent.current_term for node, state in states.items()}
-    omitted = [node for node in states if _TERM_FIELDS.isdisjoint(given.get(node, {}))]
     highest = max(terms.values())
-    for term in (highest, highest + 1):
-        blank = [node for node in omitted if terms[node] < term]
-        filled = {**given, **{node: {**given.get(node, {}), "term": term} for node in blank}}
-        if _complete_votes(rules, list(states), filled)[1] is None:
-            return {"blank": blank, "fitting": str(term)}
+    for nodes in _nodes_to_raise(states, given):
+        for term in (highest, highest + 1):
+            blank = [node for node in nodes if terms[node] < term]
+            filled = {**given, **{node: {**given.get(node, {}), "term": term} for node in blank}}
+            with suppress(ClusterError):  # The term may have a leader already.
+                if _complete_votes(rules, list(states), filled)[1] is None:
+                    return {"blank": blank, "fitting": str(term)}
     return {}
+
+
+def _nodes_to_raise(states: States, given: Given) -> Iterator[list[NodeId]]:
+    """Yield the groups of nodes whose omitted terms may rise together, the most natural first."""
+    omitted = [node for node in states if "term" not in given.get(node, {})]
+    leaders = [node for node, state in states.items() if state.role is Role.LEADER]
+    # A term has one leader, so the other leaders stay behind.
+    for leader in sorted(leaders, key=lambda node: -states[node].persistent.current_term):
+        yield [node for node in omitted if node == leader or node not in leaders]
+    yield [node for node in omitted if node not in leaders]
+    yield [node for node in omitted if _TERM_FIELDS.isdisjoint(given.get(node, {}))]
 
 
 def _complete_votes(
