@@ -17,6 +17,7 @@ from tests.tables import for_each
 
 ZAB = "{protocol: zab, nodes: [S1, S2, S3]}"
 STALL = "do: {pause: {disk: S1}}"
+WIN = "{campaign: S1, reaches: S2}"
 PREPARE = "{prepare: P1, value: A, ballot: 1}"
 EARLY = "{prepare: P1, value: A, ballot: 1, reaches: A1, delayed: A2}"
 
@@ -85,6 +86,38 @@ def check_refusal(steps, cluster, kind, **params):
 )
 def test_raft_refuses_a_step_that_cannot_happen(steps, kind, params):
     check_refusal(steps, raft(""), f"shorthand.{kind}", **params)
+
+
+@pytest.mark.parametrize("protocol", ["raft", "multipaxos"])
+def test_second_campaign_of_a_winner_is_told_how_to_show_a_late_vote(protocol):
+    cluster = f"{{protocol: {protocol}, nodes: [S1, S2, S3, S4, S5]}}"
+    with pytest.raises(LessonError, check=is_error("shorthand.leader.late")) as caught:
+        run("{campaign: S1, reaches: [S2, S3]}", "{campaign: S1, reaches: S4}", cluster=cluster)
+    assert "add S4 at the end of `reaches`" in caught.value.hint
+    assert "Campaign step reach S4 too" in form_wording(caught.value)["en"]
+
+    advised = run("{campaign: S1, reaches: [S2, S3, S4]}", cluster=cluster).simulation
+    vote = next(
+        each
+        for each in advised.event_log
+        if each.kind == "message_delivered" and each.data["from"] == "S4"
+    )
+    assert advised.view_at(vote.seq - 1)["nodes"]["S1"]["state"] == "leader"
+
+
+@for_each(
+    "steps",
+    [
+        ["campaign: S1", "{campaign: S1, reaches: S3}"],
+        [WIN, WIN],
+        [WIN, "{campaign: S1, reaches: S3, term: 2}"],
+        [WIN, "write: A", "{campaign: S1, reaches: S3}"],
+        [WIN, "{elect: S1, by: S3}"],
+        ["crash: S3", WIN, "campaign: S1"],
+    ],
+)
+def test_late_vote_is_not_suggested_where_it_tells_another_story(steps):
+    check_refusal(steps, raft(""), "shorthand.leader")
 
 
 @for_each(
