@@ -6,6 +6,7 @@
 import { MAX_DRAFT_BYTES } from '../../saved/draft.js';
 import { fetchComputed } from '../../site/engine_access.js';
 import { failureText } from '../../queries/words/failure_text.js';
+import { nodeList } from '../../queries/words/format.js';
 import { describeError } from '../../lib/error_text.js';
 import { language, t } from '../../lib/i18n.js';
 
@@ -51,6 +52,9 @@ function problemOf({ line = null, form, ...error }, severity) {
   };
 }
 
+/** @param {string} names Separated by commas. */
+const quoteEach = (names) => nodeList(names.split(', ').map((name) => `“${name}”`));
+
 /**
  * Converts a failed check. One that found an unexpected safety violation has its own words in the Steps view.
  * @param {import('../../types.js').Failure} failure
@@ -62,7 +66,7 @@ function failureProblem(failure) {
     line: failure.line,
     message: failureText(failure),
     severity: 'warning',
-    ...(isUnsafe && { formMessage: t('edit.steps.unsafe', { names: failure.got }) }),
+    ...(isUnsafe && { formMessage: t('edit.steps.unsafe', { names: quoteEach(failure.got) }) }),
   };
 }
 

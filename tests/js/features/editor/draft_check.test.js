@@ -12,6 +12,15 @@ test('a lesson that starts from an impossible state does not pass, and keeps the
   assert.deepEqual([state, problems[0].message, problems[0].formMessage], ['unreachable', 'Key', 'Control']);
 });
 
+test('the form quotes and joins the properties that a step violates', () => {
+  const got = 'Log Matching, matchIndex is accurate, Commit by quorum';
+  const failures = [{ line: 9, node: null, field: 'violations', expected: 'none', got }];
+  const message = () => outcomeOf({ ...answer, failures }).problems[0].formMessage;
+  assert.match(message(), /violates “Log Matching”, “matchIndex is accurate” and “Commit by quorum”\./);
+  setLanguage('zh', WORDS.zh);
+  assert.match(message(), /违反了“Log Matching”、“matchIndex is accurate” 和 “Commit by quorum”。/);
+});
+
 test('shows a localized warning on its line without failing the lesson', () => {
   setLanguage('zh', WORDS.zh);
   const warning = {
