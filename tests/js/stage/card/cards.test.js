@@ -550,6 +550,13 @@ test('a lesson whose values are all bare shows no store, unless it has another u
   assert.ok(showsStore(bare, bare, '<span data-link="node1.stateMachine">it</span>'));
 });
 
+test('a lesson with only bare starting entries shows no store', () => {
+  const log = [{ index: 1, term: 1, noop: true, bare: 'term' }];
+  const session = { kind: 'lesson', lesson: { longest: { entries: log, store: {} } } };
+  const model = modelOf({ node1: follower({ log, stateMachine: {} }) }, { ...inLesson(''), session });
+  assert.ok(SIZES.every((size) => !partOf(cardIn(model, 'node1', size), 'store')));
+});
+
 test('adjacent marked cells share one outline', () => {
   const screen = { hidden: [], marked: ['node1 1', 'node1 2', 'node1 4'] };
   const marks = flatten(drawCard(cardIn(modelOf({ node1: follower() }, { screen }), 'node1')));
