@@ -167,3 +167,15 @@ def test_lesson_in_another_spelling_is_edited_and_its_lost_prepare_delayed(
     page.get_by_role("button", name="Delay it in step 1").click()
     expect(page.get_by_text("All checks passed (2 steps).")).to_be_visible()
     assert "# First." in saved_lesson(page).tree.text
+
+
+def test_fix_for_blank_terms_is_in_sight_below_seven_logs(
+    context: Callable[..., BrowserContext], server: Server
+) -> None:
+    page = context().new_page()
+    page.set_viewport_size({"width": 1366, "height": 650})
+    page.goto(f"{server.url}/edit")
+    page.get_by_label("Node names").fill("7")
+    page.get_by_text("Starting logs and states").click()
+    page.get_by_label("S7: Log").fill("1, 2")
+    expect(page.get_by_role("button", name="Fill in the terms")).to_be_in_viewport(ratio=0.99)
