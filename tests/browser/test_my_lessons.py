@@ -64,7 +64,7 @@ def test_undo_and_a_paste_keep_the_other_lessons(context, server):
     expect(page.get_by_role("button", name="Present in a new window")).to_be_visible()
     page.goto(f"{server.url}/teach")
     rows = page.get_by_role("region", name="My lessons").locator("strong")
-    expect(rows).to_have_text(["Pasted", 'Why "up to date"', "Friday"])
+    expect(rows).to_have_text(["Pasted", 'Why "up to date"', "Mistake", "Friday"])
     expect(rows.last).to_be_in_viewport()
 
 
@@ -104,8 +104,19 @@ def test_browser_history_of_a_field_never_edits_another_lesson(context, server):
     page.get_by_role("button", name="Open Monday").click()
     expect(title).to_have_value("Monday")
 
-    # Outside the form, these keys reach the browser's own history, which all fields share.
+    # These keys must not reach the browser's own history, which all fields share.
     for keys in ["ControlOrMeta+z"] * 4 + ["ControlOrMeta+Shift+z"] * 4:
         page.get_by_role("button", name="Open", exact=True).press(keys)
         assert (title.input_value(), summary.input_value()) == ("Monday", "On Monday")
     expect(page.get_by_role("button", name="Undo")).to_be_disabled()
+
+
+def test_long_list_on_the_teach_page_ends_in_a_partly_visible_row(context, server):
+    page = context().new_page()
+    page.goto(f"{server.url}/glossary")
+    stored = {"version": 1, "lessons": [f"title: Week {week}" for week in range(10)]}
+    page.evaluate("list => localStorage.setItem('raftviz:lessons', JSON.stringify(list))", stored)
+    page.goto(f"{server.url}/teach")
+    button = page.get_by_role("button", name="Teach Week 5")
+    expect(button).to_be_in_viewport(ratio=0.3)
+    expect(button).not_to_be_in_viewport(ratio=0.9)

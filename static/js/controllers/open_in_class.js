@@ -4,6 +4,7 @@ import { formatJoinCode } from '../features/classroom/bar.js';
 import { createButton, firstClickOnly, html, text, toggle } from '../lib/dom.js';
 import { messageOf } from '../lib/error_text.js';
 import { language, t } from '../lib/i18n.js';
+import { urlOf } from '../lib/urls.js';
 import { rememberEnded, rememberTaught, runningClasses } from '../saved/taught_rooms.js';
 import { PROTOCOL, REQUEST, RequestError } from '../net/protocol.js';
 import { createReloadStorage } from '../saved/reload_memory.js';
@@ -72,6 +73,9 @@ function showClassDialog(draft) {
     const problem = await moveClass(room, draft).catch(messageOf);
     text(status, problem ?? t('edit.class.opened'));
     toggle(status, 'failed', Boolean(problem));
+    if (problem) return;
+    const href = urlOf(`/room/${encodeURIComponent(room)}`);
+    status.append(' ', html('a', { href, target: '_blank', rel: 'noopener', text: t('edit.class.link') }));
   }
 
   async function chooseNew() {

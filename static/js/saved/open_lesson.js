@@ -22,6 +22,12 @@ export function createOpenLesson() {
    * @type {string|null}
    */
   let entry = isDraftListed() ? text : null;
+  /**
+   * The entry from before Undo. It stays listed while Redo can reach it, because a reload forgets the history.
+   * @type {string|null}
+   */
+  let backup = null;
+  let hasRedo = false;
   let isCopy = entry === null;
   let isExercise = false;
   let isEdited = false;
@@ -34,8 +40,10 @@ export function createOpenLesson() {
     if (isCopy || isGone || isBlank(text)) {
       isSaved = openDraft(text, true);
     } else {
-      isSaved = editDraft(entry, text);
+      const keepsBackup = hasRedo && backup !== text;
+      isSaved = editDraft(entry, text, keepsBackup ? null : backup);
       if (isSaved) entry = text;
+      if (isSaved && !keepsBackup) backup = null;
     }
     return isSaved;
   }
@@ -51,6 +59,7 @@ export function createOpenLesson() {
     const continuesEntry = isListed && (origin === 'list' || isPutBack);
     text = opened;
     entry = continuesEntry ? opened : null;
+    backup = null;
     isExercise = origin === 'exercise';
     isCopy = isExercise || origin === 'builtin' || (isListed && !continuesEntry);
     // Restored work that could not be saved exists nowhere else.
@@ -73,9 +82,14 @@ export function createOpenLesson() {
       return isOwn ? text : (isBlank(text) && entry) || '';
     },
 
-    /** @param {string} edited */
-    edit(edited) {
+    /**
+     * @param {string} edited
+     * @param {{canRedo?: boolean}} [history] Whether the editor now has undone edits.
+     */
+    edit(edited, { canRedo = false } = {}) {
       if (edited === text) return;
+      hasRedo = canRedo;
+      if (canRedo && backup === null && !isBlank(text)) [backup, entry] = [entry, null];
       // A cleared editor keeps its entry only for the case that the same text comes back.
       if (isBlank(text) && !isBlank(edited) && edited !== entry) entry = null;
       text = edited;

@@ -3,6 +3,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { EditorView } from '@codemirror/view';
+import { Socket } from 'socket.io-client';
+import { rememberTaught } from '../../../static/js/saved/taught_rooms.js';
 import { openDraft, readDraft, readExercise, readMyLessons } from '../../../static/js/saved/draft.js';
 import { GRAMMAR, WORDS } from '../english.js';
 import { useHappyDom } from '../happy_dom.js';
@@ -58,14 +60,15 @@ async function openPage(context) {
   await import(`../../../static/js/pages/edit.js?page=${(pageCount += 1)}`);
   const view = EditorView.findFromDOM(byId('code').shadowRoot.querySelector('.cm-editor'));
 
-  function input(anchor, text, userEvent) {
-    view.dispatch({ selection: { anchor, head: view.state.doc.length } });
+  function input(anchor, text, userEvent, head = view.state.doc.length) {
+    view.dispatch({ selection: { anchor, head } });
     view.dispatch(view.state.replaceSelection(text), { userEvent });
   }
 
   return {
     text: () => view.state.doc.toString(),
     type: (text) => input(view.state.doc.length, text, 'input.type'),
+    input,
     pasteOverAll: (text) => input(0, text, 'input.paste'),
     open(label) {
       document.querySelector('[popover]').showPopover();
@@ -85,6 +88,59 @@ test('a paste over the whole text starts a lesson and a history of its own', asy
   assert.equal(byId('undo').disabled, true);
   byId('restore').click();
   assert.deepEqual([page.text(), readMyLessons()], [MONDAY, [MONDAY, FRIDAY]]);
+});
+
+for (const [action, inserted, userEvent] of [
+  ['a paste over', FRIDAY, 'input.paste'],
+  ['a deletion of', '', 'delete.selection'],
+]) {
+  test(`${action} nearly the whole text leaves the lesson listed`, async (context) => {
+    const page = await openPage(context);
+    page.input(1, inserted, userEvent, MONDAY.trimEnd().length - 1);
+    assert.deepEqual(readMyLessons(), [`t${inserted}t\n`, MONDAY]);
+  });
+}
+
+test('a paste over most of the text, or cutting all of it, is an edit', async (context) => {
+  const page = await openPage(context);
+  page.input('title: '.length, 'Other', 'input.paste');
+  page.input(0, '', 'delete.cut');
+  byId('undo').click();
+  assert.deepEqual([page.text(), readMyLessons()], ['title: Other', ['title: Other']]);
+});
+
+test('undone work stays listed when another lesson is opened', async (context) => {
+  const page = await openPage(context);
+  page.type('# More');
+  byId('undo').click();
+  page.open('New lesson');
+  page.type('# New');
+  assert.deepEqual(readMyLessons(), [`${STARTER}# New`, MONDAY, `${MONDAY}# More`]);
+});
+
+test('Redo is offered after Undo, and either it or an edit leaves one entry', async (context) => {
+  const page = await openPage(context);
+  page.type('# More');
+  byId('undo').click();
+  assert.equal(byId('undone').hidden, false);
+  byId('redo').click();
+  assert.deepEqual([readMyLessons(), byId('undone').hidden], [[`${MONDAY}# More`], true]);
+  byId('undo').click();
+  page.type('# Other');
+  assert.deepEqual([readMyLessons(), byId('undone').hidden], [[`${MONDAY}# Other`], true]);
+});
+
+test('the keys for Undo and Redo work outside the fields, but not in a dialog', async (context) => {
+  const page = await openPage(context);
+  function textAfter(shiftKey) {
+    const key = { key: 'z', ctrlKey: true, shiftKey, bubbles: true };
+    byId('open').dispatchEvent(new window.KeyboardEvent('keydown', key));
+    return page.text();
+  }
+  page.type('# More');
+  assert.deepEqual([textAfter(false), textAfter(true)], [MONDAY, `${MONDAY}# More`]);
+  page.open('My lessons');
+  assert.equal(textAfter(false), `${MONDAY}# More`);
 });
 
 test('a new lesson leaves the previous one listed as it was', async (context) => {
@@ -151,4 +207,21 @@ test("Present shows this tab's lesson, even after another tab has saved or stora
   page.fillStorage();
   byId('present').click();
   assert.ok(open.mock.calls[1].arguments[0].endsWith(encodeURIComponent(MONDAY)));
+});
+
+test('a running class that has moved to the lesson is linked', async (context) => {
+  await openPage(context);
+  context.mock.method(Socket.prototype, 'emitWithAck', async () => ({ ok: true, class: {} }));
+  context.mock.method(Socket.prototype, 'connect', function () {
+    this.connected = true;
+    this.io.engine = { transport: { name: 'websocket' } };
+    this.emitReserved('connect');
+  });
+  context.mock.method(Socket.prototype, 'disconnect', () => {});
+  rememberTaught('week-3', 'Week 3');
+  const { teachDraft } = await import('../../../static/js/controllers/open_in_class.js');
+  await teachDraft(MONDAY);
+  document.querySelector('dialog .multiline').click();
+  await new Promise(setImmediate);
+  assert.equal(document.querySelector('dialog [role=status] a')?.pathname, '/room/week-3');
 });

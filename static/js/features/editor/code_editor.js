@@ -4,7 +4,16 @@
  */
 
 import { autocompletion, closeBrackets, closeBracketsKeymap, completionKeymap } from '@codemirror/autocomplete';
-import { defaultKeymap, history, historyKeymap, isolateHistory, redo, undo, undoDepth } from '@codemirror/commands';
+import {
+  defaultKeymap,
+  history,
+  historyKeymap,
+  isolateHistory,
+  redo,
+  redoDepth,
+  undo,
+  undoDepth,
+} from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
 import {
   HighlightStyle,
@@ -47,7 +56,7 @@ import { newStepEdit } from './step_list.js';
 
 /**
  * @typedef {'edit'|'replacement'|'set'} Cause What changed the text. A `replacement` is the user's pasting or typing over
- *   all of it.
+ *   nearly all of it, or a deletion that leaves only a scrap.
  */
 
 const SYNTAX_COLORS = Object.freeze({
@@ -116,20 +125,27 @@ const SET_EVENT = 'set';
 /** The user events that bring text into the editor. */
 const INPUT_EVENTS = ['input.type', 'input.paste', 'input.drop'];
 
+/** The largest share of the text that a replacement keeps. A mouse easily misses the ends of a selection. */
+const MAX_KEPT_SHARE = 0.1;
+
 /**
- * Classifies a change of the text. Blank lines around a selection do not count, because a mouse easily misses them.
+ * Classifies a change of the text.
  * @param {import('@codemirror/state').Transaction} transaction
  * @returns {Cause}
  */
 function causeOf(transaction) {
   if (transaction.isUserEvent(SET_EVENT)) return 'set';
-  if (!INPUT_EVENTS.some((event) => transaction.isUserEvent(event))) return 'edit';
-  const { startState, changes } = transaction;
+  const { startState, changes, newDoc } = transaction;
+  const isInput = INPUT_EVENTS.some((event) => transaction.isUserEvent(event));
+  // An empty editor is not saved over its lesson, but a leftover character would be.
+  const isPartialDeletion = transaction.isUserEvent('delete') && newDoc.toString().trim() !== '';
+  if (!isInput && !isPartialDeletion) return 'edit';
+  const before = startState.doc.toString().trim();
   let kept = '';
   changes.iterGaps((from, _newFrom, length) => (kept += startState.sliceDoc(from, from + length)));
   // An input method rewrites the word that it is composing, which may be all of the text.
-  const isComposing = startState.selection.main.empty && startState.doc.toString().trim() !== '';
-  return kept.trim() === '' && !isComposing ? 'replacement' : 'edit';
+  const isComposing = startState.selection.main.empty && before !== '';
+  return kept.trim().length <= MAX_KEPT_SHARE * before.length && !isComposing ? 'replacement' : 'edit';
 }
 
 /**
@@ -146,6 +162,7 @@ function causeOf(transaction) {
  *   change: (text: string) => void,
  *   clearHistory: () => void,
  *   canUndo: () => boolean,
+ *   canRedo: () => boolean,
  *   undo: () => void,
  *   redo: () => void,
  *   line: () => number,
@@ -319,6 +336,7 @@ export function createCodeEditor(host, { schema, changed, moved }) {
     },
     clearHistory,
     canUndo: () => undoDepth(view.state) > 0,
+    canRedo: () => redoDepth(view.state) > 0,
     undo: () => void undo(view),
     redo: () => void redo(view),
     line: () => line,

@@ -20,7 +20,7 @@ function openTab() {
     schema: () => null,
     moved() {},
     changed(text, cause) {
-      if (cause === 'edit') lesson.edit(text);
+      if (cause === 'edit') lesson.edit(text, { canRedo: code.canRedo() });
       if (cause !== 'replacement') return;
       code.clearHistory();
       lesson.open(text, 'import');
@@ -54,7 +54,7 @@ function createPicker(seed) {
 
 function run(seed) {
   const pick = createPicker(seed);
-  /** The latest text of each lesson that was not deleted. */
+  /** The latest text of each lesson that was not deleted, and each text from before an Undo that still stands. */
   const latest = [];
   const tabs = [openTab(), openTab()];
   tabs.forEach((tab) => tab.open(STARTER, 'builtin'));
@@ -70,12 +70,17 @@ function run(seed) {
     const after = tab.code.text();
     if (after === before) return;
     assert.ok(after.startsWith(tab.first), `seed ${seed}: the history left the lesson`);
-    if (!tab.isCopy) forget(before);
+    if (tab.code.canRedo() && !tab.backup) tab.backup = before;
+    else if (!tab.isCopy) forget(before);
+    if (!tab.code.canRedo()) {
+      forget(tab.backup);
+      tab.backup = null;
+    }
     latest.push(after);
     tab.isCopy = false;
   }
 
-  const began = (tab, isCopy) => Object.assign(tab, { first: tab.code.text(), isCopy });
+  const began = (tab, isCopy) => Object.assign(tab, { first: tab.code.text(), isCopy, backup: null });
   tabs.forEach((tab) => began(tab, true));
   let lastSaver = tabs[1];
 

@@ -86,7 +86,7 @@ let fieldCount = 0;
  * @param {boolean} [options.hasPlaceholders]
  * @param {boolean} [options.isMarkdown]
  * @param {boolean} [options.editsPlaceholder] Whether focusing the empty field fills in its placeholder. Unless the
- *   user changes that text, the field counts as empty.
+ *   user changes that text, the field counts as empty. If they do, a hint says that the text is no longer automatic.
  */
 export function createField(
   writer,
@@ -118,6 +118,7 @@ export function createField(
     const suspect = hasUnknownPlaceholder ? input.value : input.value.replace(PLACEHOLDERS, '');
     const hints = [
       refusal,
+      editsPlaceholder && typedText().trim() && t('edit.steps.own'),
       hasPlaceholders && BRACES.test(suspect) && t('edit.steps.braces', BRACE_EXAMPLES),
       isMarkdown && MARKUP.test(input.value) && t('edit.steps.markdown'),
     ].filter(Boolean);
@@ -141,7 +142,7 @@ export function createField(
 
   input.addEventListener('input', (event) => {
     const { inputType, isComposing } = /** @type {InputEvent} */ (event);
-    // The browser keeps one undo history for the whole page, and it outlives a lesson. Ctrl+Z on any button would put
+    // The browser keeps one undo history for the whole page, and it outlives a lesson. Its Edit menu would put
     // text from the previous lesson into this field.
     if (inputType === 'historyUndo' || inputType === 'historyRedo') {
       input.value = lastValue;

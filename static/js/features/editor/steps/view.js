@@ -33,13 +33,6 @@ import { createSelection } from './selection.js';
 /** The errors in a title, a caption or a question. The form's advice on other errors fits only a shorthand step. */
 const TEXT_ERROR_KINDS = ['file.empty', 'file.long'];
 
-/** Returns what a key does to the draft's history, which replaces a field's own. @param {KeyboardEvent} event */
-function historyActionOf(event) {
-  const key = event.key?.toLowerCase(); // Autofill sends events without a key.
-  if (!(event.ctrlKey || event.metaKey) || event.altKey || event.isComposing || !['z', 'y'].includes(key)) return null;
-  return key === 'y' || event.shiftKey ? 'redo' : 'undo';
-}
-
 /** @param {Outline} outline @returns {string} A value that changes when the cluster is edited. */
 const clusterContentOf = ({ cluster }) => JSON.stringify([cluster, ...cluster.given]);
 
@@ -89,14 +82,6 @@ export function createStepsView(bar, list, host) {
   const selection = createSelection({ list, rows, writer, outline, reload, draft }, host);
   bar.append(title.root, summary.root);
   list.append(cluster.root, rows.root);
-  for (const element of [bar, list]) {
-    element.addEventListener('keydown', (event) => {
-      const action = historyActionOf(event);
-      if (!action) return;
-      event.preventDefault();
-      travel(action);
-    });
-  }
 
   /** Reads the draft again. */
   function reload() {
@@ -148,6 +133,7 @@ export function createStepsView(bar, list, host) {
   return {
     flush: writer.flush,
     undo: () => travel('undo'),
+    redo: () => travel('redo'),
     previewIndex: selection.previewIndex,
     /** Returns the first line of the selected step. */
     line: () => lesson.steps[selection.index()].lines[0],

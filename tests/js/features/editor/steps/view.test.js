@@ -321,6 +321,16 @@ test('a generated caption can be edited, and stays automatic until it is', (cont
   assert.deepEqual(['S1 wins!', 'S1 wins.'].map(savedAfter), ['S1 wins!', undefined]);
 });
 
+test('an edited caption says that it no longer follows its step, until it is cleared', (context) => {
+  const { view, field, type } = openView(context, STORY);
+  view.showCheck([], STORY, [{ title: 'One', html: '<p>S1 wins.</p>' }]);
+  const warnsAfter = (text) => {
+    type(field('Caption'), text);
+    return /no longer follows the step/.test(field('Caption').parentElement.textContent);
+  };
+  assert.deepEqual(['S1 wins.', 'S1 wins. Watch S3.', ''].map(warnsAfter), [false, true, false]);
+});
+
 const PAXOS = `cluster: {protocol: paxos, nodes: [P1, P2, A1, A2]}
 given: {A1: {promised: 1}}
 steps:
