@@ -234,7 +234,7 @@ SITUATIONS = {
     "a read under a leader that counts copies of older terms": (
         {"options": {"bugs": ["commit-old-terms"]}, "given": {"node1": {"state": "leader", "term": 3, "log": [1, 2]}}},
         [{"isolate": "node1"}, {"read": {"key": "x", "client": "ben"}}, SETTLE], ("client", "ben"),
-        "are committed.*without a no-op.*Unblocking the read takes a write that reaches a majority.",
+        "are committed. Unblocking the read takes a write that reaches a majority.",
         [{"heal": ["node1", "node2"]}, {"write": {"key": "more", "value": 1}}],
     ),
     "a follower that refuses for ever": (

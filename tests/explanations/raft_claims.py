@@ -312,6 +312,28 @@ def cannot_reach_quorum(s: Said) -> bool:
     return not is_quorum(s, s.node, reachable)
 
 
+def lacks_own_entry(s: Said) -> bool:
+    node = leader(s)
+    entries = filter(None, (*node["log"], node["snapshot"]))
+    return node["state"] == "leader" and all(each["term"] < node["term"] for each in entries)
+
+
+def has_no_other_obstacle(s: Said) -> bool:
+    """Return whether the leader accepts writes, and reaches a quorum and the node that waits."""
+    first, own = s.answer.reason.said[0], s["leader"]
+    if first.key == "waits.write":
+        return False  # That client waits at an old leader, and would do so after a no-op too.
+    waiting = s.answer.about[1] if s.answer.about[0] == "entry" else first.params.get("node", own)
+    is_linked = not s.facts.is_cut(own, waiting) and not s.facts.is_cut(waiting, own)
+    return (
+        is_linked
+        and is_running(s.facts.nodes[waiting])
+        and is_running(leader(s))
+        and not leader(s)["transferTo"]
+        and not cannot_reach_quorum(replace(s, params={"node": own}))
+    )
+
+
 def agrees_up_to(s: Said) -> bool:
     def agree(index: int) -> bool:
         terms = {term_at(s.node, index), term_at(leader(s), index)}
@@ -381,6 +403,7 @@ CLAIMS: dict[str, Claim] = {
         verdict("open"), leads("leader", "term"), each_entry(leader_lacks), lambda s: not accepts_leader(s)
     ),
     "waits.entry.stays": all_of(
+        lambda s: s.answer.about[0] != "client",  # A heartbeat does end a client's wait.
         outlasts_heartbeats, each_entry(lambda s, i, _: log_end(leader(s))[1] == s["last"] < i)
     ),
     "waits.entry.revivable": all_of(verdict("open"), lambda s: not s.facts.voided),
@@ -400,9 +423,7 @@ CLAIMS: dict[str, Claim] = {
     "waits.entry.unsaved": each_peer(is_only_in_memory),
     "waits.entry.term.too": each_entry(from_older_term),
     "waits.read.term": all_of(is_reading, leads("node", "term"), lacks_commit_in_term),
-    "waits.noop": lambda s: leader(s)["state"] == "leader" and all(
-        each["term"] < leader(s)["term"] for each in (*leader(s)["log"], leader(s)["snapshot"]) if each
-    ),
+    "waits.noop": all_of(lacks_own_entry, has_no_other_obstacle),
     "waits.read.write": write_ends_read,
     "waits.read.write.quorum": rule,
     "waits.read.entry": lambda s: any(

@@ -7,7 +7,13 @@ from itertools import takewhile
 
 from raftviz.i18n.narration import Sentence
 from tests.story.oracle_clauses import Clause, listed, named
-from tests.story.oracle_entries import lacks_own_entry, open_entries, told_commits, unknown_commits
+from tests.story.oracle_entries import (
+    lacks_majority,
+    lacks_own_entry,
+    open_entries,
+    told_commits,
+    unknown_commits,
+)
 from tests.story.oracle_facts import TIME_COMMANDS, Entry, Step, leaders
 from tests.story.oracle_heartbeats import (
     is_told_twice,
@@ -31,6 +37,7 @@ def missing_causes(step: Step, clauses: list[Clause], told: list[Clause]) -> Omi
     """Yield what a step's `clauses` leave out. `told` has all clauses so far, including these."""
     if step.number:
         yield from _step_downs(step, clauses)
+        yield from _abandoned_elections(step, clauses, told)
         yield from _winners(step, clauses, told)
         yield from _retries(step, clauses, told)
         yield from _dashed_commits(step, clauses)
@@ -40,6 +47,16 @@ def missing_causes(step: Step, clauses: list[Clause], told: list[Clause]) -> Omi
         yield from _commit_counts(step, clauses)
         yield from _cut_off_peers(step, clauses)
         yield from _repeats(step, clauses, told)
+
+
+def _abandoned_elections(step: Step, clauses: list[Clause], told: list[Clause]) -> Omissions:
+    """Yield each Raft candidate that silently adopts the term of a reply."""
+    is_raft = step.run.sim.protocol == "raft"
+    for event in step.find("role_changed", from_="candidate", why="higher_term") if is_raft else ():
+        is_told = any(each.name == "abandoned" for each in clauses)
+        is_repeat = is_told_twice(step, told, "abandoned", node=event.node)
+        if step.find("message_delivered", event.node, reply=True) and not (is_told or is_repeat):
+            yield "untold abandoned election", event.node
 
 
 def _cut_off_peers(step: Step, clauses: list[Clause]) -> Omissions:
@@ -223,7 +240,10 @@ def _holders_and_no_ops(step: Step, clauses: list[Clause], told: list[Clause]) -
         )
         is_told = "no_noop" in names or is_told_twice(step, told, "no_noop", node=node)
         has_bugs = step.after["options"].get("bugs")  # Then the story explains no rule.
-        if is_waiting and not is_told and not has_bugs and lacks_own_entry(step, node):
+        is_only_cause = (
+            is_waiting and lacks_own_entry(step, node) and not lacks_majority(step, node)
+        )
+        if is_only_cause and not is_told and not has_bugs:
             yield "untold missing no-op", node
 
 

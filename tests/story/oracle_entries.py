@@ -136,6 +136,23 @@ def follower_read_begins(c):
 @checks("no_noop")
 def no_noop(c):
     yield lacks_own_entry(c.step, c.node), "it is not a leader without an entry of its term"
+    yield not lacks_majority(c.step, c.node), "it would wait with a no-op too"
+
+
+def lacks_majority(step: Step, node: str) -> bool:
+    """Return whether a Raft node needs a plain majority, and too few members can answer it."""
+    state = step.node(node)
+    members = state["members"]
+    if not step.run.sim.quorums.are_majorities or state["oldMembers"] or node not in members:
+        return False
+    answering = [
+        name
+        for name, other in step.after["nodes"].items()
+        if name in members
+        and not (other["crashed"] or other["paused"] or other["stalled"])
+        and not (step.is_cut(node, name) or step.is_cut(name, node))
+    ]
+    return len(answering) <= len(members) // 2
 
 
 def lacks_own_entry(step: Step, node: str) -> bool:

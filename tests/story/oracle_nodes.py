@@ -239,6 +239,13 @@ def refused_for_its_term(c):
     yield request["term"] < c.term, "the request's term is not older"
 
 
+@checks("abandoned")
+def abandons_its_election(c):
+    changes = c.step.find("role_changed", c.node, from_="candidate", to="follower")
+    yield changes, "it abandons no election"
+    yield c.step.find("term_changed", c.node, to=c.term, by=c.sender), "it adopts no such term"
+
+
 @checks("agreed", "agreed.plain")
 def agreed(c):
     yield c.step.find("phase_changed", c.node, to="discovery", leader=c.node), "it wins no vote"

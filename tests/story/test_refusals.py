@@ -27,6 +27,13 @@ def test_refusal_is_told_while_the_election_is_open() -> None:
     assert claims(*sim.story())["refused"] == {"node": "node2", "candidate": "node3"}
 
 
+def test_candidate_is_said_to_adopt_the_term_of_a_refusal() -> None:
+    sim = Simulation(3, given={"node3": {"term": 3}})
+    for command in ({"cut": ["node1", "node2"]}, {"timeout": "node2"}, SETTLE):
+        sim.do(command)
+    assert claims(*sim.story())["abandoned"] == {"node": "node2", "term": 3, "sender": "node3"}
+
+
 def test_refusal_is_not_told_once_the_candidate_leads() -> None:
     sim = campaign_with_shorter_log()
     sim.do({"delay": {"messages": {"to": "node2"}, "by": 50}})

@@ -34,14 +34,24 @@ from raftviz.i18n.narration import Sentence
 
 
 def role_changed(scene: Scene, event: Event, data: ev.RoleChanged) -> Beat | None:
-    """Tell a new leader, a step-down or a Paxos campaign. Only remember other role changes."""
+    """Tell a new leader, a step-down, a Paxos campaign or an abandoned Raft election.
+
+    Only remember other role changes.
+    """
     if data["to"] == LEADER:
         return _elected(scene, event, data["term"])
     if data["from"] == LEADER:
         return _step_down(scene, event, data)
     if data["to"] == "preparing":
         return campaign(scene, event, data["term"])
-    return Beat("role", event.seq, (str(event.node),))
+    node = str(event.node)
+    if (data["from"], data["why"]) == ("candidate", "higher_term"):
+        message = triggering_input(event, scene.lookup).data_if(ev.MESSAGE_DELIVERED)
+        # A request's term is already known from its sender's campaign, but a reply's is not.
+        if message and message["reply"]:
+            said = scene.say("abandoned", node=node, term=data["term"], sender=message["from"])
+            return Beat("event", event.seq, (node,), (said,))
+    return Beat("role", event.seq, (node,))
 
 
 def phase_changed(scene: Scene, event: Event, data: ev.PhaseChanged) -> Beat | None:

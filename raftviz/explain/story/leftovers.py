@@ -8,6 +8,7 @@ from itertools import groupby
 from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.description import LEADER
+from raftviz.engine.interface.quorums import majority
 from raftviz.explain.story.moment import Beat
 from raftviz.explain.story.scene import MAX_NAMED_ENTRIES, Scene
 from raftviz.explain.story.topics import Fact
@@ -71,6 +72,9 @@ def tell_missing_noop(scene: Scene, leader: str) -> list[Sentence]:
     last = state["log"][-1] if state["log"] else state["snapshot"]
     if not scene.is_faithful or (last and last["term"] == state["term"]):
         return []
+    answering = [each for each in scene.reachable_voters(leader) if not scene.is_blocked(each)]
+    if scene.needs_majority(leader) and len(answering) < majority(len(scene.voters(leader))):
+        return []  # It would wait with a no-op too.
     return [scene.say("no_noop", node=leader)]
 
 

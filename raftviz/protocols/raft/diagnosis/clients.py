@@ -64,9 +64,23 @@ def _explain_request(
             summary = phrase(
                 "waits.write", client=name, node=node_id, index=write.index, entry=entry
             )
-            why = entries.explain_entry(cluster, node, write.index, no_leader)
-            return why.with_summary(summary)
+            return _explain_write(cluster, node, write.index, no_leader).with_summary(summary)
     return Reason((phrase("waits.client.arrived", client=name, node=node_id),))
+
+
+def _explain_write(
+    cluster: ClusterView, node: Core, index: Index, no_leader: Reason | None
+) -> Reason:
+    """Explain why a leader has not answered the write at `index`.
+
+    An old leader's client needs no other write: its wait ends when that leader steps down, even
+    though the entry stays in the log.
+    """
+    why = entries.explain_entry(cluster, node, index, no_leader)
+    said = [each for each in why.said if each.key not in ("waits.noop", "waits.entry.stays")]
+    if node.id in cluster.superseded and cluster.explain_superseded(node.id) not in said:
+        said.append(cluster.explain_superseded(node.id))
+    return replace(why, said=tuple(said))
 
 
 def _explain_follower_read(
@@ -170,8 +184,9 @@ def _explain_read(
             return why.with_summary(summary, entry)
         blocked = reconnect or to_follower or leader.transfer_to is not None
         remedy = phrase("waits.read.write.quorum" if blocked else "waits.read.write")
+        cause = entries.explain_missing_noop(cluster, node, read.follower or node.id)
         return Reason(
-            (summary, phrase("waits.noop", leader=node.id), remedy),
+            (summary, *cause, remedy),
             ((*reconnect, cluster.write_command(), heartbeat_command(node.id)),),
         )
     confirming = dict.fromkeys(reading.confirming_nodes(node, leader, read), "counted")

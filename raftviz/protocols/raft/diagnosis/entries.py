@@ -229,13 +229,31 @@ def _explain_undeleted(
     log, leader_log = node.state.persistent.log, leader.state.persistent.log
     last, term = leader_log.last_index, log.term_at(index)
     if last_index_matching_leader(cluster.situation, log, leader_log) == last < index:
-        said = [phrase("waits.entry.stays", leader=leader.id, last=last, next=last + 1)]
-        if commitment.first_index_in_current_term(leader) is None:
-            said.insert(0, phrase("waits.noop", leader=leader.id))
-        return (*said, *cluster.without_messages().explain_obstacles(leader.id, [node.id]))
+        return (
+            *explain_missing_noop(cluster, leader, node.id),
+            phrase("waits.entry.stays", leader=leader.id, last=last, next=last + 1),
+            *cluster.without_messages().explain_obstacles(leader.id, [node.id]),
+        )
     return cluster.explain_replication(
         leader, lambda _, peer: not has_entry(cluster, peer, index, term), [node.id]
     )
+
+
+def explain_missing_noop(
+    cluster: ClusterView, leader: Core, waiting: NodeId
+) -> tuple[WaitPhrase, ...]:
+    """Blame the leader's missing no-op, if the node `waiting` has no other reason to wait."""
+    state = leader.state.leader
+    if state is None or commitment.first_index_in_current_term(leader) is not None:
+        return ()
+    reachable = [
+        each
+        for each in (leader.id, *followers(leader))
+        if not cluster.reconnect_commands(leader.id, each)
+        and cluster.rejection_reason(leader.id, each) == "silent"
+    ]
+    can_commit = state.transfer_to is None and leader.is_commit_quorum(reachable)
+    return (phrase("waits.noop", leader=leader.id),) if can_commit and waiting in reachable else ()
 
 
 def _explain_unannounced(cluster: ClusterView, node: Core, leader: Core, index: Index) -> Reason:
@@ -347,7 +365,7 @@ def explain_at_leader(cluster: ClusterView, leader: Core, index: Index, subject:
     )
     missing = missing_members(replicas, "counted")
     if target is None:
-        explanation.insert(1, phrase("waits.noop", leader=leader.id))  # Right after its fate.
+        explanation[1:1] = explain_missing_noop(cluster, leader, subject)  # Right after its fate.
         key = "waits.entry.term" if held else "waits.entry.term.too"
         explanation.append(phrase(key, term=term, leader=leader.id, now=leader_term))
         if not held:  # Faults still matter, but no message can commit the entry before a write.
