@@ -617,7 +617,7 @@ questions:
       does the term grow forever in a minority partition
       what is a pre-candidate, and when is a pre-vote granted
     answer: >-
-      PreVote keeps an isolated node from deposing a healthy leader after reconnecting. Without it, the node keeps
+      PreVote keeps an isolated follower from deposing a healthy leader after reconnecting. Without it, the node keeps
       timing out and raising its term, which later forces the leader to step down. With it, a node raises its term only
       after a majority offers to vote for it. Nodes that recently heard from a leader refuse.
     source: "dissertation §9.6"

@@ -550,16 +550,16 @@ steps:
 recap: |
   - A majority continues without a cut-off node. The leader learns first that an entry is committed. It advances its
     commitIndex, and tells its followers in leaderCommit.
-  - A network partition looks like a crash. An isolated node receives nothing, so it keeps starting elections, and its
-    term keeps rising.
+  - A network partition looks like a crash. An isolated follower receives nothing, so it keeps starting elections, and
+    its term keeps rising.
   - Leader stickiness covers only RequestVote requests. A leader still steps down to follower when a reply carries a
     higher term.
   - No committed entry is lost. When the partition heals, the leader sends the missing entries, and the lagging follower
     catches up.
 try: |
   - Isolate the leader, node1, in both directions and write to it. Does the client get a reply? What is in node1's log?
-  - Heal everything, then cut only node3 → node1, so the leader no longer receives node3's replies. Which of the two
-    notices?
+  - Heal everything, then cut only node3 → node1, so the leader no longer receives node3's replies. Press *Play* to
+    start the heartbeats. Which of the two notices?
   - Go back to the step *The partition heals* and make node2 time out. Does it win? Is node1 still the leader after its
     next heartbeat?
 by_hand: []

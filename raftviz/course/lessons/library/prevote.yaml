@@ -217,10 +217,10 @@ steps:
       node2: {state: follower, term: 5, log: [1, 5]}
       node3: {state: precandidate, term: 5, votedFor: 1, log: [1], votesGranted: [node3]}
     differs:
-      document: An isolated node has to increment its term every time it times out.
+      document: An isolated follower has to increment its term every time it times out.
       paper: |
         That is true in basic Raft, where every timeout starts an election in a new term. With PreVote (dissertation
-        §9.6), a node first checks whether it could win, so an isolated node's term does not change.
+        §9.6), a node first checks whether it could win, so an isolated follower's term does not change.
     notes: |
       Compare this with step 3, which had the same three timeouts. Ask which number has not changed this time.
     seconds: 35
@@ -348,8 +348,8 @@ steps:
     seconds: 45
 
 recap: |
-  - A rejoining node can depose a healthy leader. Without PreVote, its term rises with every timeout while it is
-    isolated.
+  - A rejoining node can depose a healthy leader. Without PreVote, an isolated follower's term rises with every
+    timeout.
   - With **PreVote**, a node first checks if it could win. Neither asking nor replying changes a node's term or vote.
   - Nodes that hear from a leader deny a pre-vote. If a majority does so, a rejoining node causes no disruption.
   - PreVote has a small cost. Every election takes one more round trip.

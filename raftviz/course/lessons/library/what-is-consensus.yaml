@@ -148,7 +148,7 @@ steps:
       Now node1 is cut off from its followers, but it does not know that. Ann asks it to set x to 2. As usual, node1
       adds the change to its log and tries to replicate it, that is, copy it to the followers. Both messages are lost.
 
-      [The entry](@node1.log.2) has a dashed outline, because it is still **uncommitted**.
+      [The entry](@node1.log.2) is still **uncommitted**. A dashed outline means "not known to be committed".
     try: |
       Press *Heal* to reconnect node1. Does x=2 reach a majority? What is Ann told?
     sources: ["Raft §5.3"]
@@ -195,7 +195,7 @@ steps:
       when its machine dies.
     seconds: 40
 
-  - title: The only copy is gone
+  - title: The only copy is out of reach
     say: |
       node1 crashes. No other node has [x=2](@node1.log.2), so that write is out of reach for now. With only one copy, a
       single failure can destroy your data. x=1 is safe, and dashed only because node1 forgot that it is committed.
