@@ -4,12 +4,13 @@ import { clientRoute, placeClients, placeClientLabel, plateOf } from './geometry
 import { routePath } from './geometry/routes.js';
 import { attr, keyed, svg, text, toggle } from '../lib/dom.js';
 import { value as printed } from '../queries/words/format.js';
+import { isAction } from '../queries/run/steps.js';
 import { whyTopic } from '../queries/run/why_topic.js';
 import { t } from '../lib/i18n.js';
 import { requestText } from '../queries/words/request_text.js';
 import { headPath } from './messages/message_arrows.js';
 
-/** @import { ClientView, Model } from '../types.js' */
+/** @import { ClientView, Model, WireEvent } from '../types.js' */
 /** @import { Layout } from './layout.js' */
 /** @import { Box } from './geometry/labels.js' */
 /** @import { PlacedClient } from './geometry/client_positions.js' */
@@ -77,6 +78,9 @@ export function labelTexts(client, node) {
   return [`${full} (${node})`, full, ...rest];
 }
 
+/** @param {WireEvent|undefined} event @param {string} id */
+const changesClient = (event, id) => event?.changes?.some(([path]) => path[0] === 'clients' && path[1] === id);
+
 /**
  * Returns whether a client has sent or received anything in the current lesson step.
  * @param {Model} model
@@ -87,7 +91,20 @@ function isActiveInStep(model, id, start) {
   if (model.step === 0) return true; // A prerendered first step has no events.
   // A step starts at the time at which the previous one ended, so only the events tell the two apart.
   for (let seq = model.seq; seq >= start; seq -= 1) {
-    if (model.event(seq)?.changes?.some(([path]) => path[0] === 'clients' && path[1] === id)) return true;
+    if (changesClient(model.event(seq), id)) return true;
+  }
+  return false;
+}
+
+/**
+ * Returns whether a client has sent or received anything since the latest action.
+ * @param {Model} model
+ * @param {string} id
+ */
+function isActiveSinceAction(model, id) {
+  for (let event = model.event(model.seq); event; event = model.event(event.seq - 1)) {
+    if (changesClient(event, id)) return true;
+    if (isAction(event)) return false;
   }
   return false;
 }
@@ -115,7 +132,10 @@ function hasArrow(model, { id, to, done, outcome }) {
   if (done === null) return true;
   if (outcome !== 'unknown' && model.view.nodes[to]?.crashed) return false;
   const step = model.lesson?.steps[model.step];
-  return step ? isActiveInStep(model, id, step.start) : model.time - done < RESPONSE_DURATION;
+  if (step) return isActiveInStep(model, id, step.start);
+  if (model.time - done >= RESPONSE_DURATION) return false;
+  // An experiment's clock may stand still between actions, so a recent reply can be several actions old.
+  return !model.origin?.step || isActiveSinceAction(model, id);
 }
 
 /** @param {Layout} layout */

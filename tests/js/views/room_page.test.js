@@ -296,3 +296,14 @@ test('a crashed node does not seem to reply', async () => {
   await room.run({ crash: leader });
   assert.equal(all('.client-arrow').length, 0);
 });
+
+test.slow('in an experiment, the arrow of a reply ends with the next action', async () => {
+  const room = await openRoom({ lesson: 'leader-crash' });
+  const replies = () => all('.client-arrow[data-outcome=ok]').length;
+  await room.run({ heartbeat: 'node2' });
+  assert.equal(replies(), 0, "the lesson's replies are over");
+  await room.run({ write: { key: 'x', value: 9, to: 'node2' } }, { advance: 30 }, { advance: 1 });
+  assert.equal(replies(), 1);
+  await room.run({ isolate: 'node2' });
+  assert.equal(replies(), 0);
+});
