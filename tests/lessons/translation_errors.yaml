@@ -27,5 +27,5 @@ no question: [12, "  - predict: {why: 如此。}", 12, "missing key `question` i
 fewer choices: [12, "  - predict: {question: 哪, choices: [空], why: 如此。}", 12, "`choices` has too few items (found 1, minimum 2)", "two to six"]
 choices too much: [14, "  - predict: {choices: [一, 二]}", 14, "the original lesson has no `choices` key in step 5", "remove it (keys in the original: field, after)"]
 a command in a prediction: [14, "  - predict: {after: {settle: true}}", 14, "unknown key `after`", "valid keys: question, choices, why, wrong"]
-no YAML: [9, "    differs: [", 11, "invalid YAML", ""]
+no YAML: [9, "    differs: [", 9, "invalid YAML", ""]
 no text: [2, "summary: [一]", 2, "`summary` must be a string, not a 1-item list", "write a one-sentence summary"]
