@@ -178,6 +178,11 @@ CASES = {
         run(*elect("node1"), write("node1"), SETTLE, {"crash": "node1"}, *elect("node2"), write("node2"), nodes=5),
         ("entry", "node2", 1, 1), "committed", "waits.entry.later.copies",
     ),
+    "entry from an earlier term, with two leaders for the current one": Case(
+        run({"isolate": "node1"}, {"force_new_cluster": "node1"}, *elect("node1"), *elect("node2"),
+            write("node2"), given=logs([], [1], [1])),
+        ("entry", "node2", 1, 1), "open", "waits.entry.later.copies",
+    ),
     "entry past the end of the leader's log, during a heartbeat": Case(
         run(*DEPOSED, {"heal": True}, {"heartbeat": "node2"}, SETTLE, {"heartbeat": "node2"}),
         ("entry", "node1", 1, 1), "open", "waits.entry.stays",

@@ -153,10 +153,15 @@ def each_entry(holds: Callable[[Said, int, int | None], object]) -> Claim:
 
 
 def counting_leader(s: Said) -> Node:
-    """Return the leader whose replicas an explanation counts."""
+    """Return the leader whose replicas an explanation counts.
+
+    After a forced cluster, a term can have two leaders, so the one that the answer names counts.
+    """
     assert s.answer.reason.terms is not None
-    term = s.answer.reason.terms[1]
-    found = (n for n in s.facts.nodes.values() if (n["state"], n["term"]) == ("leader", term))
+    term, said = s.answer.reason.terms[1], s.answer.reason.said
+    named = [each.params["leader"] for each in said if each.key == "waits.entry.together"]
+    nodes = (s.facts.nodes[name] for name in named or s.facts.nodes)
+    found = (n for n in nodes if (n["state"], n["term"]) == ("leader", term))
     return next(found)
 
 

@@ -273,3 +273,38 @@ def test_side_still_commits_if_a_proposer_without_a_vote_takes_over():
     roles = {"proposers": ["node1", "node3"], "acceptors": ["node1", "node2"]}
     sim = playing({"timeout": "node3"}, protocol="multipaxos", nodes=3, **roles)
     assert sim.summary().outlook == "commits"
+
+
+def test_entry_waits_for_no_message_from_a_leader_that_may_leave_first():
+    def explain_last_entry(sim):
+        answers = [each for each in sim.waiting() if each.about[:2] == ("entry", "node1")]
+        return keys(answers[-1].reason.said)
+
+    sim = playing(WRITE, {"settle": True}, {"remove_node": "node1"})
+    assert explain_last_entry(sim) == ["entry", "entry.copies", "peer.sent.many"]
+    sim.do(WRITE)
+    assert explain_last_entry(sim) == ["entry", "entry.copies", "leader.leaving"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("membership", ["single", "joint"])
+def test_cluster_is_not_called_blocked_while_it_adds_a_node_that_could_win(membership):
+    # Only node4 has the links to a majority, but it does not know yet that it will be a member.
+    commands = (WRITE, {"settle": True}, {"add_node": "node4"}, {"crash": "node3"}, DEAF_FOLLOWER)
+    sim = playing(*commands, nodes=3, membership=membership)
+    while "node4" not in sim.state("node4")["members"]:
+        assert sim.summary().outlook == "unsure"
+        sim.do({"step": 1})
+    sim.do({"advance": 3000})
+    assert sim.state("node4")["state"] == "leader"
+
+
+@pytest.mark.slow
+def test_cluster_is_not_called_blocked_while_a_paused_leaders_new_configuration_is_in_flight():
+    sim = playing(WRITE, {"settle": True}, {"add_node": "node3"}, nodes=2)
+    while "node3" not in sim.state("node1")["members"]:
+        sim.do({"step": 1})
+    sim.do({"pause": "node1"})
+    assert sim.summary().outlook == "unsure"
+    sim.do({"settle": True})
+    assert sim.summary().outlook == "electing"

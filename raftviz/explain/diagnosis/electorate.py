@@ -66,6 +66,10 @@ class Electorate(ABC):
         """Return whether a leader lacks a quorum, but is adding a member that would complete one."""
         return False
 
+    def may_gain_successor(self, leader: NodeId) -> bool:
+        """Return whether a leader is changing the members, and reaches a node that has a quorum."""
+        return False
+
     def followers(self, leader: NodeId) -> Collection[NodeId]:
         """Return the nodes to which a leader sends heartbeats."""
         return self._now.states

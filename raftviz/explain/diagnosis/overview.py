@@ -199,7 +199,7 @@ class Overview(Electorate):
                 vacancy = phrase("waits.cluster.leads", node=acting[0])
             return self._summarize("unsure", vacancy)
         if self._lacks_quorum:
-            return self._summarize("blocked", NO_QUORUM)
+            return self._summarize_missing_quorum(NO_QUORUM)
         for node in filter(self._links.can_act, self._leaders):
             if node in self._now.stalled and node not in self._stranded:
                 # It sends heartbeats until it has to write.
@@ -208,7 +208,7 @@ class Overview(Electorate):
                 rejected = phrase(_REJECTED, node=node)
                 return self._summarize("unsure", rejected, side=self._electors)
         if not self.contenders:
-            return self._summarize("blocked", phrase("waits.cluster.no_election_quorum"))
+            return self._summarize_missing_quorum(phrase("waits.cluster.no_election_quorum"))
         if not (self._leaders or self._describe_faults(None, ())):
             outlook: Prospect = "unsure" if self._is_chancy() or not self._electors else "electing"
             return self._summarize(outlook, vacancy, side=self._electors)
@@ -218,6 +218,15 @@ class Overview(Electorate):
             leaderless = phrase("waits.cluster.leaderless", nodes=self._electors)
             return self._summarize("electing", leaderless, side=self._electors)
         return self._summarize_deadlock()
+
+    def _summarize_missing_quorum(self, headline: WaitPhrase) -> Summary:
+        """Say that no node has a quorum, unless a membership change in progress may alter that.
+
+        A node that is being added can be the only one with the links to win an election.
+        """
+        if any(map(self.may_gain_successor, self._leaders)):
+            return self._summarize("unsure", _VACANT)
+        return self._summarize("blocked", headline)
 
     def _summarize_deadlock(self) -> Summary:
         """Say why no node that has the links to lead will be elected."""

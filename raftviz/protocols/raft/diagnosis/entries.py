@@ -372,6 +372,10 @@ def explain_at_leader(cluster: ClusterView, leader: Core, index: Index, subject:
             explanation += cluster.without_messages().explain_obstacles(leader.id, missing)
     elif shortfall := cluster.explain_shortfall(leader.id, replicas):
         explanation += shortfall
+    elif _follows_own_removal(leader, target):
+        # The leader may step down before any message commits the entry.
+        explanation += cluster.without_messages().explain_obstacles(leader.id, missing)
+        explanation.append(phrase("waits.leader.leaving", node=leader.id, term=leader_term))
     else:
         goal = partial(_is_acknowledged, target)
         explanation += cluster.explain_replication(leader, goal, missing)
@@ -382,6 +386,12 @@ def explain_at_leader(cluster: ClusterView, leader: Core, index: Index, subject:
         shown,
         (term, leader_term),
     )
+
+
+def _follows_own_removal(leader: Core, index: Index) -> bool:
+    """Return whether a leader's entry at `index` comes after the one that removes the leader."""
+    is_removed = leader.id not in leader.configuration.voters
+    return is_removed and index > leader.state.persistent.log.configuration_index
 
 
 def _is_acknowledged(index: Index, leader: Core, peer: Core) -> bool:

@@ -11,7 +11,7 @@ from raftviz.explain.diagnosis.electorate import Protection
 from raftviz.explain.diagnosis.overview import Overview
 from raftviz.protocols.raft.algorithm.commitment import blocking_index
 from raftviz.protocols.raft.algorithm.core import TRANSFER, Core
-from raftviz.protocols.raft.algorithm.membership import may_campaign
+from raftviz.protocols.raft.algorithm.membership import is_settled, may_campaign
 from raftviz.protocols.raft.diagnosis.cluster_view import (
     ClusterView,
     commit_tallies,
@@ -78,6 +78,14 @@ class _RaftOverview(Overview):
     def may_gain_quorum(self, leader: NodeId) -> bool:
         side = [each for each in self._find_linked(leader) if not self._rejects(each, leader)]
         return not self._has_support(leader) and is_planned_quorum(self._nodes[leader], side)
+
+    def may_gain_successor(self, leader: NodeId) -> bool:
+        own = self._nodes[leader]
+        is_catching_up = own.state.leader is not None and own.state.leader.change is not None
+        if is_settled(own.state) and not is_catching_up:
+            return False
+        sides = map(self._find_linked, self._find_linked(leader))
+        return any(map(own.is_commit_quorum, sides))
 
     def followers(self, leader: NodeId) -> Collection[NodeId]:
         return followers(self._nodes[leader])
