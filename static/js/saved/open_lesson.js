@@ -11,6 +11,9 @@ import { editDraft, isDraftListed, openDraft, readDraft, readMyLessons } from '.
  * @typedef {'list'|'import'|'builtin'|'exercise'} Origin
  */
 
+/** How many undone edits a new edit may discard. Someone who undoes more may have gone too far. */
+const MAX_DISCARDED_EDITS = 2;
+
 /** @param {string} text */
 const isBlank = (text) => text.trim() === '';
 
@@ -27,7 +30,7 @@ export function createOpenLesson() {
    * @type {string|null}
    */
   let backup = null;
-  let hasRedo = false;
+  let undoneCount = 0;
   let isCopy = entry === null;
   let isExercise = false;
   let isEdited = false;
@@ -40,7 +43,7 @@ export function createOpenLesson() {
     if (isCopy || isGone || isBlank(text)) {
       isSaved = openDraft(text, true);
     } else {
-      const keepsBackup = hasRedo && backup !== text;
+      const keepsBackup = undoneCount > 0 && backup !== text;
       isSaved = editDraft(entry, text, keepsBackup ? null : backup);
       if (isSaved) entry = text;
       if (isSaved && !keepsBackup) backup = null;
@@ -60,6 +63,7 @@ export function createOpenLesson() {
     text = opened;
     entry = continuesEntry ? opened : null;
     backup = null;
+    undoneCount = 0;
     isExercise = origin === 'exercise';
     isCopy = isExercise || origin === 'builtin' || (isListed && !continuesEntry);
     // Restored work that could not be saved exists nowhere else.
@@ -84,12 +88,14 @@ export function createOpenLesson() {
 
     /**
      * @param {string} edited
-     * @param {{canRedo?: boolean}} [history] Whether the editor now has undone edits.
+     * @param {{undone?: number}} [history] How many edits Redo can now bring back.
      */
-    edit(edited, { canRedo = false } = {}) {
+    edit(edited, { undone = 0 } = {}) {
       if (edited === text) return;
-      hasRedo = canRedo;
-      if (canRedo && backup === null && !isBlank(text)) [backup, entry] = [entry, null];
+      // A new edit ends Redo. Forgetting the backup leaves it in the list for good.
+      if (undone === 0 && undoneCount > MAX_DISCARDED_EDITS) backup = null;
+      undoneCount = undone;
+      if (undone > 0 && backup === null && !isBlank(text)) [backup, entry] = [entry, null];
       // A cleared editor keeps its entry only for the case that the same text comes back.
       if (isBlank(text) && !isBlank(edited) && edited !== entry) entry = null;
       text = edited;

@@ -130,6 +130,19 @@ test('Redo is offered after Undo, and either it or an edit leaves one entry', as
   assert.deepEqual([readMyLessons(), byId('undone').hidden], [[`${MONDAY}# Other`], true]);
 });
 
+test('an edit after many Undos leaves the undone work listed, but Redo leaves one entry', async (context) => {
+  const page = await openPage(context);
+  const press = (id) => [1, 2, 3].forEach(() => byId(id).click());
+  for (const digit of '123') page.input(page.text().length, `#${digit}`, 'input.paste');
+  press('undo');
+  press('redo');
+  assert.deepEqual(readMyLessons(), [`${MONDAY}#1#2#3`]);
+  press('undo');
+  page.type('#');
+  page.type(' Other');
+  assert.deepEqual(readMyLessons(), [`${MONDAY}# Other`, `${MONDAY}#1#2#3`]);
+});
+
 test('the keys for Undo and Redo work outside the fields, but not in a dialog', async (context) => {
   const page = await openPage(context);
   function textAfter(shiftKey) {

@@ -20,7 +20,7 @@ function openTab() {
     schema: () => null,
     moved() {},
     changed(text, cause) {
-      if (cause === 'edit') lesson.edit(text, { canRedo: code.canRedo() });
+      if (cause === 'edit') lesson.edit(text, { undone: code.undoneCount() });
       if (cause !== 'replacement') return;
       code.clearHistory();
       lesson.open(text, 'import');
@@ -70,17 +70,19 @@ function run(seed) {
     const after = tab.code.text();
     if (after === before) return;
     assert.ok(after.startsWith(tab.first), `seed ${seed}: the history left the lesson`);
-    if (tab.code.canRedo() && !tab.backup) tab.backup = before;
+    const undone = tab.code.undoneCount();
+    if (undone > 0 && !tab.backup) tab.backup = before;
     else if (!tab.isCopy) forget(before);
-    if (!tab.code.canRedo()) {
-      forget(tab.backup);
+    if (undone === 0) {
+      if (tab.undone <= 2) forget(tab.backup);
       tab.backup = null;
     }
+    tab.undone = undone;
     latest.push(after);
     tab.isCopy = false;
   }
 
-  const began = (tab, isCopy) => Object.assign(tab, { first: tab.code.text(), isCopy, backup: null });
+  const began = (tab, isCopy) => Object.assign(tab, { first: tab.code.text(), isCopy, backup: null, undone: 0 });
   tabs.forEach((tab) => began(tab, true));
   let lastSaver = tabs[1];
 
