@@ -206,6 +206,28 @@ export function keyed(parent, keyOf, create, update, { recycle = false } = {}) {
 }
 
 /**
+ * Creates a `pointerenter` handler that reports the start and the end of a hover. An element that is removed from under
+ * the pointer gets no `pointerleave`, so the hover also ends when the pointer is over anything else.
+ * @param {() => void} onStart
+ * @param {() => void} onEnd
+ * @returns {(event: Event) => void}
+ */
+export function trackHover(onStart, onEnd) {
+  return ({ currentTarget }) => {
+    const element = /** @type {Element} */ (currentTarget);
+    const listeners = new AbortController();
+    const { signal } = listeners;
+    function end() {
+      listeners.abort();
+      onEnd();
+    }
+    element.addEventListener('pointerleave', end, { signal });
+    document.addEventListener('pointerover', (event) => event.composedPath().includes(element) || end(), { signal });
+    onStart();
+  };
+}
+
+/**
  * Wraps a click handler so that a double-click or triple-click calls it once.
  * @param {() => void} handler
  * @returns {(event: UIEvent) => void}

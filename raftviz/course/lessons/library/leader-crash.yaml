@@ -353,8 +353,8 @@ try: |
     (`noop_on_election`). Write to the leader, crash it before it replies, and elect a new one. What does the new leader
     need before it can apply that write?
   - Restart any crashed nodes and turn *No-op on election* back on. Isolate the leader, write to it and crash it.
-    Elect a new leader before you heal the network. Then restart the old leader and have the new one send heartbeats.
-    Does the write survive?
+    Elect a new leader before you heal the network. Then restart the old leader. Click the new leader, and press *More*,
+    then *Send heartbeats*. Does the write survive?
 by_hand: [2]
 needs: [election]
 next: [two-sides]

@@ -4,7 +4,7 @@
  */
 
 import { firstAtLeast } from './timeline/time_scale.js';
-import { attr, createButton, hide, html, keyed, style, text, toggle } from '../../lib/dom.js';
+import { attr, createButton, hide, html, keyed, style, text, toggle, trackHover } from '../../lib/dom.js';
 import { milliseconds } from '../../queries/words/format.js';
 import { displayedRunKey } from '../../queries/run/shown_run.js';
 import { whyTopic } from '../../queries/run/why_topic.js';
@@ -159,7 +159,7 @@ export function createEvents(root, dispatch) {
     const path =
       seq === null ? undefined : lastModel?.event(seq)?.changes.find(([[section]]) => section === 'messages')?.[0];
     const message = path ? Number(path[1]) : null;
-    if (lastModel && message !== lastModel.pointed) dispatch({ type: 'point', message });
+    dispatch({ type: 'point', message });
   }
 
   const drawRows = keyed(
@@ -172,8 +172,10 @@ export function createEvents(root, dispatch) {
           class: 'event-row',
           role: 'listitem',
           'data-ask': whyTopic('event', seq),
-          onpointerenter: () => highlightMessageOf(seq),
-          onpointerleave: () => highlightMessageOf(null),
+          onpointerenter: trackHover(
+            () => highlightMessageOf(seq),
+            () => highlightMessageOf(null),
+          ),
         },
         [
           createButton(
