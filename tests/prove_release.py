@@ -48,7 +48,7 @@ INTENDED: dict[str, str] = {
     r"^\[events\]\[0\]\[(data\].*\[bugs|changes\]\[1\]\[1)\] had 0 items, and has 1$": (
         "A ZAB link from 0.7.0 starts with the fixed bug broadcast-before-sync."
     ),
-    r"\[moment\]\[(say|reading|pace\]\[seconds)\]": (
+    r"\[moment\]\[(say|ranked|reading|pace\]\[seconds)\]": (
         "The story names the holders of entries and a missing no-op, and guesses no causes."
     ),
     r"python -m doctest python\.md\]\[exit code\]": (
@@ -66,7 +66,7 @@ INTENDED: dict[str, str] = {
     r"^\[/api/glossary/\w+\.json\].*\[terms\]\[3\d\]\[(lesson|step)\]": (
         "The lesson two-sides now introduces partitions."
     ),
-    r"^\[/api/search/\w+\.json\].*\[(answers\]|documents\]\[\d+\]\[(body|steps|place)\])": (
+    r"^\[/api/search/\w+\.json\].*\[(answers\]|documents\]\[\d+\]\[(body|steps|place|recap)\])": (
         "Five common questions are new, and some lessons are reworded or renumbered."
     ),
 }
