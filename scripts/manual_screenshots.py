@@ -66,6 +66,8 @@ def save_picture(page: Page, name: str, area: str) -> None:
     page.wait_for_load_state("networkidle")
     for theme in THEMES:
         page.emulate_media(color_scheme=theme)
+        # The colors' transitions begin only once the page has noticed the change.
+        wait_until(page, f"document.documentElement.dataset.theme === '{theme}'")
         # Playwright's `animations="disabled"` would move each paused message to the end of its path.
         page.evaluate(FINISH_RUNNING_ANIMATIONS)
         png = page.locator(area).screenshot()
