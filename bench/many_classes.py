@@ -2,8 +2,8 @@
 
     python -m bench.many_classes
 
-The costs come from `make bench ARGS=sizing`, with a margin. The behavior of classes is an assumption.
-The same seed gives the same result.
+The costs come from `make bench ARGS=sizing`, with a margin for slow machines.
+The behavior of classes is an assumption. The same seed gives the same result.
 """
 
 from __future__ import annotations
