@@ -12,7 +12,7 @@ from pathlib import Path
 
 from playwright.sync_api import Browser, CDPSession, Page
 
-from bench.comparison.results import SAME_CPU_TIME, Metric, Result
+from bench.comparison.results import SAME_CPU_TIME, SAME_ELAPSED_TIME, Metric, Result
 from bench.comparison.versions import Pair, Version
 from bench.page import open_page, running_browser, wait_until
 from bench.static_site import LESSON, PAGES, serving_folder
@@ -105,7 +105,7 @@ def first_command(pair: Pair) -> Iterator[Result]:
 def first_experiment(pair: Pair) -> Iterator[Result]:
     """Compare the wait for Try it and Write on a website, after reading a lesson's second step."""
     metrics = [
-        Metric("a website's first experiment, after reading", "ms", min_ratio=4),
+        Metric("a website's first experiment, after reading", "ms", min_ratio=SAME_ELAPSED_TIME),
         Metric("… the browser's CPU time during that wait", "ms"),
         Metric("… its CPU time while the student reads", "ms"),
     ]
