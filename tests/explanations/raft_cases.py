@@ -179,7 +179,7 @@ CASES = {
         ("entry", "node2", 1, 1), "committed", "waits.entry.later.copies",
     ),
     "entry from an earlier term, with two leaders for the current one": Case(
-        run({"isolate": "node1"}, {"force_new_cluster": "node1"}, *elect("node1"), *elect("node2"),
+        run({"isolate": "node1"}, {"force_new_cluster": "node1"}, SETTLE, *elect("node2"),
             write("node2"), given=logs([], [1], [1])),
         ("entry", "node2", 1, 1), "open", "waits.entry.later.copies",
     ),
