@@ -148,7 +148,9 @@ def test_too_many_polling_packets_are_logged_once(join: Join, server: Server) ->
     before = len(server.lines())
     requests.post(address, data="\x1e".join(["42[]"] * 1000), timeout=DEADLINE)
     server.wait_for_line("Too many packets", after=before)
-    assert len(server.lines()) == before + 1
+    # The client may already have polled its closed connection, which is another request.
+    logged = [line for line in server.lines()[before:] if "Invalid session" not in line]
+    assert len(logged) == 1
     join(transport="polling").open(sandbox={"nodes": 3})
 
 
