@@ -238,3 +238,16 @@ test('a running class that has moved to the lesson is linked', async (context) =
   await new Promise(setImmediate);
   assert.equal(document.querySelector('dialog [role=status] a')?.pathname, '/room/week-3');
 });
+
+test('a second click starts no second class while the first is opening', async (context) => {
+  await openPage(context);
+  const connect = context.mock.method(Socket.prototype, 'connect', function () {
+    return this;
+  });
+  // This class never opens, so the test needs its own copy of the module.
+  const { teachDraft } = await import('../../../static/js/controllers/open_in_class.js?opening');
+  void teachDraft(MONDAY);
+  void teachDraft(MONDAY);
+  await new Promise(setImmediate);
+  assert.equal(connect.mock.callCount(), 1);
+});

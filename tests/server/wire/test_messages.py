@@ -79,6 +79,7 @@ WRONG: list[tuple[str, tuple[Any, ...], str, str]] = [
     ("play", ({"rate": "fast"},), "play.rate", "0.01 to 10"),
     ("play", ({"rate": True},), "play.rate", "0.01 to 10"),
     ("play", ({"rate": float("nan")},), "play.rate", "0.01 to 10"),
+    ("play", ({"until_settled": "yes"},), "play.until_settled", "true"),
     ("pause", ({"now": 1},), "pause", "send an empty object ({})"),
     ("fork", ({},), "fork.at", "an event number"),
     ("branch", ({},), "branch.id", "a branch id"),
