@@ -134,7 +134,7 @@ function hasArrow(model, { id, to, done, outcome }) {
   const step = model.lesson?.steps[model.step];
   if (step) return isActiveInStep(model, id, step.start);
   if (model.time - done >= RESPONSE_DURATION) return false;
-  // An experiment's clock may stand still between actions, so a recent reply can be several actions old.
+  // An experiment's clock may be paused between actions, so a recent reply can be several actions old.
   return !model.origin?.step || isActiveSinceAction(model, id);
 }
 
