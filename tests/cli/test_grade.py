@@ -163,6 +163,7 @@ def test_solution_is_found_in_what_students_hand_in(folder: Path, form: str) -> 
         (f"{WRONG} {solution(MOVES[:1])}", "unsolved", "grade.best"),
         (f"{WRONG} {LINK[:-9]}", "invalid", "grade.among"),
         (f"{WRONG} {solution(MOVES)}".replace('"', "”").encode("cp1252"), "invalid", "grade.among"),
+        (f"{WRONG} {INDENTED.replace('  ', chr(0xA0))}".encode("cp1252"), "invalid", "grade.among"),
         (" ".join(f"{LINK}{number}" for number in range(101)), "invalid", "grade.solutions"),
         (zipped({"ann_1_10_a": LINK, "bob_2_20_a": WRONG}), "invalid", "grade.class"),
         (zipped({"a": LINK}, zipfile.ZIP_BZIP2), "invalid", "grade.zip"),

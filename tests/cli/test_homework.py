@@ -248,6 +248,16 @@ def test_solution_does_not_hide_an_unjudged_file_in_its_archive(run: Run) -> Non
     assert run({"ann_1_100_a.zip": zipped({"a": WRONG, "note": "Sorry."})})[0] == {}
 
 
+def test_zipped_screenshot_needs_a_review_but_a_documents_thumbnail_does_not(run: Run) -> None:
+    document = {"mimetype": "text", "content.xml": WRONG, "Thumbnails/thumbnail.png": "PNG"}
+    files = {
+        "ann_1_100_a.zip": zipped({"draft.json": WRONG, "solved.png": "PNG"}),
+        "bob_2_200_a.odt": zipped(document),
+    }
+    grades, warnings = run(files)
+    assert list(grades) == [2] and "solved.png" in warnings
+
+
 def test_archive_of_a_class_earns_nobody_points(run: Run) -> None:
     inner = zipped({"cs_101_2026_hw/ann_2_100_a": LINK, "cs_101_2026_hw/bob_3_100_a": WRONG})
     grades, warnings = run({"cs_101_2026_hw.zip": inner})

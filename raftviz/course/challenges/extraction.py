@@ -36,6 +36,12 @@ SYSTEM_FILE = re.compile(
     re.IGNORECASE,
 )
 MEDIA = re.compile(r"\.(png|jpe?g|gif|bmp|tiff?|heic|webp|emf|wmf|mov|mp4|webm|o?d?ttf)\Z", re.I)
+_UNREAD_MEDIA = b"(not unpacked)"
+"""Stands for the content of a screenshot or a video, which only the teacher can judge."""
+
+_DOCUMENT_MARKS = frozenset({"[Content_Types].xml", "mimetype"})
+"""The members by which Microsoft Office and OpenDocument files differ from other archives."""
+
 _PASTED_IMAGE = re.compile(rb"""(?<=src=["'])data:[^"']*""")
 
 _RTF_TOKEN = re.compile(
@@ -61,7 +67,10 @@ _PAGE_LINK = re.compile(r"/challenge/[\w-]|/published\b")
 _PROOFPOINT_2 = re.compile(r"(?<=/v2/url\?u=)[^&\s]+")
 _PROOFPOINT_3 = re.compile(r"(?<=/v3/__)\S+")
 _QUOTE = '["“”„«»\\ufffd]'  # A curly quote in another encoding is decoded as U+FFFD.
-_DOCUMENT = re.compile(rf"\{{\s*{_QUOTE}(?:raftviz_solution|challenge|commands|format){_QUOTE}")
+_SPACE = "[\\s\\ufffd]"  # So is a nonbreaking space.
+_DOCUMENT = re.compile(
+    rf"\{{{_SPACE}*{_QUOTE}(?:raftviz_solution|challenge|commands|format){_QUOTE}"
+)
 
 
 class Unpacker:
@@ -78,7 +87,12 @@ class Unpacker:
             raise archive_too_large()
         try:
             with zipfile.ZipFile(io.BytesIO(raw)) as archive:
-                for member in filter(_may_hold_solution, archive.infolist()):
+                is_document = not _DOCUMENT_MARKS.isdisjoint(archive.namelist())
+                for member in filter(_is_students_file, archive.infolist()):
+                    if MEDIA.search(member.filename):
+                        if not is_document:  # A document's pictures include its thumbnail.
+                            yield member.filename, _UNREAD_MEDIA
+                        continue
                     content = self._read(archive, member)
                     if content.startswith(ZIP_SIGNATURE):
                         for name, inner in self.unpack(content, depth + 1):
@@ -112,9 +126,9 @@ def archive_too_large() -> SolutionError:
     )
 
 
-def _may_hold_solution(member: zipfile.ZipInfo) -> bool:
+def _is_students_file(member: zipfile.ZipInfo) -> bool:
     is_system = any(map(SYSTEM_FILE.fullmatch, member.filename.split("/")))
-    return member.file_size > 0 and not is_system and not MEDIA.search(member.filename)
+    return member.file_size > 0 and not is_system
 
 
 def without_images(raw: bytes) -> bytes:
