@@ -68,7 +68,9 @@ def _installation(executable: Path) -> Iterator[Path]:
     folders = [executable.parent, executable.resolve().parent]
     with suppress(OSError):
         settings = (executable.parent.parent / "pyvenv.cfg").read_text("utf-8", "replace")
-        folders += map(Path, re.findall(r"^home *= *(.*)", settings, re.MULTILINE))
+        homes = map(Path, re.findall(r"^home *= *(.*)", settings, re.MULTILINE))
+        # A submission can bring this file, so it counts only if it names a Python installation.
+        folders += (home for home in homes if home.name == "bin" and any(home.glob("python*")))
     for folder in folders:
         if folder.name == "shims":  # A version manager, such as pyenv, keeps its versions nearby.
             yield folder.parent

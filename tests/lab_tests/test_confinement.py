@@ -108,6 +108,16 @@ def test_links_in_a_submission_do_not_widen_its_access(tmp_path: Path) -> None:
     assert "done" in output and hides_secret(output) == HAS_LANDLOCK
 
 
+@pytest.mark.parametrize("home", ["shims", "bin"])
+def test_venv_settings_in_a_submission_do_not_widen_its_access(tmp_path: Path, home: str) -> None:
+    script("lib/key", SECRET)
+    script("shims/python", "")
+    node = script("ann/bin/node", "cat lib/key; echo done")
+    Path("ann/pyvenv.cfg").write_text(f"home = {tmp_path / home}\n")
+    output = output_of(node)
+    assert "done" in output and hides_secret(output) == HAS_LANDLOCK
+
+
 def test_interpreter_under_the_home_folder_does_not_expose_the_rest(monkeypatch) -> None:
     script("home/.local/bin/tool", "cat home/.local/lib/library home/.local/share/key")
     script("home/.local/lib/library", "found")
