@@ -72,6 +72,8 @@ def _unpack(packed: bytes, max_bytes: int, where: str) -> bytes:
 
 def _decode(raw: bytes, where: str) -> str:
     """Decode a log. Raise Error if that would lose records, because only a part of it is UTF-16."""
+    if raw.startswith(bytes(4)):  # Rotating a log that is open leaves zeros in place of its text.
+        raw = raw.lstrip(b"\0")
     other = _WIDE_WORD if json.detect_encoding(raw).startswith("utf-8") else _NARROW_WORD
     if b"\0" in raw and (lost := other.search(raw)):
         line = raw.count(b"\n", 0, lost.start()) + 1

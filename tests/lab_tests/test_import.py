@@ -125,6 +125,11 @@ def test_gzip_is_unpacked_and_emoji_survive():
     assert loaded.line().simulation.events[-1].data["text"] == "🚀 中"
 
 
+def test_log_that_was_truncated_while_open_is_read():
+    Path("run.log").write_bytes(bytes(100) + TWO_LEADERS.encode())
+    assert run("run.log") == 1
+
+
 def test_gzip_is_unpacked_only_up_to_the_limit():
     packed = gzip.compress(b"x" * 1_000_000)[:-8]  # Reading to the end would find it damaged.
     assert error_reading(packed) == ("run", "trace.large")

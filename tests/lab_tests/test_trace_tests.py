@@ -51,7 +51,7 @@ def test_first_failed_or_else_last_test_is_imported(lines, name, node):
 def test_tests_are_found_in_the_json_output_of_go():
     lines = text(*VERBOSE).splitlines(keepends=True)
     imported = load(*(json.dumps({"Action": "output", "Output": line}) for line in lines))
-    assert imported.test == ("TestTwo", True, 3)
+    assert imported.test == ("TestTwo", 3)
 
 
 def test_single_test_keeps_the_lines_around_it():

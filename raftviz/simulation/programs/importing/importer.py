@@ -37,7 +37,6 @@ class ChosenTest(NamedTuple):
     """The test that was imported, out of `total` tests with trace lines."""
 
     name: str
-    has_failed: bool
     total: int
 
 
@@ -157,7 +156,7 @@ def _import_tests(
         return _import_run(files, (), time_unit, first_index)
     return replace(
         chosen,
-        test=ChosenTest(chosen_sections[0].name, _has_failed(chosen_sections), tests.total),
+        test=ChosenTest(chosen_sections[0].name, tests.total),
         others=[(each[0].name, it) for each, it in outcomes if each is not chosen_sections],
         outside=json_lines.count_outside(files, chosen_sections),
         is_one_run=all(section.is_announced for section in chosen_sections),
