@@ -10,9 +10,10 @@ from urllib.parse import quote
 from playwright.sync_api import BrowserContext, Page, expect
 
 from tests.browser.axe import axe_violations
-from tests.browser.classroom import PHONE, close_dialog, dispatch, press_forward
+from tests.browser.classroom import PHONE, close_dialog, dispatch, join, press_forward, teach_dialog
 from tests.browser.room import Room
 from tests.server.process import Server
+from tests.server.sockets.classes import ELECT, LEADER, SECRET, SPOILER, source
 
 Contexts = Callable[..., BrowserContext]
 BUILT_IN = "When the leader crashes"
@@ -142,3 +143,22 @@ def test_lesson_that_cannot_be_taught_is_reported_first(context: Contexts, start
         page.locator(undo).click()
     expect(page.locator("#own-lecture li").last).to_contain_text("Broken")
     expect(problem).to_be_empty()
+
+
+def test_student_gets_the_step_after_a_question_only_when_it_is_revealed(context, server) -> None:
+    teacher = Room(context().new_page())
+    teacher.page.goto(f"{server.url}/edit#yaml={quote(source(ELECT, LEADER, SPOILER))}")
+    expect(teacher.page.get_by_label("Lesson title")).to_have_value("Mine")
+    teacher.page.goto(f"{server.url}/draft")
+    teacher.wait_until_open()
+    teacher.press("Teach")
+    code = teach_dialog(teacher).locator(".teach-code").inner_text()
+    close_dialog(teacher)
+    student = join(context(**PHONE).new_page(), server, code)
+    dispatch(teacher, type="lessonStep", index=1)
+    student.wait_for("model.classroom.question?.open")
+    assert SECRET not in str(student.model("session.lesson.steps"))
+
+    dispatch(teacher, type="lessonStep", index=2)
+    student.wait_for(f"model.view.nodes.node1.stateMachine.x === '{SECRET}'")
+    expect(student.page.get_by_text(SPOILER["title"], exact=True)).to_be_visible()

@@ -275,6 +275,7 @@ def test_class_of_another_browser_is_listed_opened_and_deleted(
     classes, question = page.locator("#class-list li"), page.get_by_role("alertdialog")
     press(page, "Delete…")
     assert not axe_violations(page, "[role=alertdialog]")
+    expect(question.locator(".wrap-row")).to_have_css("justify-content", "end")
     page.keyboard.press("Enter")  # Cancel has the focus.
     expect(question).to_have_count(0)
     assert page.request.get(f"{server.url}/room/{room}").ok

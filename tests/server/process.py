@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import base64
+import json
 import os
 import re
 import signal
@@ -10,6 +12,7 @@ import sys
 import tempfile
 import threading
 import time
+import zlib
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any, ClassVar
@@ -23,6 +26,13 @@ ROOT = Path(__file__).resolve().parents[2]
 FIRST_PORT = 5110
 DEADLINE = 60.0
 RUN_APP = "import runpy; runpy.run_path('app.py', run_name='__main__')"
+
+
+def unpacked(message: dict[str, Any]) -> dict[str, Any]:
+    """Decompress a message, if it is compressed."""
+    if "packed" not in message:
+        return message
+    return json.loads(zlib.decompress(base64.b64decode(message["packed"])))
 
 
 class Server:
@@ -150,6 +160,7 @@ class Client:
             "place",
             "role",
             "own",
+            "steps",
         ):
             self._io.on(name, lambda payload, name=name: self._on_message(name, payload))
         self._io.on("disconnect", self._on_disconnect)
@@ -157,7 +168,7 @@ class Client:
 
     def _on_message(self, name: str, payload: dict[str, Any]) -> None:
         with self._changed:
-            self.messages.append((name, payload))
+            self.messages.append((name, unpacked(payload)))
             self._changed.notify_all()
 
     def _on_disconnect(self, *_reason: object) -> None:

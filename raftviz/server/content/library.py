@@ -316,7 +316,7 @@ class LessonLibrary:
             **message_control(lesson),
             "course": self._position(card["id"], "en"),
             "steps": [wire_step(step) for step in run.steps],
-            "longest": longest(run),
+            "longest": longest(run.simulation, (step.end_seq for step in run.steps)),
         }
         return RoomStart(session, branch)
 

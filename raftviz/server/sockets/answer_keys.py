@@ -36,7 +36,7 @@ _latest_outcomes: weakref.WeakKeyDictionary[Room, tuple[WireStep, Outcome]] = (
 
 def visible_session(room: Room, role: ClientRole, client: ConnectedClient) -> SessionInfo:
     """Return the room's session description, without the answers that the client may not read."""
-    session = public_session(room.session)
+    session = public_session(room.view_for(role).session)
     is_student = role is ClientRole.VIEWER and room.classroom.in_progress
     is_author = role.is_teacher and session.get("draft", False)
     may_read = is_author or has_teacher_access_in(room, client)
@@ -105,8 +105,10 @@ def _outcome(room: Room, index: int) -> Outcome:
 
 def _is_withheld(room: Room, client: ConnectedClient, step: int, rooms: RoomRegistry) -> bool:
     """Return whether the client must wait for a teacher to reveal the answer to `step`."""
-    if room.members.get(client.sid) is ClientRole.VIEWER and room.classroom.withholds(step):
-        return True
+    if room.members.get(client.sid) is ClientRole.VIEWER:
+        last_step = room.view_for(ClientRole.VIEWER).last_step
+        if room.classroom.withholds(step) or (last_step is not None and step >= last_step):
+            return True
     lesson_id = library_lesson_id(room.session)
     if has_teacher_access_in(room, client) or lesson_id is None:
         return False

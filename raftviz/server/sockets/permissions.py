@@ -48,8 +48,12 @@ def authorize_student_command(
 
 def _teacher_position(room: Room) -> HistoryPoint | None:
     """Return the teacher's position in the lesson, or None (the end of the branch) outside a lesson."""
+    if not room.active.lesson:
+        return None
     position = room.classroom.position or {}
     seq = position.get("seq")
-    if not room.active.lesson or position.get("branch") != room.active.id or type(seq) is not int:
-        return None
+    if position.get("branch") != room.active.id or type(seq) is not int:
+        # Until the teacher's page has sent a position, the class is at the end of its step.
+        step = room.classroom.progress.screen["step"] or 0
+        seq = room.session["lesson"]["steps"][: step + 1][-1]["end"]
     return HistoryPoint(room.active.id, min(max(seq, 1), room.active.last))

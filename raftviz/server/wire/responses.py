@@ -416,6 +416,11 @@ def pack(response: Response) -> Response:
     events = response.get("events")
     if not isinstance(events, Encoded) or sum(map(len, events.items)) < MIN_PACK_CHARACTERS:
         return response
-    text = Json.dumps(encode_long_lists(response), separators=(",", ":")).encode()
+    return PackedResponse(ok=True, packed=compress_message(response))
+
+
+def compress_message(message: Mapping[str, object]) -> str:
+    """Return a message as base64-encoded, zlib-compressed JSON."""
+    text = Json.dumps(encode_long_lists(message), separators=(",", ":")).encode()
     packed = deflate(text, 1 if len(text) > _FAST_PACK_CHARACTERS else 6)
-    return PackedResponse(ok=True, packed=base64.b64encode(packed).decode("ascii"))
+    return base64.b64encode(packed).decode("ascii")

@@ -7,10 +7,11 @@ import { t } from '../lib/i18n.js';
 import { checkboxGroup, field, textInput } from './forms.js';
 import { injectForm } from './inject_form.js';
 import { configurationOf, currentConfiguration } from '../queries/cluster/roles.js';
-import { addNodeCommands } from '../queries/cluster/timing.js';
+import { TIMING, sharedValue } from '../queries/cluster/timing.js';
 
 /** @import { Protocol } from '../queries/cluster/protocol.js' */
 /** @import { Model } from '../types.js' */
+/** @import { Command } from './quick_commands.js' */
 /** @import { Form } from './forms.js' */
 /** @typedef {(model: Model) => Form} ActionForm */
 
@@ -22,6 +23,21 @@ export function unusedName(nodes) {
   let number = nodes.length + 1;
   while (nodes.includes(`node${number}`)) number += 1;
   return `node${number}`;
+}
+
+/**
+ * @param {Model} model
+ * @param {string} id
+ * @returns {Command[]} The commands that add a member and, if it is a new node, give it the timing of the others.
+ */
+export function addNodeCommands(model, id) {
+  const settings = model.nodes.includes(id) ? [] : [TIMING.election_timeout, TIMING.latency, TIMING.loss];
+  const resent = settings.flatMap((setting) => {
+    const value = sharedValue(setting, model);
+    const isChanged = value && String(value) !== String(setting.initial(model));
+    return isChanged ? [setting.command(value, [...model.nodes, id])] : [];
+  });
+  return [{ add_node: id }, ...resent.filter((command) => Object.keys(command).every(model.may))];
 }
 
 /** Adds a node to the cluster. @type {ActionForm} */

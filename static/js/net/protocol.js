@@ -73,6 +73,7 @@ export const PUSH = Object.freeze({
   place: 'place',
   role: 'role',
   own: 'own',
+  steps: 'steps',
   progress: 'progress',
 });
 

@@ -31,7 +31,7 @@ import { MAX_REQUEST_BYTES, REQUEST, REQUEST_TIMEOUT, PUSH, RequestError } from 
 
 /**
  * Decodes base64-encoded, deflate-compressed JSON.
- * @param {string} packed Deflate-compressed JSON in base64, as the server sends large responses.
+ * @param {string} packed Deflate-compressed JSON in base64, as the server sends large messages.
  * @returns {Promise<any>}
  */
 export function unpack(packed) {
@@ -114,7 +114,7 @@ export function createLink(showProgress) {
   /** The frame handler. @type {(frame: any) => void} */
   let onFrame = () => {};
   /**
-   * The tail of the queue that keeps messages in order while a frame is being decompressed.
+   * The tail of the queue that keeps messages in order while a frame or a message is being decompressed.
    * @type {Promise<void>|null}
    */
   let unpacking = null;
@@ -238,7 +238,8 @@ export function createLink(showProgress) {
     on(name, callback) {
       if (name === PUSH.frame) onFrame = callback;
       socket.on(name, (message) => {
-        if (unpacking) enqueue(() => callback(message));
+        if (message?.packed) enqueue(() => unpack(message.packed).then(callback));
+        else if (unpacking) enqueue(() => callback(message));
         else callback(message);
       });
     },

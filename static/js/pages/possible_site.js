@@ -4,7 +4,8 @@
  */
 
 import { attr, hide, text } from '../lib/dom.js';
-import { fetchComputed, prefetchEngine } from '../site/engine_access.js';
+import { prefetchEngine } from '../site/engine_access.js';
+import { fetchComputed } from '../site/fetch_computed.js';
 import { describeError } from '../lib/error_text.js';
 import { fetchTranslations, setLanguage } from '../lib/i18n.js';
 import { urlOf } from '../lib/urls.js';

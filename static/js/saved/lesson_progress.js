@@ -27,17 +27,11 @@ import { browserStorage, readStoredValue, writeStoredValue } from '../lib/storag
  */
 
 /**
- * @typedef {object} ProgressSummary
- * @property {'new'|'begun'|'done'} state
- * @property {number} step The 1-based step at which to resume.
- * @property {number} seen The number of steps viewed.
- * @property {number} share The completed fraction of the lesson, from 0 to 1.
+ * @typedef {object} Score
  * @property {number} right The number of correct first answers.
  * @property {number} asked The number of questions answered.
  * @property {number} questions The number of questions in the lesson.
  */
-
-/** @typedef {Pick<ProgressSummary, 'right'|'asked'|'questions'>} Score */
 
 /** @typedef {'right'|'wrong'|'skipped'|'withheld'} Verdict */
 
@@ -58,7 +52,7 @@ function isValidProgress(value) {
  * Lists the 0-based steps that have been viewed. Earlier releases could also store the last step without showing it.
  * @param {Pick<Progress, 'seen'|'step'>} progress
  */
-const seenSteps = ({ seen, step }) =>
+export const seenSteps = ({ seen, step }) =>
   seen?.filter((index) => index < step) ?? Array.from({ length: step }, (_, index) => index);
 
 /**
@@ -82,23 +76,6 @@ export const scoreOf = ({ right, asked }, questions) => ({
   asked: Math.min(asked, questions),
   questions,
 });
-
-/**
- * Summarizes a record. A lesson counts as new if only its first step was viewed.
- * @param {Progress|undefined} progress
- * @param {number} steps The lesson's current number of steps, which may have changed since the last visit.
- * @param {number} [questions] The lesson's current number of questions.
- * @returns {ProgressSummary}
- */
-export function summarizeProgress(progress, steps, questions = 0) {
-  if (!progress) return { state: 'new', step: 1, seen: 0, share: 0, right: 0, asked: 0, questions };
-  const score = scoreOf(progress, questions);
-  const step = Math.min(Math.max(1, Math.round(progress.step)), steps);
-  const seen = new Set(seenSteps(progress).filter((each) => each < steps)).size;
-  if (progress.done) return { state: 'done', step, seen, share: 1, ...score };
-  if (step <= 1 && progress.asked === 0) return { state: 'new', step, seen, share: 0, ...score };
-  return { state: 'begun', step, seen, share: seen / steps, ...score };
-}
 
 /** Formats the number of unanswered questions; empty if there are none. @param {Score} score */
 export const unansweredText = ({ asked, questions }) =>

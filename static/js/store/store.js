@@ -13,6 +13,8 @@ import { savedRun } from './saved_run.js';
 
 /** @typedef {Pick<Opened, 'session'|'events'|'snapshot'> & {isLesson?: boolean}} Preview */
 
+/** @typedef {Parameters<Store['loaded']>[1] & {lesson: LessonInfo, branch: string, now: number}} MoreSteps */
+
 /**
  * @typedef {object} Store
  * @property {() => Session|null} session
@@ -35,6 +37,7 @@ import { savedRun } from './saved_run.js';
  *   loaded Stores a branch's events and commands from a response.
  * @property {(branch: string, answer: Pick<Opened, 'events'|'snapshot'>) => void} earlier Prepends earlier events to a
  *   branch.
+ * @property {(steps: MoreSteps) => void} extend Stores the steps that a student may read after a question.
  * @property {(frame: Frame) => void} frame Appends a frame that continues the stored events.
  * @property {(branch: Branch, active: string, gone?: string) => void} branched Adds or updates a branch and sets the
  *   active one. `gone` is an empty, abandoned branch to remove.
@@ -114,6 +117,12 @@ export function createStore(texts = null) {
     journals.set(id, known.with(events, stateBefore(snapshot), snapshot?.moments));
   }
 
+  /** @param {Session} sent */
+  function setSession(sent) {
+    rawSession = sent;
+    session = withAnswers(withTranslation(sent, texts), revealed);
+  }
+
   /** @type {Store['opened']} */
   function opened(response) {
     // A sandbox's preview lacks the seed, so the room's events replace it even if there are no more of them.
@@ -125,8 +134,7 @@ export function createStore(texts = null) {
     if (response.room !== room && !continuesPreview) journals.clear();
     room = response.room;
     if (response.routine) setRoutinePrefixes(response.routine);
-    rawSession = response.session;
-    session = withAnswers(withTranslation(response.session, texts), revealed);
+    setSession(response.session);
     branches = response.branches;
     role = response.role;
     playing = response.playing;
@@ -208,6 +216,11 @@ export function createStore(texts = null) {
     excerpt,
     loaded,
     earlier,
+    extend(steps) {
+      if (rawSession) setSession({ ...rawSession, lesson: steps.lesson });
+      // A page that joined during an experiment lacks the earlier events. It fetches them when the class returns.
+      if (steps.snapshot || steps.events[0]?.seq <= last(steps.branch) + 1) loaded(steps.branch, steps, steps.now);
+    },
     frame,
     branched,
     activate(id) {

@@ -8,8 +8,8 @@ import {
   gradeAnswers,
   readProgress,
   scoreText,
-  summarizeProgress,
 } from '../../../static/js/saved/lesson_progress.js';
+import { summarizeProgress } from '../../../static/js/features/catalog/progress_summary.js';
 import { test } from '../suite.js';
 
 const question = { question: '?', choices: ['a', 'b'], answer: 'a' };

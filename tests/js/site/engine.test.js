@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { fetchComputed, prefetchEngine } from '../../../static/js/site/engine_access.js';
+import { prefetchEngine } from '../../../static/js/site/engine_access.js';
+import { fetchComputed } from '../../../static/js/site/fetch_computed.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { flush } from '../fake_dom.js';
 import { test } from '../suite.js';

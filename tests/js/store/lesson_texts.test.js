@@ -133,3 +133,16 @@ test('exposes placeholder values and renders an unknown nested phrase as empty',
     '尝试送达：。',
   );
 });
+
+test('later steps extend the run of a student who has its start, and only the text of one who lacks it', () => {
+  const whole = recorded('election');
+  const { end } = steps[1];
+  const more = { lesson: session.lesson, branch: 'main', events: whole.events.slice(end), now: whole.now };
+  const start = { ...whole, session: { ...session, lesson: { ...session.lesson, steps: [] } } };
+  for (const [branch, last] of Object.entries({ main: whole.events.length, experiment: 0 })) {
+    const store = createStore();
+    store.opened({ ...start, branch, events: whole.events.slice(0, end) });
+    store.extend(more);
+    assert.deepEqual([store.last('main'), store.session().lesson.steps], [last, steps]);
+  }
+});

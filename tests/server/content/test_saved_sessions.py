@@ -145,7 +145,7 @@ def _assert_broadcasts_match_saved(harness: RoomHarness, branch: str) -> None:
         assert saved["cluster"] == harness.room.session["cluster"]
         for branch in saved["branches"]:
             assert held[branch["id"]]["log"] == branch["log"], branch["id"]
-            resynced = harness.room.resync(branch["id"], 0)["log"]
+            resynced = harness.room.resync(harness.room.branches.get(branch["id"]), 0)["log"]
             assert resynced == {"at": 0, "done": branch["log"]}
 
     check()

@@ -104,7 +104,7 @@ def test_idle_room_keeps_its_latest_moment_and_loss_after_a_restart(tmp_path: Pa
     for each in (room, restored):
         welcome = each.welcome(ClientRole.VIEWER, None)
         assert not any("moment" in event for event in welcome["events"].decode())
-        assert shown(welcome) == shown(each.resync("main", 0, slow=True)) == expected
+        assert shown(welcome) == shown(each.resync(each.active, 0, slow=True)) == expected
         assert shown(each.active.before(5_000, Limits(events_per_page=100))) == expected
     assert not restored.active.encoded.complete, "the idle events are not read"
     stored.request(room, Fork(HistoryPoint("main", 5_000)))

@@ -413,7 +413,7 @@ def test_reconnect_sends_only_missing_events() -> None:
     )
     assert harness.room.welcome(ClientRole.VIEWER, HistoryPoint("b7", held))["from"] == 1
     assert harness.room.welcome(ClientRole.VIEWER, HistoryPoint("main", 10**6))["from"] == 1
-    assert harness.room.resync("main", held)["from"] == held + 1
+    assert harness.room.resync(harness.room.active, held)["from"] == held + 1
 
 
 def test_long_history_is_sent_as_a_snapshot() -> None:

@@ -71,6 +71,12 @@ def asking(question: str, *choices: str, answer: int = 0) -> Json:
 
 LEADER = asking("Who leads?", "node1", "node2")
 NODES = asking("How many nodes?", "Three", "Two", "Four")
+SECRET = "walrus"
+SPOILER = {
+    "title": f"A {SECRET}",
+    "say": f"node1 leads, and stores a {SECRET}.",
+    "do": [{"write": {"to": "node1", "key": "x", "value": SECRET}}, {"settle": True}],
+}
 
 
 def source(*steps: Json, title: str = "Mine", name: str = "mine") -> str:
@@ -88,6 +94,18 @@ def go(teacher: Client, welcome: Json, step: int, language: str = "en") -> Json:
 
 def rejoin(teacher: Client, welcome: Json) -> Json:
     return teacher.open(room=welcome["room"], token=welcome["token"])
+
+
+def check_steps_arrive(teacher: Client, student: Client) -> None:
+    """Check that a student gets a draft's later steps just before the class moves to them."""
+    whole = teacher.open(draft=source(ELECT, LEADER, SPOILER))
+    teacher.request_ok("teach", {"on": True})
+    events = student.open(room=whole["room"])["events"]
+    go(teacher, whole, 2)
+    student.wait_for(lambda: student.received("place"))
+    names = [name for name, _ in student.messages]
+    assert names.index("steps") < names.index("place")
+    assert events + student.received("steps")[0]["events"] == whole["events"]
 
 
 def check_draft_survives(teacher: Client, restart: Callable[[], Client]) -> None:

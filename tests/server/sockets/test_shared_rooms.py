@@ -24,7 +24,12 @@ from tests.server.redis_helpers import (
     settle,
 )
 from tests.server.room_helpers import best_solution
-from tests.server.sockets.classes import check_draft_survives, start_lecture, wait_for_lesson
+from tests.server.sockets.classes import (
+    check_draft_survives,
+    check_steps_arrive,
+    start_lecture,
+    wait_for_lesson,
+)
 
 pytestmark = pytest.mark.integration
 
@@ -315,3 +320,7 @@ def test_draft_of_a_class_outlives_its_process(both: tuple[Server, Server], join
         return join(there)
 
     check_draft_survives(join(here), restart)
+
+
+def test_later_steps_reach_a_student_of_another_process(both, join: Join) -> None:
+    check_steps_arrive(*map(join, both))

@@ -2,13 +2,14 @@
 
 import { CHALLENGES_KEY, readResults } from '../../saved/challenge_progress.js';
 import { createButton, html } from '../../lib/dom.js';
-import { PROGRESS_KEY, readProgress, scoreText, summarizeProgress } from '../../saved/lesson_progress.js';
+import { PROGRESS_KEY, readProgress, scoreText } from '../../saved/lesson_progress.js';
 import { MASTERY_KEY } from '../../saved/mastery.js';
 import { readStored, writeStored } from '../../lib/storage.js';
 import { urlOf } from '../../lib/urls.js';
 import { t } from '../../lib/i18n.js';
 import { unfold } from './folds.js';
 import { recommendLesson } from './next_lesson.js';
+import { summarizeProgress } from './progress_summary.js';
 
 /** @import { Level } from './search.js' */
 

@@ -61,7 +61,7 @@ function confirmDeletion(description) {
   const dialog = html(
     'dialog',
     {
-      class: 'class-confirm overlay',
+      class: 'confirm overlay',
       role: 'alertdialog',
       'aria-labelledby': title.id,
       'aria-describedby': warning.id,

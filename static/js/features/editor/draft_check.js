@@ -4,7 +4,7 @@
  */
 
 import { MAX_DRAFT_BYTES, hasUnfinishedQuestion } from '../../saved/draft.js';
-import { fetchComputed } from '../../site/engine_access.js';
+import { fetchComputed } from '../../site/fetch_computed.js';
 import { propertyName } from '../../queries/cluster/property_names.js';
 import { failureText } from '../../queries/words/failure_text.js';
 import { nodeList } from '../../queries/words/format.js';

@@ -1,7 +1,7 @@
 /** Plays the run that reaches a grid of logs, in a dialog over the page. */
 
 import { html } from '../../lib/dom.js';
-import { fetchComputed } from '../../site/engine_access.js';
+import { fetchComputed } from '../../site/fetch_computed.js';
 import { fetchOptionalJson } from '../../lib/fetching.js';
 import { setLanguage } from '../../lib/i18n.js';
 import { loadStylesheet } from '../../lib/stylesheet.js';

@@ -1,6 +1,6 @@
 /** Fetches practice questions. */
 
-import { fetchComputed } from '../../site/engine_access.js';
+import { fetchComputed } from '../../site/fetch_computed.js';
 import { describeError } from '../../lib/error_text.js';
 import { fetchResource } from '../../lib/fetching.js';
 import { isSite, urlOf } from '../../lib/urls.js';

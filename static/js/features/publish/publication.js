@@ -1,6 +1,6 @@
 /** Turns a draft lesson into its published forms: a link, embed code and an offline page. */
 
-import { fetchComputed } from '../../site/engine_access.js';
+import { fetchComputed } from '../../site/fetch_computed.js';
 import { describeError } from '../../lib/error_text.js';
 import { language, t } from '../../lib/i18n.js';
 import { pagePath } from '../../lib/urls.js';

@@ -84,18 +84,3 @@ export function sharedValue(setting, model) {
   const [first = setting.initial(model), ...rest] = valuesInEffect(setting, model);
   return rest.every((value) => String(value) === String(first)) ? first : null;
 }
-
-/**
- * @param {Model} model
- * @param {string} id
- * @returns {Command[]} The commands that add a member and, if it is a new node, give it the timing of the others.
- */
-export function addNodeCommands(model, id) {
-  const settings = model.nodes.includes(id) ? [] : [TIMING.election_timeout, TIMING.latency, TIMING.loss];
-  const resent = settings.flatMap((setting) => {
-    const value = sharedValue(setting, model);
-    const isChanged = value && String(value) !== String(setting.initial(model));
-    return isChanged ? [setting.command(value, [...model.nodes, id])] : [];
-  });
-  return [{ add_node: id }, ...resent.filter((command) => Object.keys(command).every(model.may))];
-}

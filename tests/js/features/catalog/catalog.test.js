@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { recommendLesson } from '../../../../static/js/features/catalog/next_lesson.js';
-import { summarizeProgress } from '../../../../static/js/saved/lesson_progress.js';
+import { summarizeProgress } from '../../../../static/js/features/catalog/progress_summary.js';
 import { toQueryString, parseQuery, wordsOf } from '../../../../static/js/features/catalog/search.js';
 import { test } from '../../suite.js';
 

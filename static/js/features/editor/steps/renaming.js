@@ -55,7 +55,8 @@ export function oldNamesInTexts(before, after) {
     ...[title, say, ask?.question, ask?.why],
     ...(ask?.choices ?? []).map((choice) => choice.text),
   ]);
-  const words = new Set([lesson.title, lesson.summary, ...stepTexts].join(' ').match(NAME));
+  const names = [lesson.title, lesson.summary, ...stepTexts].join(' ').match(NAME) ?? [];
+  const words = new Set(names.flatMap((name) => [name, ...name.split('-')])); // "S1-S2" names two nodes.
   return old.cluster.nodes.filter((node) => !lesson.cluster.nodes.includes(node) && words.has(node));
 }
 

@@ -9,6 +9,7 @@ import {
 } from '../../../../../static/js/features/editor/steps/cluster_edits.js';
 import { setGrammars } from '../../../../../static/js/features/editor/steps/grammar.js';
 import { readOutline } from '../../../../../static/js/features/editor/steps/lesson_source.js';
+import { oldNamesInTexts } from '../../../../../static/js/features/editor/steps/renaming.js';
 import {
   addShorthand,
   setStepKeys,
@@ -144,4 +145,9 @@ test('a change of protocol keeps only the broken rules that the new one has', ()
 
 test('a comma between parentheses does not separate values', () => {
   assert.deepEqual(['put(k,v)', 'A, f(x, y), 3'].map(typedValues), ['put(k,v)', ['A', 'f(x, y)', 3]]);
+});
+
+test('old names that a hyphen joins are reported', () => {
+  const source = `${START}    say: The S1-S2 link is cut, and S3 waits.\n`;
+  assert.deepEqual(oldNamesInTexts(source, setNames(source, ['N1', 'N2', 'N3'])), ['S1', 'S2']);
 });

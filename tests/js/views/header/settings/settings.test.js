@@ -6,7 +6,7 @@ import { PROTOCOLS } from '../../../../../static/js/queries/cluster/protocols.js
 import { changedLabels } from '../../../../../static/js/queries/cluster/changed_settings.js';
 import { defaultNodeIds, keptSettings } from '../../../../../static/js/views/header/settings/kept_settings.js';
 import { restoreCommands } from '../../../../../static/js/commands/restore_defaults.js';
-import { addNodeCommands } from '../../../../../static/js/queries/cluster/timing.js';
+import { addNodeCommands } from '../../../../../static/js/commands/command_fields.js';
 import { all, control, fill, openRoom, texts } from '../../../room_page.js';
 import { test } from '../../../suite.js';
 
