@@ -143,7 +143,7 @@ def test_client_that_catches_up_gets_the_situation_of_its_branch() -> None:
     harness = after_failover()
     latest = expected(harness, harness.room.active.last)
     harness.do({"advance": 1}, "main", 1)
-    assert harness.room.resync(harness.room.active, 0)["situation"] == latest
+    assert harness.room.resync(harness.room.branches.get("main"), 0)["situation"] == latest
     current = harness.room.welcome(ClientRole.VIEWER, None)["situation"]
     assert current == expected(harness, harness.room.active.last) != latest
 
