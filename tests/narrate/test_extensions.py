@@ -140,7 +140,7 @@ def test_non_member_does_not_count_its_own_vote() -> None:
 def test_members() -> None:
     expect(
         "a server joins, and the leader leaves",
-        "node4 starts as a new node with an empty log. It is not a member yet and waits for a "
+        "node4 starts as a new node with an empty log. At first, it is not a member and waits for a "
         "leader to contact it.",
         "node1 first brings node4 up to index 1 as a non-voting learner, because a member that is"
         " far behind could delay commits.",

@@ -95,7 +95,7 @@ class Electorate(ABC):
         return None
 
     def outsiders(self) -> list[NodeId]:
-        """Return the working nodes that were removed from the cluster, but may start elections."""
+        """Return the working nodes that are not members of the cluster, but may start elections."""
         return []
 
     def _side(self, node: NodeId) -> list[NodeId]:
