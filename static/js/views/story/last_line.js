@@ -86,6 +86,8 @@ export function createLastLine() {
  */
 export function describeLosses(model, last) {
   const others = lostMoments(model).filter(({ seq }) => seq > model.origin.seq && seq !== last.moment?.seq);
-  const sentences = new Set(others.map(({ loss }) => loss && momentText(model, loss)));
-  return others.length > 0 ? { text: [...sentences].join(' '), seq: others[0].about } : null;
+  if (others.length === 0) return null;
+  const losses = [...new Set(others.map(({ loss }) => loss && momentText(model, loss)))].join(' ');
+  // Before another loss, these sentences would read as its headline.
+  return { text: last.moment?.loss ? t('caption.earlier', { losses }) : losses, seq: others[0].about };
 }

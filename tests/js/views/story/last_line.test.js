@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 
+import { t } from '../../../../static/js/lib/i18n.js';
 import { createLastLine, describeLosses } from '../../../../static/js/views/story/last_line.js';
 import { event } from '../../recorded.js';
 import { test } from '../../suite.js';
@@ -35,6 +36,12 @@ test("Last leaves out the moments and losses of a run's setup", () => {
 test('equal losses are told once, and a click asks about the first', () => {
   const moments = ['x', 'x', 'y'].map((key, index) => moment(index + 1, { loss: [key] }));
   assert.deepEqual(describeLosses(modelOf(moments), {}), { text: 'x y', seq: 1 });
+});
+
+test('an earlier loss is set apart from the loss that Last tells of', () => {
+  const moments = [moment(1, { loss: ['x'] }), moment(2, { loss: ['y'] }), moment(3)];
+  const beside = (last) => describeLosses(modelOf(moments.slice(0, last + 1)), { moment: moments[last] }).text;
+  assert.deepEqual([beside(1), beside(2)], [t('caption.earlier', { losses: 'x' }), 'x y']);
 });
 
 test('a loss that states a verdict waits with the verdicts', () => {
