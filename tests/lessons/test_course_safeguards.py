@@ -46,6 +46,15 @@ def test_precandidate_wins_despite_one_rejection() -> None:
     assert leaders(simulation) == ["node3"]
 
 
+def test_heartbeats_catch_up_the_restarted_node_in_the_prevote_task() -> None:
+    simulation = at("prevote")
+    (leader,) = leaders(simulation)
+    for command in ({"restart": "node1"}, {"heartbeat": leader}, {"settle": True}):
+        simulation.do(command)
+    for field in ("term", "log", "commitIndex"):
+        assert simulation.state("node1")[field] == simulation.state(leader)[field]
+
+
 def test_election_lesson_adopts_a_higher_term() -> None:
     simulation = at("election")
     simulation.do({"timeout": "node2"})

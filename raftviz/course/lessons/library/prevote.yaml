@@ -354,8 +354,9 @@ recap: |
   - Nodes that hear from a leader deny a pre-vote. If a majority does so, a rejoining node causes no disruption.
   - PreVote has a small cost. Every election takes one more round trip.
 try: |
-  - Restart node1 and let it catch up. Choose *More*, *Settings…*, and turn *PreVote* off. Isolate node1, make it time
-    out twice, and heal the links. Have the leader send heartbeats. What does node1's return cost now?
+  - Restart node1, and have the leader send heartbeats so that node1 catches up. Choose *More*, *Settings…*, and turn
+    *PreVote* off. Isolate node1, make it time out twice, and heal the links. Have the leader send heartbeats. What does
+    node1's return cost now?
   - Turn `pre_vote` on, and elect a leader if there is none. Isolate the leader and send it a write. Does it step down
     when it gets no replies? The next lesson adds the missing rule.
   - Restart any crashed nodes, heal all links, and have the leader send heartbeats. With `pre_vote` on, cut only the
