@@ -32,6 +32,18 @@ def test_low_phone_shows_five_nodes_in_three_groups(open_room: Open) -> None:
     room.expect_step(12)
 
 
+def test_low_phone_keeps_the_task_and_the_changed_settings_legible(open_room: Open) -> None:
+    room = open_on_phone(open_room, "/lesson/election")
+    start_experiment(room)
+    room.button("Next task").tap()
+    expect(room.button("Next task")).to_have_css("background-color", "rgba(0, 0, 0, 0)")
+
+    room.do("option: {pre_vote: true}")
+    label = room.page.locator(".header-cluster > span").first
+    expect(label).to_be_visible()
+    assert label.evaluate("(each) => each.scrollWidth <= each.clientWidth")
+
+
 def test_link_to_a_step_shows_it_but_a_reload_keeps_the_experiment(open_room: Open) -> None:
     path = "/lesson/partition?step=22"
     room = open_room(path, viewport=LAPTOP)
