@@ -35,8 +35,10 @@ def test_low_phone_shows_five_nodes_in_three_groups(open_room: Open) -> None:
 def test_low_phone_keeps_the_task_and_the_changed_settings_legible(open_room: Open) -> None:
     room = open_on_phone(open_room, "/lesson/election")
     start_experiment(room)
-    room.button("Next task").tap()
-    expect(room.button("Next task")).to_have_css("background-color", "rgba(0, 0, 0, 0)")
+    next_task = room.button("Next task")
+    next_task.hover()  # A tap leaves a phone's button in this state.
+    next_task.evaluate("(each) => each.getAnimations().forEach((fade) => fade.finish())")
+    expect(next_task).to_have_css("background-color", "rgba(0, 0, 0, 0)")
 
     room.do("option: {pre_vote: true}")
     label = room.page.locator(".header-cluster > span").first
