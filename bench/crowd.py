@@ -77,7 +77,7 @@ class Viewer:
                 if first & 0x0F == CLOSE:
                     return
                 self._handle_frame(data, first & 0x0F == BINARY)
-        except (asyncio.IncompleteReadError, ConnectionError):
+        except asyncio.IncompleteReadError, ConnectionError:
             return
         finally:
             for response in self.responses.values():

@@ -34,7 +34,7 @@ jobs:
           path: source
       - uses: actions/setup-python@v6
         with:
-          python-version: '3.13'
+          python-version: '3.15'
       - name: Install raftviz
         run: python -m pip install './source[site]'
       - id: pages

@@ -26,6 +26,8 @@ const window = new Window({ url: 'http://localhost/' });
 const BROWSER_GLOBALS =
   'document location DOMParser Range Node Text Element HTMLElement Event CustomEvent MutationObserver ResizeObserver';
 for (const name of BROWSER_GLOBALS.split(' ')) Reflect.set(globalThis, name, Reflect.get(window, name));
+// Every page is a first visit, so it must not find another page's data in Node's own storage.
+for (const name of ['localStorage', 'sessionStorage']) Reflect.deleteProperty(globalThis, name);
 // Nothing happens after the first frame, so lazy parts never load.
 const never = () => 0;
 Object.assign(globalThis, { window, matchMedia: window.matchMedia.bind(window) });

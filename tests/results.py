@@ -72,7 +72,7 @@ def _current_commit(folder: Path) -> str:
         done = subprocess.run(
             ["git", "rev-parse", "--short=8", "HEAD"], cwd=folder, capture_output=True, check=True
         )
-    except (OSError, subprocess.CalledProcessError):
+    except OSError, subprocess.CalledProcessError:
         return "unknown"
     return done.stdout.decode().strip()
 

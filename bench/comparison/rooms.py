@@ -12,7 +12,6 @@ from collections.abc import Awaitable, Callable, Iterator, Mapping
 from contextlib import closing, suppress
 from functools import partial
 from pathlib import Path
-from typing import TypeVar
 
 from bench.comparison.processes import run_workload
 from bench.comparison.results import SAME_CPU_TIME, SAME_ELAPSED_TIME, Metric, Result
@@ -30,12 +29,10 @@ TIMEOUT_SECONDS = 600
 REWIND_SEQ = 9_000
 SANDBOX = {"sandbox": {"nodes": 5, "seed": 1}}
 
-_T = TypeVar("_T")
 
-
-def _with_server(
-    version: Version, data: Path, work: Callable[[str], Awaitable[_T]], port: int = 0
-) -> _T:
+def _with_server[T](
+    version: Version, data: Path, work: Callable[[str], Awaitable[T]], port: int = 0
+) -> T:
     """Start a server on the folder `data`, and return the result of `work` on its URL."""
     server = LocalServer(str(data), port, root=version.root)
     try:

@@ -5,11 +5,10 @@ from __future__ import annotations
 import argparse
 import os
 from collections.abc import Callable
-from typing import TypeAlias
 
 from raftviz.errors import Error
 
-Subparsers: TypeAlias = "argparse._SubParsersAction[argparse.ArgumentParser]"
+type Subparsers = "argparse._SubParsersAction[argparse.ArgumentParser]"
 """The object that subcommands register their parsers with."""
 
 PROSE_FORMATS = ("narration", "story")

@@ -63,7 +63,7 @@ def _unpack(packed: bytes, max_bytes: int, where: str) -> bytes:
     try:
         with gzip.open(io.BytesIO(packed)) as stream:
             raw = stream.read(max_bytes + 1)
-    except (OSError, EOFError, zlib.error):
+    except OSError, EOFError, zlib.error:
         raise Error(kind="trace.gzip", where=where) from None
     if raw.startswith(_TAR_MARK, _TAR_MARK_AT):
         raise Error(kind="trace.archive", where=where)

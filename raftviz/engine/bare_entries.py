@@ -8,18 +8,16 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.notation import given_no_ops
 
-T = TypeVar("T")
-
 _TERM_NAMES = {"raft": "term", "multipaxos": "ballot", "zab": "epoch"}
 
 
-def mark_bare(value: T, first: Event) -> T:
+def mark_bare[T](value: T, first: Event) -> T:
     """Return the JSON `value` with the protocol's word for a term as `bare` in each bare entry.
 
     `first` is the run's first event. `value` is not modified.

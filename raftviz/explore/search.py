@@ -10,7 +10,7 @@ import sys
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import partial
-from typing import Any, Generic, Protocol, TypeVar
+from typing import Any, Protocol
 
 from raftviz.checks import CHECK_SUITES
 from raftviz.explore.recovery import Stall
@@ -21,17 +21,15 @@ from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 BATCH_SIZE = 20
 """Number of schedules that a worker runs before it reports back."""
 
-_T_co = TypeVar("_T_co", bound=Trial, covariant=True)
 
-
-class Target(Protocol[_T_co]):
+class Target[T: Trial](Protocol):
     """The system under test. Each worker process gets a pickled copy."""
 
     @property
     def seed(self) -> int:
         """The seed of all schedules."""
 
-    def explore(self, number: int) -> _T_co:
+    def explore(self, number: int) -> T:
         """Generate and run schedule `number`."""
 
     def reset(self) -> None:
@@ -96,11 +94,11 @@ _Summary = tuple[int, tuple[str, ...], tuple[Any, ...]]
 
 
 @dataclass(frozen=True, slots=True)
-class _Batch(Generic[_T_co]):
+class _Batch[T: Trial]:
     """A worker's results for consecutive schedules. Only the last one may have failed."""
 
     trials: tuple[_Summary, ...]
-    failed: _T_co | None
+    failed: T | None
 
 
 def search(
@@ -122,14 +120,14 @@ def search(
     return report
 
 
-def first_failure(
-    target: Target[_T_co],
+def first_failure[T: Trial](
+    target: Target[T],
     report: Report,
     workers: int,
     progress: Callable[[Report], None],
     max_events: int = sys.maxsize,
     max_schedules: int = sys.maxsize - 1,
-) -> _T_co | None:
+) -> T | None:
     """Run schedules 1, 2, 3, … on `target`, and return the first that fails within the limits.
 
     The schedules are counted in `report`, so `report.schedules` ends as the failing one's number.
@@ -196,7 +194,7 @@ def _required_bugs(schedule: Schedule, property: str) -> tuple[str, ...]:
     return tuple(needed)
 
 
-def _run_batch(target: Target[_T_co], max_events: int, numbers: range) -> _Batch[_T_co]:
+def _run_batch[T: Trial](target: Target[T], max_events: int, numbers: range) -> _Batch[T]:
     """Simulate a batch of random fault schedules, and return their results.
 
     Stop early if a property that the search targets is violated, or if the event budget is used up.

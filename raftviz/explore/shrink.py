@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Generator, Iterator, Sequence
-from typing import Generic, TypeVar
 
 from raftviz.engine.interface.command_types import Command
 from raftviz.errors import Error
@@ -27,8 +26,6 @@ MAX_COMMANDS_FOR_PAIRS = 40
 
 Simplifier = Callable[[Schedule], Iterator[Schedule]]
 """A function that yields simpler variants of a schedule."""
-
-_T = TypeVar("_T", bound=Trial)
 
 
 def shrink(
@@ -49,30 +46,30 @@ def shrink(
     return minimize(trial, lambda each: play(each, (property,)), is_allowed, simplifiers)
 
 
-def minimize(
-    trial: _T,
-    run: Callable[[Schedule], _T],
+def minimize[T: Trial](
+    trial: T,
+    run: Callable[[Schedule], T],
     allowed: Callable[[Schedule], bool],
     simplifiers: Sequence[Simplifier],
-) -> _T:
+) -> T:
     """Remove commands from `trial` and apply `simplifiers` for as long as it still fails.
 
     `run` is called with each `allowed` candidate, and sets `found` if it fails in the same way.
     """
 
-    def run_at_once(schedule: Schedule) -> Generator[int, None, _T]:
+    def run_at_once(schedule: Schedule) -> Generator[int, None, T]:
         yield from ()
         return run(schedule)
 
     return finish(iter_minimize(trial, run_at_once, allowed, simplifiers))
 
 
-def iter_minimize(
-    trial: _T,
-    run: Callable[[Schedule], Generator[int, None, _T]],
+def iter_minimize[T: Trial](
+    trial: T,
+    run: Callable[[Schedule], Generator[int, None, T]],
     allowed: Callable[[Schedule], bool],
     simplifiers: Sequence[Simplifier],
-) -> Generator[int, None, _T]:
+) -> Generator[int, None, T]:
     """Shrink `trial` as `minimize` does, pausing whenever `run` does and yielding its values."""
     shrinker = _Shrinker(trial, run, allowed)
     while (yield from shrinker.run_pass(simplifiers)):
@@ -87,13 +84,13 @@ def size(schedule: Schedule) -> tuple[int, int, int]:
     return len(schedule.commands), nodes, len(text)
 
 
-class _Shrinker(Generic[_T]):
+class _Shrinker[T: Trial]:
     """Shrinking state: the smallest failing trial so far and the candidates already tried."""
 
     def __init__(
         self,
-        trial: _T,
-        run: Callable[[Schedule], Generator[int, None, _T]],
+        trial: T,
+        run: Callable[[Schedule], Generator[int, None, T]],
         allowed: Callable[[Schedule], bool],
     ) -> None:
         self.best = trial

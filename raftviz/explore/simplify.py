@@ -5,7 +5,7 @@ from __future__ import annotations
 import copy
 import json
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from raftviz.engine.core.commands import CLIENT_COMMANDS, SELECTOR_COMMANDS
 from raftviz.engine.interface.base import Value
@@ -17,8 +17,6 @@ from raftviz.explore.swarm import ScheduleCluster
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 
 SETTLE: Command = {"settle": True}
-
-_M = TypeVar("_M", bound=Mapping[str, object])
 
 
 def cluster_variants(schedule: Schedule, keep: Sequence[str]) -> Iterator[Schedule]:
@@ -53,8 +51,8 @@ def cluster_variants(schedule: Schedule, keep: Sequence[str]) -> Iterator[Schedu
         yield Schedule({**cluster, "seed": 1}, commands)
 
 
-def _without(mapping: _M, name: str) -> _M:
-    return cast("_M", {key: value for key, value in mapping.items() if key != name})
+def _without[M: Mapping[str, object]](mapping: M, name: str) -> M:
+    return cast("M", {key: value for key, value in mapping.items() if key != name})
 
 
 def _given_variants(given: dict[str, dict[str, Any]]) -> Iterator[dict[str, dict[str, Any]]]:

@@ -12,22 +12,18 @@ from collections import deque
 from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
 from functools import partial
-from typing import TypeVar
 
 from raftviz.errors import Error
 
-_Task = TypeVar("_Task")
-_Result = TypeVar("_Result")
-
 
 @contextmanager
-def map_in_order(
-    run: Callable[[_Task], _Result],
-    tasks: Iterator[_Task],
+def map_in_order[Task, Result](
+    run: Callable[[Task], Result],
+    tasks: Iterator[Task],
     workers: int,
     prepare: Callable[[], None] | None = None,
     error_kind: str = "search.worker",
-) -> Iterator[Iterator[_Result]]:
+) -> Iterator[Iterator[Result]]:
     """Provide an iterator of results in order, using a process pool if `workers` > 1.
 
     The workers start at once and call `prepare`. They get no task until a result is requested.
@@ -72,11 +68,11 @@ def _start_worker(prepare: Callable[[], None] | None) -> None:
         prepare()
 
 
-def _in_order(
-    submitted: Iterator[multiprocessing.pool.AsyncResult[_Result]],
+def _in_order[Result](
+    submitted: Iterator[multiprocessing.pool.AsyncResult[Result]],
     workers: Collection[multiprocessing.process.BaseProcess],
     error_kind: str,
-) -> Iterator[_Result]:
+) -> Iterator[Result]:
     """Yield results in submission order, keeping three tasks per worker pending.
 
     Raise Error if a worker dies, because the pool would wait for its task forever.

@@ -14,7 +14,6 @@ import json
 import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
-from typing import Generic, TypeVar
 
 from raftviz.registry import protocol_folders
 
@@ -29,10 +28,8 @@ CATALOG_ROOT = Path(__file__).parent
 #: A message template, or one template per plural form.
 Template = str | dict[str, str]
 
-Entry = TypeVar("Entry")
 
-
-class Catalog(Generic[Entry]):
+class Catalog[Entry]:
     """A folder of message files. Each file is read on first use and then cached."""
 
     def __init__(self, folder: Path) -> None:

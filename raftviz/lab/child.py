@@ -192,7 +192,7 @@ def _has_state(line: bytes) -> bool:
     """Return whether a line is meant as an answer, as opposed to a printed dict or a JSON log line."""
     try:
         return "state" in json.loads(line)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return False
 
 

@@ -68,7 +68,7 @@ def is_results(text: str) -> bool:
     """Return whether a file is empty or an earlier report, and so may be overwritten."""
     try:
         report = json.loads(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return not text.strip()
     return isinstance(report, dict) and ("score" in report or "tests" in report)
 

@@ -301,7 +301,7 @@ def _tasks(stage: int, settings: Settings) -> list[_Task]:
 
 def _play_stages(
     program: programs.Program, numbers: Sequence[int], settings: Settings
-) -> Generator[StageResult, None, None]:
+) -> Generator[StageResult]:
     """Yield each stage's result with its failure unshrunk, while workers run the later stages."""
     # Stage 0 is short and runs here while the workers load, so a broken program starts only once.
     tasks = [task for stage in numbers if stage > 0 for task in _tasks(stage, settings)]

@@ -97,7 +97,7 @@ def _go_paths(go: str, variables: Mapping[str, str]) -> Paths:
         settings = json.loads(output)
         if os.path.isabs(settings["GOCACHE"]):  # Go could not create it once it is confined.
             os.makedirs(settings["GOCACHE"], exist_ok=True)
-    except (OSError, ValueError, subprocess.CalledProcessError):
+    except OSError, ValueError, subprocess.CalledProcessError:
         return Paths(())  # `go run` fails in the same way, and the report shows its message.
     # Outside a module, GOMOD is /dev/null, which is not a regular file.
     module_files = filter(os.path.isfile, (settings["GOMOD"], settings["GOWORK"]))

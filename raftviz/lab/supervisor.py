@@ -135,7 +135,7 @@ def _children() -> list[int]:
         try:
             with open(f"/proc/{name}/stat", "rb") as file:
                 parent = file.read().rpartition(b")")[2].split()[1]
-        except (OSError, IndexError):  # The process has just ended.
+        except OSError, IndexError:  # The process has just ended.
             continue
         if int(parent) == os.getpid():
             found.append(int(name))

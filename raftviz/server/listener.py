@@ -58,7 +58,7 @@ def listen(host: str, wanted: int, *, strict: bool = False) -> socket.socket:
                 listener.close()
                 raise
             return listener
-        except (socket.gaierror, UnicodeError):
+        except socket.gaierror, UnicodeError:
             raise Error(kind="setting.host", host=format_user_value(host), usual=HOST) from None
         except OSError as error:
             if error.errno == errno.EADDRNOTAVAIL:

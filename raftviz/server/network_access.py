@@ -120,7 +120,7 @@ class NetworkAccess:
                 return
             try:
                 listener = StoppableListener(listen(address, self._port))
-            except (Error, OSError):
+            except Error, OSError:
                 raise Error(kind="lan.listen", address=address) from None
             self.close()
             self._listener, self.address = listener, address

@@ -51,7 +51,7 @@ def last_port(folder: Path | None) -> int | None:
     try:
         file = folder / PORT_FILE
         port = int(file.read_text("utf-8")) if file.exists() else _port_of_newest_rooms(folder)
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
     return port if 0 < port <= 65_535 else None
 
@@ -84,6 +84,6 @@ def _is_raftviz(host: str, port: int) -> bool:
         with closing(HTTPConnection(host, port, timeout=PROBE_SECONDS)) as connection:
             connection.request("GET", "/healthz")
             health = json.loads(connection.getresponse().read(1000))
-    except (OSError, HTTPException, ValueError):
+    except OSError, HTTPException, ValueError:
         return False
     return isinstance(health, dict) and health.keys() >= {"ok", "rooms"}

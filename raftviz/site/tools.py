@@ -12,7 +12,7 @@ from pathlib import Path
 
 from raftviz.errors import Error
 
-MIN_NODE_VERSION = 20
+MIN_NODE_VERSION = 26
 
 _ERROR_LINES = 6
 

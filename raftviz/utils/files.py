@@ -122,7 +122,7 @@ def _exists_error(name: str) -> Error:
 def _is_own(path: Path, own: Callable[[str], bool]) -> bool:
     try:
         return own(path.read_text("utf-8"))
-    except (OSError, UnicodeDecodeError):
+    except OSError, UnicodeDecodeError:
         return False
 
 

@@ -5,15 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Generator, Iterable, Iterator
 from contextlib import closing
 from itertools import islice
-from typing import TypeVar
 
 from raftviz.utils.yielding import yield_point
 
-Piece = TypeVar("Piece")
-Result = TypeVar("Result")
 
-
-def finish(
+def finish[Piece, Result](
     work: Generator[Piece, None, Result], on_yield: Callable[[Piece], object] | None = None
 ) -> Result:
     """Run a generator to completion and return its result, calling `on_yield` with every yielded value.
@@ -34,7 +30,7 @@ def finish(
         work.close()
 
 
-def iter_yield_as(
+def iter_yield_as[Piece, Result](
     piece: Piece, work: Generator[object, None, Result]
 ) -> Generator[Piece, None, Result]:
     """Run a generator and return its result, yielding `piece` in place of each of its values."""
@@ -48,14 +44,14 @@ def iter_yield_as(
             yield piece
 
 
-def batches(items: Iterable[Piece], size: int) -> Iterator[list[Piece]]:
+def batches[Piece](items: Iterable[Piece], size: int) -> Iterator[list[Piece]]:
     """Split `items` into lists of `size` items. The last list may be shorter."""
     remaining = iter(items)
     while batch := list(islice(remaining, size)):
         yield batch
 
 
-def paced(work: Generator[int, None, Result], budget: int) -> Generator[None, None, Result]:
+def paced[Result](work: Generator[int, None, Result], budget: int) -> Generator[None, None, Result]:
     """Run a generator that yields the cost of each small step, and yield once per `budget` spent."""
     spent = 0
     while True:

@@ -10,9 +10,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextvars import ContextVar
-from typing import TypeVar
-
-Item = TypeVar("Item")
 
 pacer: ContextVar[Callable[[], None] | None] = ContextVar("pacer", default=None)
 """The current task's callback. It may switch tasks, or raise a BaseException to abort the work."""
@@ -25,14 +22,14 @@ def yield_point() -> None:
         pace()
 
 
-def yield_between(items: Iterable[Item]) -> Iterator[Item]:
+def yield_between[Item](items: Iterable[Item]) -> Iterator[Item]:
     """Iterate over `items`, with a yield point before each."""
     for item in items:
         yield_point()
         yield item
 
 
-def yielding_slices(items: Sequence[Item], size: int) -> Iterator[Sequence[Item]]:
+def yielding_slices[Item](items: Sequence[Item], size: int) -> Iterator[Sequence[Item]]:
     """Yield consecutive slices of at most `size` items, with a yield point before each."""
     for start in range(0, len(items), size):
         yield_point()

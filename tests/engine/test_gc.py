@@ -72,13 +72,6 @@ def test_the_server_settings_collect_new_garbage_in_one_pass(
     assert gc.get_stats()[0]["collections"] == youngest
 
 
-def test_an_incremental_collector_scans_old_objects_slowly(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(gc, "freeze", lambda: None)
-    gc.set_threshold(2000, 10, 0)  # The defaults of Python 3.14.0.
-    reduce_gc_frequency()
-    assert gc.get_threshold()[1] >= 1000
-
-
 def test_a_released_simulation_is_freed_without_the_collector() -> None:
     with pause_gc():
         sim = Simulation()

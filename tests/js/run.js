@@ -30,6 +30,8 @@ function findTests(path) {
 const paths = process.argv.slice(2);
 const files = [...new Set((paths.length > 0 ? paths : [FOLDER]).flatMap(findTests))].sort();
 
+// Node's own storage would survive `reset`, and carry one file's data or mock into the next.
+for (const name of ['localStorage', 'sessionStorage']) Reflect.deleteProperty(globalThis, name);
 const globals = new Set(Object.keys(globalThis));
 
 async function reset() {

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 from raftviz.engine.interface.base import (
     ClientRequest,
@@ -29,7 +29,6 @@ from raftviz.protocols.raft.algorithm.state import PersistentState, state_after_
 from raftviz.protocols.raft.algorithm.types import Configuration, Configure, LogEntry, Role, Set
 
 TIMING = Timing(150_000, 300_000, 50_000)
-T = TypeVar("T")
 
 
 def entries_of(terms: Sequence[int | LogEntry], after: int = 0) -> tuple[LogEntry, ...]:
@@ -203,7 +202,7 @@ class Lab:
 
     # Effects of the latest input.
 
-    def all(self, kind: type[T]) -> list[T]:
+    def all[T](self, kind: type[T]) -> list[T]:
         return [effect for effect in self.effects if isinstance(effect, kind)]
 
     def sent(self, target: str | None = None) -> list[Any]:

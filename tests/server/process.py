@@ -316,7 +316,7 @@ class RawSocket:
                     return texts, int.from_bytes(data[:2], "big") if len(data) > 1 else None
                 if opcode == websocket.ABNF.OPCODE_TEXT:
                     texts.append(data.decode())
-        except (OSError, websocket.WebSocketException):
+        except OSError, websocket.WebSocketException:
             return texts, None
         finally:
             self.close()

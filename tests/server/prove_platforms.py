@@ -57,7 +57,7 @@ def windows(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.Monkey
     assert shutil.which("wine"), "install Wine, and put `wine` on PATH"
     monkeypatch.setenv("WINEPREFIX", str(tmp_path_factory.getbasetemp() / "wine"))
     monkeypatch.setenv("WINEDEBUG", "-all")
-    # Python 3.12 asks WMI for the system's version, which crashes Wine 8. Python has a fallback.
+    # Python asks WMI for the system's version, which crashes Wine 8. Python has a fallback.
     monkeypatch.setenv("WINEDLLOVERRIDES", "wbemprox=d")
     raise_file_limit()
     # Wine's background processes would otherwise inherit the first server's output and keep it open.

@@ -108,8 +108,8 @@ def test_a_missing_tool_is_named(program: str, monkeypatch: pytest.MonkeyPatch) 
 def test_an_old_node_is_rejected(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(importlib.util, "find_spec", lambda _: None)
     monkeypatch.setattr(tools.shutil, "which", lambda name: name)
-    monkeypatch.setattr(tools, "run", lambda _: b"v18.19.0\n")
-    with pytest.raises(Error, check=is_error("engine.node.old", least="20")):
+    monkeypatch.setattr(tools, "run", lambda _: b"v24.19.0\n")
+    with pytest.raises(Error, check=is_error("engine.node.old", least="26")):
         tools.node()
 
 

@@ -3,21 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from raftviz.checks.common.base import Property, Violation
 from raftviz.engine.core.events import Event, Handler
 from raftviz.engine.interface import event_data as ev
 from raftviz.i18n.narration import Value, sentence
 
-H = TypeVar("H")
 """The history type of a protocol's check suite."""
 
-Rule = Handler[H, ev.D, Violation | None]
+type Rule[H, D: ev.Data] = Handler[H, D, Violation | None]
 """A function of (history, event, event data) that returns a violation or None."""
-RuleTable = Mapping[str, Sequence[Rule[H, Any]]]
+type RuleTable[H] = Mapping[str, Sequence[Rule[H, Any]]]
 """The rules for each event subject. Build the items with `rules_for`."""
-RecorderTable = Mapping[str, Handler[H, Any, None]]
+type RecorderTable[H] = Mapping[str, Handler[H, Any, None]]
 """The recorder for each event subject. Build the items with `on`."""
 
 # The subjects of `index_changed` events.
@@ -26,7 +25,9 @@ COMMIT_INDEX, MATCH_INDEX, NEXT_INDEX = cast(
 )
 
 
-def rules_for(subject: ev.Kind[ev.D], *rules: Rule[H, ev.D]) -> tuple[str, Sequence[Rule[H, Any]]]:
+def rules_for[H, D: ev.Data](
+    subject: ev.Kind[D], *rules: Rule[H, D]
+) -> tuple[str, Sequence[Rule[H, Any]]]:
     """Pair an event kind with the safety rules that check it, as an item for a `RuleTable`.
 
     This lets mypy verify that the rules accept that kind's data.

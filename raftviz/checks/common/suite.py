@@ -4,19 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Generic
+from typing import Any
 
 from raftviz.checks.common.base import Property, Violation
 from raftviz.checks.common.past import BaseHistory
-from raftviz.checks.common.rule import H, Rule
+from raftviz.checks.common.rule import Rule
 from raftviz.engine.core.events import Event, Handler, InFlightMessage
 
-PendingGoals = tuple[tuple[str, Handler[H, Any, bool]], ...]
+type PendingGoals[H] = tuple[tuple[str, Handler[H, Any, bool]], ...]
 """Goals not reached yet, as (name, predicate) pairs."""
 
 
 @dataclass(frozen=True, slots=True)
-class CheckSuite(Generic[H]):
+class CheckSuite[H]:
     """The properties, goals, rules and recorders that a `Monitor` uses for one protocol.
 
     Rules are looked up by an event's *subject*: its kind or, for `index_changed`, the name of the

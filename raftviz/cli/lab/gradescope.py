@@ -31,7 +31,7 @@ from raftviz.utils import files
 
 ARCHIVE = "autograder.zip"
 SCRIPTS = Path(__file__).with_name("autograder")
-INSTALLED = ("bash", "go", "node", "python", "python3", "python3.11", "sh")
+INSTALLED = ("bash", "go", "node", "python", "python3", "python3.15", "sh")
 """The interpreters and compilers that the autograder has."""
 SEEDS = range(100_000_000, 1_000_000_000)
 """The seeds that an autograder draws from, which students are unlikely to have tried."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from raftviz.course.lessons import Lesson
 from raftviz.course.lessons.chapters import CHALLENGE_ORDER
@@ -25,9 +25,6 @@ class _Offerable(Protocol):
     def challenge(self) -> _Task | None: ...
 
 
-_Offer = TypeVar("_Offer", bound=_Offerable)
-
-
 def builtin() -> dict[str, Lesson]:
     """Return the built-in challenges by id, in course order."""
     return {name: load_builtin("challenges", name) for name in CHALLENGE_ORDER}
@@ -38,7 +35,7 @@ def builtin_ids() -> list[str]:
     return sorted(CHALLENGE_ORDER)
 
 
-def challenge_after(lesson_id: str, challenges: Sequence[_Offer]) -> _Offer | None:
+def challenge_after[Offer: _Offerable](lesson_id: str, challenges: Sequence[Offer]) -> Offer | None:
     """Return the first of `challenges` to name a lesson in `after`, or else in `needs`."""
     named = [each for each in challenges if each.challenge and lesson_id in each.challenge.after]
     named += [each for each in challenges if lesson_id in (each.needs or ())]

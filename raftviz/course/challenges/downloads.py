@@ -61,7 +61,10 @@ class Member:
 
 
 def _unicode_path(extra: bytes, stored: bytes) -> bytes | None:
-    """Return the UTF-8 form of a `stored` name from the extra fields, which Python 3.11 ignores."""
+    """Return the UTF-8 form of a `stored` name from the extra fields, if they have one.
+
+    `zipfile` reads this field too, but does not say whether a name came from it or from a code page.
+    """
     header = struct.pack("<BL", 1, zlib.crc32(stored))  # The checksum differs after a rename.
     while len(extra) >= 4:
         kind, size = struct.unpack_from("<HH", extra)

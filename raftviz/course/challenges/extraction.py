@@ -101,7 +101,7 @@ class Unpacker:
                         yield member.filename, content
         except Error:
             raise
-        except (zipfile.BadZipFile, zlib.error, RuntimeError, EOFError, ValueError):
+        except zipfile.BadZipFile, zlib.error, RuntimeError, EOFError, ValueError:
             raise Error(kind="grade.zip") from None
 
     def _read(self, archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> bytes:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from raftviz.course.challenges.entries import Entry, EntryHistory, is_write
 from raftviz.course.lessons.execution import expect
@@ -13,8 +13,6 @@ from raftviz.course.lessons.format.document import Condition, Expect, Fields, as
 from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
 from raftviz.utils.yielding import yield_between, yield_point
-
-Item = TypeVar("Item")
 
 _DURABLE = frozenset(
     {"log", "has", "lacks", "accepted", "term", "ballot", "promised", "epoch", "votedFor", "disk"}
@@ -105,7 +103,7 @@ class Goal:
                 self._seen.add(marker)
         return marker in self._seen
 
-    def _scan(
+    def _scan[Item](
         self, key: Hashable, items: Sequence[Item], test: Callable[[Item], bool]
     ) -> list[Item]:
         """Return the `items` that pass `test`, testing only those appended since the last call."""

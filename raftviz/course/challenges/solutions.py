@@ -99,7 +99,7 @@ def parse_solution(content: str | bytes) -> Solution:
         if isinstance(content, bytes):
             content = content.decode(json.detect_encoding(content))
         value = parse(content)
-    except (Error, UnicodeDecodeError):
+    except Error, UnicodeDecodeError:
         raise SolutionError(kind="solution.format") from None
     return read_solution(value)
 
@@ -118,7 +118,7 @@ def inflate(packed: str) -> bytes:
     try:
         data = base64.urlsafe_b64decode(f"{packed}===")
         content = unpacker.decompress(data, MAX_SOLUTION_BYTES + 1)
-    except (ValueError, zlib.error):
+    except ValueError, zlib.error:
         raise SolutionError(kind="solution.link") from None
     if len(content) > MAX_SOLUTION_BYTES:
         raise SolutionError(kind="solution.bytes", most=MAX_SOLUTION_BYTES)

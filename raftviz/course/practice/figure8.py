@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from raftviz.course.practice.runs import PracticeRun, T, pick, shuffled
+from raftviz.course.practice.runs import PracticeRun, pick, shuffled
 from raftviz.engine.core.rng import Stream
 
 
-def pick_case(rng: Stream, shares: Mapping[T, int]) -> T:
+def pick_case[T](rng: Stream, shares: Mapping[T, int]) -> T:
     """Return a key of `shares`, with a probability proportional to its value."""
     return pick(rng, [case for case, share in shares.items() for _ in range(share)])
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import weakref
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 from raftviz.course.practice.question import Proof, Row
 from raftviz.engine.core.events import InFlightMessage
@@ -17,8 +17,6 @@ from raftviz.i18n.practice_text import Text
 from raftviz.protocols.raft.algorithm.state import NodeState
 from raftviz.protocols.raft.algorithm.types import Role
 from raftviz.simulation import Simulation
-
-T = TypeVar("T")
 
 MAX_LOG = 7
 """The longest log that fits on a phone."""
@@ -30,12 +28,12 @@ FIGURE_2 = {"pre_vote": False, "leader_stickiness": False, "noop_on_election": F
 """The options that answers depend on, stated so that a new default cannot change a question."""
 
 
-def pick(rng: Stream, items: Sequence[T]) -> T:
+def pick[T](rng: Stream, items: Sequence[T]) -> T:
     """Return a random item."""
     return items[rng.between(0, len(items) - 1)]
 
 
-def shuffled(rng: Stream, items: Sequence[T]) -> list[T]:
+def shuffled[T](rng: Stream, items: Sequence[T]) -> list[T]:
     """Return the items in random order."""
     rest = list(items)
     return [rest.pop(rng.between(0, len(rest) - 1)) for _ in items]

@@ -8,7 +8,7 @@ Storing events in columns would gain only 1%, because the objects that they refe
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import Any, Literal, NotRequired, TypedDict, TypeVar, cast
+from typing import Any, Literal, NotRequired, TypedDict, cast
 
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.base import Change, Message, NodeId
@@ -250,13 +250,13 @@ class Event:
             data["entry"] = copy_json(data["entry"])
         return data
 
-    def data_as(self, kind: ev.Kind[ev.D]) -> ev.D:
+    def data_as[D: ev.Data](self, kind: ev.Kind[D]) -> D:
         """Return the event's `data` cast to the type for `kind`, without checking the event's kind."""
-        return cast("ev.D", self.data)
+        return cast("D", self.data)
 
-    def data_if(self, *kinds: ev.Kind[ev.D]) -> ev.D | None:
+    def data_if[D: ev.Data](self, *kinds: ev.Kind[D]) -> D | None:
         """Return the typed `data` if the event has one of `kinds`, or else None."""
-        return cast("ev.D", self.data) if self.kind in kinds else None
+        return cast("D", self.data) if self.kind in kinds else None
 
     @property
     def changes(self) -> tuple[Change, ...]:
@@ -307,16 +307,13 @@ class Event:
         return f"<{self.seq} {self.time}µs {self.kind}{where} {self.data}>"
 
 
-_Context = TypeVar("_Context")
-_Result = TypeVar("_Result")
-
-Handler = Callable[[_Context, Event, ev.D], _Result]
+type Handler[Context, D: ev.Data, Result] = Callable[[Context, Event, D], Result]
 """A function of (the consumer's state, an event, the event's data)."""
 
 
-def on(
-    kind: ev.Kind[ev.D], handler: Handler[_Context, ev.D, _Result]
-) -> tuple[str, Handler[_Context, Any, _Result]]:
+def on[Context, Result, D: ev.Data](
+    kind: ev.Kind[D], handler: Handler[Context, D, Result]
+) -> tuple[str, Handler[Context, Any, Result]]:
     """Return a (kind, handler) pair for an event dispatch table.
 
     mypy checks that `handler` accepts the data of that event kind.

@@ -48,11 +48,6 @@ def reduce_gc_frequency() -> None:
     """
     gc.collect()
     gc.freeze()
-    if gc.get_threshold()[2] == 0:
-        # Python 3.14.0 to 3.14.4 collect incrementally and have no third threshold. There, a higher
-        # second one makes each collection scan fewer old objects.
-        gc.set_threshold(20_000, 1_000_000)
-        return
     # Nearly all new objects survive, so scan them only once: with a negative threshold, every
     # collection includes the middle generation. A collection cannot be interrupted, so it must be small.
     gc.set_threshold(20_000, -1, 1_000_000)

@@ -8,7 +8,7 @@ reaches the disk before the message leaves.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import Any, ClassVar, Generic, Protocol
+from typing import Any, ClassVar, Protocol
 
 from raftviz.engine.interface import event_data as ev
 from raftviz.errors import CommandError
@@ -118,14 +118,14 @@ class Persist(Immutable):
     """The change to the saved log, if it cannot be inferred from the log in memory."""
 
 
-class Note(Immutable, Generic[ev.D]):
+class Note[D: ev.Data](Immutable):
     """Effect that reports a visible event in a node, with the node's `state` after that event.
 
     `kind` and `data` become the event's kind and data, in wire format.
     """
 
-    kind: ev.Kind[ev.D]
-    data: ev.Fields[ev.D]
+    kind: ev.Kind[D]
+    data: ev.Fields[D]
     state: object
 
 
@@ -147,11 +147,11 @@ class Reply(Immutable):
     """How recent the state behind the reply is, if the protocol tells its clients: a zxid in ZAB."""
 
 
-class Remark(Immutable, Generic[ev.D]):
+class Remark[D: ev.Data](Immutable):
     """Effect that emits an event that changes nothing and causes nothing, such as log output."""
 
-    kind: ev.Kind[ev.D]
-    data: ev.Fields[ev.D]
+    kind: ev.Kind[D]
+    data: ev.Fields[D]
 
 
 class Fail(Immutable):

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import fields, replace
-from typing import Any, ClassVar, Protocol, TypeVar
+from typing import Any, ClassVar, Protocol
 
 from raftviz.engine.interface.base import NodeId
 from raftviz.engine.interface.description import MAX_TIMING_MS, NodeTimeouts
@@ -55,9 +55,6 @@ class ProtocolOptions(Protocol):
     __dataclass_fields__: ClassVar[dict[str, Any]]
 
 
-_O = TypeVar("_O", bound=ProtocolOptions)
-
-
 def parse(name: str, value: object, protocol: str) -> Any:
     """Return the stored form of the option `name`. Raise OptionError if `value` is malformed."""
     if value is None:
@@ -75,7 +72,7 @@ def parse(name: str, value: object, protocol: str) -> Any:
     return value
 
 
-def resolve(options: _O, protocol: str, members: Sequence[NodeId]) -> _O:
+def resolve[O: ProtocolOptions](options: O, protocol: str, members: Sequence[NodeId]) -> O:
     """Check parsed options against the cluster, and return them with node lists in cluster order.
 
     Raise OptionError for an unknown node, a cluster without voters or an impossible quorum size.

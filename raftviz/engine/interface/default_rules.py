@@ -6,7 +6,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import Enum
 from functools import cache
-from typing import Any, ClassVar, Generic, Protocol, Self, TypeVar, cast
+from typing import Any, ClassVar, Protocol, Self, cast
 
 from raftviz.engine.interface import cluster_options, table
 from raftviz.engine.interface import event_data as ev
@@ -43,14 +43,11 @@ class State(Protocol):
         """The node's role, whose value is its wire name."""
 
 
-S = TypeVar("S", bound=State)
-"""A node's state."""
-P = TypeVar("P")
-"""The persistent part of a node's state."""
+class DefaultRules[S: State, P](ABC):
+    """Base class for a protocol configured for one cluster (see `engine.interface.rules.Rules`).
 
-
-class DefaultRules(ABC, Generic[S, P]):
-    """Base class for a protocol configured for one cluster (see `engine.interface.rules.Rules`)."""
+    `S` is a node's state, and `P` is its persistent part.
+    """
 
     NAME: ClassVar[str]
     OPTIONS: ClassVar[Sequence[str]] = (OPTION,)

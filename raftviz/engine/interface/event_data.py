@@ -21,7 +21,7 @@ meaning there. A kind's docstring lists the codes of each coded field, under "Va
 
 # Omit `from __future__ import annotations`: compiling each annotation would slow this import.
 from collections.abc import Callable, Mapping
-from typing import Any, Generic, NotRequired, TypeAlias, TypedDict, TypeVar, cast, final
+from typing import Any, NotRequired, TypedDict, cast, final
 
 Value = str | int | float | bool
 """A value in the key-value store."""
@@ -32,23 +32,21 @@ def same_value(left: Value | None, right: Value | None) -> bool:
     return type(left) is type(right) and left == right
 
 
-D = TypeVar("D", bound=Mapping[str, object])
-"""The type of an event's data."""
-
-_T = TypeVar("_T")
+type Data = Mapping[str, object]
+"""Any event's data."""
 
 
-class Kind(str, Generic[D]):
+class Kind[D: Data](str):
     """An event kind whose data has type `D`. Only the type checker sees instances of this class."""
 
     __slots__ = ()
 
 
-class _InferLast(Mapping[str, object], Generic[_T]):
+class _InferLast[T](Mapping[str, object]):
     """A typing-only placeholder, never instantiated. See `Fields`."""
 
 
-Fields: TypeAlias = _InferLast[Callable[[D], None]] | D
+type Fields[D: Data] = _InferLast[Callable[[D], None]] | D
 """`D`, as the type of a data argument that follows a `Kind[D]` argument.
 
 mypy infers arguments whose type mentions a callable last. It therefore takes `D` from the kind and

@@ -7,7 +7,7 @@ persistent state has changed since the last one, so no handler can forget to per
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from typing import Any, Generic, Protocol, Self, TypeVar
+from typing import Any, Protocol, Self
 
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.base import (
@@ -40,10 +40,7 @@ class State(Protocol):
         ...
 
 
-S = TypeVar("S", bound=State)
-
-
-class BaseNode(Generic[S]):
+class BaseNode[S: State]:
     """A node's identity, state and pending effects. `bugs` names the bugs injected into it."""
 
     __slots__ = (
@@ -96,7 +93,7 @@ class BaseNode(Generic[S]):
 
     # Effects.
 
-    def note(self, kind: ev.Kind[ev.D], data: ev.Fields[ev.D], state: S) -> None:
+    def note[D: ev.Data](self, kind: ev.Kind[D], data: ev.Fields[D], state: S) -> None:
         """Set the node's state to `state`, and emit an event that describes the change."""
         self.state = state
         self.effects.append(Note(kind, data, state))

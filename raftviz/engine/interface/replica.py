@@ -5,7 +5,7 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from collections.abc import Iterable, Mapping, Sized
 from enum import Enum
-from typing import Any, ClassVar, Final, Generic, Protocol, TypeVar, cast
+from typing import Any, ClassVar, Final, Protocol, cast
 
 from msgspec import field
 
@@ -127,11 +127,7 @@ ROWS: tuple[Row[State], ...] = (
 """The visible fields of `AppliedState`."""
 
 
-S = TypeVar("S", bound=State)
-E = TypeVar("E", bound=Entry)
-
-
-class Replica(BaseNode[S], ABC, Generic[S, E]):
+class Replica[S: State, E: Entry](BaseNode[S], ABC):
     """A node that applies a replicated log, in a fixed set of `members` with majority quorums."""
 
     __slots__ = ("members", "options", "peers")
@@ -151,7 +147,7 @@ class Replica(BaseNode[S], ABC, Generic[S, E]):
         self.peers = tuple([member for member in members if member != node_id])
         self.options = options
 
-    def note(self, kind: ev.Kind[ev.D], data: ev.Fields[ev.D], state: S) -> None:
+    def note[D: ev.Data](self, kind: ev.Kind[D], data: ev.Fields[D], state: S) -> None:
         """Set the node's state to `state`, and emit an event that describes the change.
 
         The event lists any injected bugs, because its stated reason may not hold under them.
@@ -159,7 +155,7 @@ class Replica(BaseNode[S], ABC, Generic[S, E]):
         if self.bugs:
             # no effect in a one-node cluster
             inactive = MAJORITY_MINUS_ONE if self.quorum_size == self.majority else ""
-            data = cast("ev.D", {**data, OPTION: [bug for bug in self.bugs if bug != inactive]})
+            data = cast("D", {**data, OPTION: [bug for bug in self.bugs if bug != inactive]})
         BaseNode.note(self, kind, data, state)
 
     @property

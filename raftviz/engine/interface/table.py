@@ -7,34 +7,31 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Generic, TypeVar
 
 from raftviz.engine.interface.base import Change, NodeId
 from raftviz.engine.interface.fields import Field, ValueType
 
 Path = tuple[str, NodeId, str]
-S = TypeVar("S")
-S_contra = TypeVar("S_contra", contravariant=True)
 
 
 @dataclass(frozen=True, slots=True)
-class Row(Field, Generic[S_contra]):
+class Row[S](Field):
     """A visible field, with a function that reads it from a node's state."""
 
     part: str
     """The state attribute that contains the field. The field changes only if that part is replaced.
     """
-    read: Callable[[S_contra], object]
-    compare: Callable[[Path, S_contra, S_contra], list[Change]] | None = None
+    read: Callable[[S], object]
+    compare: Callable[[Path, S, S], list[Change]] | None = None
     """Function that finds changes within the field. If None, the field is compared as a whole."""
 
 
-def view(rows: Sequence[Row[S]], state: S) -> dict[str, object]:
+def view[S](rows: Sequence[Row[S]], state: S) -> dict[str, object]:
     """Return the value of every visible field of `state`, by name."""
     return {row.name: row.read(state) for row in rows}
 
 
-def changes(rows: Sequence[Row[S]], node_id: NodeId, old: S, new: S) -> tuple[Change, ...]:
+def changes[S](rows: Sequence[Row[S]], node_id: NodeId, old: S, new: S) -> tuple[Change, ...]:
     """Return the (path, old, new) differences between two node states' displayed fields."""
     found: list[Change] = []
     for row in rows:

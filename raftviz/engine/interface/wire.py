@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from raftviz.engine.interface.machine import Cas, Delete, Noop, Set
 from raftviz.errors import CommandError, Part, format_user_value, suggestion_params
@@ -31,7 +31,6 @@ WRITES: dict[str, Schema] = {
 """The schema of each command that changes the state machine, by its key in a log entry."""
 
 Fields = Mapping[str, Any]
-M_co = TypeVar("M_co", covariant=True)
 
 
 def parse_command(entry: Fields) -> Set | Delete | Cas | Noop:
@@ -71,7 +70,7 @@ def with_aliases(written: Fields, aliases: Mapping[str, str], where: str) -> dic
 
 
 @dataclass(frozen=True, slots=True)
-class MessageSpec(Generic[M_co]):
+class MessageSpec[M]:
     """The required and optional fields of one message type, and the function that builds it.
 
     `build` takes the validated fields and the sender's name.
@@ -79,7 +78,7 @@ class MessageSpec(Generic[M_co]):
 
     required: dict[str, Schema]
     optional: dict[str, Schema]
-    build: Callable[[Fields, str], M_co]
+    build: Callable[[Fields, str], M]
 
 
 #: Fields on every message: its type, and delivery metadata that the receiver ignores.
@@ -89,7 +88,7 @@ _ENVELOPE: dict[str, Schema] = {
 _KIND = any_fields("{type, …}", {"type": NAME, "reply": flag()}) | {"required": ["type"]}
 
 
-class MessageParser(Generic[M_co]):
+class MessageParser[M]:
     """Parser for a protocol's messages, whose `specs` are keyed by (type, whether it is a reply).
 
     `term_name` is the protocol's word for the field `term`, which errors use.
@@ -97,7 +96,7 @@ class MessageParser(Generic[M_co]):
 
     def __init__(
         self,
-        specs: Mapping[tuple[str, bool], MessageSpec[M_co]],
+        specs: Mapping[tuple[str, bool], MessageSpec[M]],
         term_name: str = "term",
     ) -> None:
         self._specs = specs
@@ -107,7 +106,7 @@ class MessageParser(Generic[M_co]):
             for kind, spec in specs.items()
         }
 
-    def parse(self, message: Fields) -> M_co:
+    def parse(self, message: Fields) -> M:
         """Parse a message from wire format, or raise a CommandError that names the bad field."""
         named = with_aliases(message, {"term": self._term_name}, "inject")
         data = check(without_nulls(named), _KIND, "inject")

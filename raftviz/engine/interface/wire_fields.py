@@ -15,7 +15,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable
 from functools import cache, lru_cache
-from typing import Any, ClassVar, NamedTuple, ParamSpec, TypeVar, cast
+from typing import Any, ClassVar, NamedTuple, cast
 
 import msgspec
 
@@ -56,16 +56,12 @@ class TermlessMessage(BaseMessage):
         return 0
 
 
-M = TypeVar("M", bound=BaseMessage)
-P = ParamSpec("P")
-
-
 def entry_views(entries: Iterable[Entry]) -> list[ev.Entry]:
     """Return log entries in wire format."""
     return [entry.view() for entry in entries]
 
 
-def shared(cls: Callable[P, M]) -> Callable[P, M]:
+def shared[**P, M: BaseMessage](cls: Callable[P, M]) -> Callable[P, M]:
     """Return a constructor of a message class that reuses recent messages with the same fields.
 
     All followers send the same acknowledgment, and repeat it on every heartbeat. The fields must

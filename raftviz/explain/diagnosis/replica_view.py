@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from typing import Any, ClassVar, Generic, TypeVar
+from typing import Any, ClassVar
 
 from raftviz.engine.interface.base import NodeId
 from raftviz.engine.interface.replica import Pending, Replica
@@ -19,10 +19,8 @@ from raftviz.engine.interface.waits import (
 )
 from raftviz.explain.diagnosis.connections import Connections, heartbeat_command
 
-N = TypeVar("N", bound=Replica[Any, Any])
 
-
-class ReplicaView(Connections, Generic[N]):
+class ReplicaView[N: Replica[Any, Any]](Connections):
     """A `GlobalState` with a node of type `N` for each state."""
 
     PHRASES: ClassVar[str]

@@ -16,7 +16,7 @@ from raftviz.i18n.narration import Sentence, Value
 
 Lookup = Callable[[int], Event]
 
-Narrator = Callable[[Event, ev.D, Lookup], Sentence | None]
+type Narrator[D: ev.Data] = Callable[[Event, D, Lookup], Sentence | None]
 Narrators = Mapping[str, Narrator[Any]]
 """The narrator for each event kind. Build the items with `narrator_for`."""
 
@@ -24,7 +24,7 @@ Narrators = Mapping[str, Narrator[Any]]
 MAX_LOOKBACK = 3000
 
 
-def narrator_for(kind: ev.Kind[ev.D], narrator: Narrator[ev.D]) -> tuple[str, Narrator[Any]]:
+def narrator_for[D: ev.Data](kind: ev.Kind[D], narrator: Narrator[D]) -> tuple[str, Narrator[Any]]:
     """Pair an event kind with the function that narrates it, as an item for `Narrators`.
 
     This lets mypy verify that `narrator` accepts that kind's data.

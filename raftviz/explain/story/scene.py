@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cached_property
 from math import inf
 from operator import attrgetter
-from typing import Any, NotRequired, TypedDict, TypeVar, cast
+from typing import Any, NotRequired, TypedDict, cast
 
 from raftviz.checks.monitor import CommittedEntries
 from raftviz.engine.bare_entries import mark_bare
@@ -34,8 +34,6 @@ PREFIX = "story.moment."
 MAX_NAMED_ENTRIES = 2
 _RECENT_EVENTS = 5000
 _MAX_CLIENT_EVENTS = 1000
-
-Topic = TypeVar("Topic")
 
 
 class NodeView(TypedDict):
@@ -127,7 +125,7 @@ class Scene:
 
     # The step and its past.
 
-    def find(self, kind: ev.Kind[ev.D], node: str | None) -> list[tuple[Event, ev.D]]:
+    def find[D: ev.Data](self, kind: ev.Kind[D], node: str | None) -> list[tuple[Event, D]]:
         """Return a node's events of one kind in this step, with their data."""
         found = (event for event in self.step if event.kind == kind and event.node == node)
         return [(event, event.data_as(kind)) for event in found]
@@ -146,7 +144,7 @@ class Scene:
         kinds = (kind,) if isinstance(kind, str) else kind
         return self._search_back(lambda beat: beat.kind in kinds, since, before)
 
-    def topics(
+    def topics[Topic](
         self, topic: type[Topic], since: Sequence[BeatKind] = ("action",), before: float = inf
     ) -> Iterator[Topic]:
         """Yield the remembered topics of one type, from event `before` back to a kind in `since`."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import copy
 from collections.abc import Generator, Iterable, Mapping
 from enum import IntEnum
-from typing import Any, TypeVar
+from typing import Any
 
 from raftviz.checks import LINEARIZABILITY
 from raftviz.engine.core.events import Event
@@ -18,9 +18,7 @@ from raftviz.explore.schedule import Schedule
 from raftviz.explore.swarm import ScheduleCluster
 from raftviz.simulation import Simulation
 
-T = TypeVar("T")
-
-Work = Generator[int, None, T]
+type Work[T] = Generator[int, None, T]
 """A task that yields the cost of each small step, in events."""
 
 MAX_COMMAND_EVENTS = 1_000

@@ -249,7 +249,7 @@ def _effects_to_reach(target: NodeState) -> list[Effect]:
     log = Log(snapshot=snapshot)
     state = NodeState()
 
-    def note(kind: ev.Kind[ev.D], data: ev.Fields[ev.D], new: NodeState) -> None:
+    def note[D: ev.Data](kind: ev.Kind[D], data: ev.Fields[D], new: NodeState) -> None:
         nonlocal state
         state = new
         effects.append(Note(kind, data, state))

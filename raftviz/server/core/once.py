@@ -4,17 +4,15 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable, Hashable
-from typing import Generic, TypeVar
 
 from raftviz.server.core.jobs import current_job, wait_for
-
-Key = TypeVar("Key", bound=Hashable)
-Value = TypeVar("Value")
 
 _computing: dict[tuple[int, Hashable], threading.Event] = {}
 
 
-def compute_once(cache: dict[Key, Value], key: Key, compute: Callable[[], Value]) -> Value:
+def compute_once[Key: Hashable, Value](
+    cache: dict[Key, Value], key: Key, compute: Callable[[], Value]
+) -> Value:
     """Return `cache[key]`, calling `compute` to fill it if it is missing.
 
     `compute` may yield, and a whole class may ask meanwhile. The other jobs wait for the first, and
@@ -34,7 +32,7 @@ def compute_once(cache: dict[Key, Value], key: Key, compute: Callable[[], Value]
     return cache[key]
 
 
-class RecentCache(Generic[Key, Value]):
+class RecentCache[Key: Hashable, Value]:
     """Cache of the most recently used values, each computed once.
 
     It holds at most `max_items` values with a total `size` of `max_size`, or else a single one.

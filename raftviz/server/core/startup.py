@@ -52,8 +52,8 @@ def prepare_for_eventlet() -> None:
     # Users cannot act on eventlet's deprecation warning. See "Why eventlet" in ARCHITECTURE.md.
     warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")
 
-    # In Python 3.14, `threading` keeps one lock where eventlet cannot replace it, and eventlet logs
-    # an error. That lock is harmless, because no task yields while holding it.
+    # `threading` keeps one lock where eventlet cannot replace it, and eventlet logs an error.
+    # That lock is harmless, because no task yields while holding it.
     if handler := logging.lastResort:
         handler.addFilter(lambda record: not str(record.msg).startswith("1 RLock(s) were"))
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Generator
 from contextlib import closing
-from typing import TypeVar
 
 from raftviz.errors import Error
 from raftviz.server.core.jobs import Scheduler, current_job
@@ -12,10 +11,8 @@ from raftviz.server.core.limits import Limits
 from raftviz.utils.generators import finish
 from raftviz.utils.yielding import yield_point
 
-Result = TypeVar("Result")
 
-
-def run_sliced(
+def run_sliced[Result](
     work: Generator[object, None, Result],
     seconds: float,
     clock: Callable[[], float],

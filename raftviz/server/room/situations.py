@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable
-from typing import TypeVar
 
 from raftviz.engine.core.events import Event
 from raftviz.explain.diagnosis.summary import Summary
@@ -29,7 +28,6 @@ when it joins a room.
 SITUATION_BLOCK = 2_000
 """Maximum number of events whose situations are found together, in one replay."""
 
-Result = TypeVar("Result")
 
 _log = logging.getLogger("raftviz.room")
 
@@ -138,7 +136,7 @@ def _summarize(branch: Branch, seq: int) -> Summary | None:
     return _or_none(lambda: branch.simulation.summary(seq))
 
 
-def _or_none(describe: Callable[[], Result]) -> Result | None:
+def _or_none[Result](describe: Callable[[], Result]) -> Result | None:
     try:
         return describe()
     except Exception:  # A fault in a diagnosis must not hold back the room's frames.

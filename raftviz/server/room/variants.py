@@ -62,7 +62,7 @@ class _StatsHistory:
             field.name: [] for field in fields(Counts)
         }
 
-    def observe(self, events: Iterable[Event]) -> Generator[None, None, None]:
+    def observe(self, events: Iterable[Event]) -> Generator[None]:
         """Update the statistics from the next events, yielding regularly."""
         for event in events:
             self._counter.observe(event)
@@ -105,7 +105,7 @@ class _CachedVariant:
         self.original_stats = _StatsHistory(original.description)
         self.variant_stats = _StatsHistory(self._rerun.simulation.description)
 
-    def catch_up(self, original: Simulation, max_events: int) -> Generator[None, None, None]:
+    def catch_up(self, original: Simulation, max_events: int) -> Generator[None]:
         """Update this rerun by replaying the new commands of `original`, yielding regularly."""
         reached = _progress(original)
         for _ in self._rerun.resume(max_events):

@@ -56,7 +56,7 @@ class Connector:
         try:
             # redis-py checks the URL's options only when it creates a connection.
             self.client(1).connection_pool.make_connection()
-        except (TypeError, ValueError, AttributeError, redis.RedisError):
+        except TypeError, ValueError, AttributeError, redis.RedisError:
             raise Error(kind="setting.redis.options", where=_SETTING) from None
 
     def client(self, max_connections: int) -> Any:

@@ -39,7 +39,7 @@ class RoomReplay:
         self._cluster = cluster
         self._limits = limits
 
-    def add(self, saved: BranchDocument, snapshot: bytes | None) -> Generator[None, None, None]:
+    def add(self, saved: BranchDocument, snapshot: bytes | None) -> Generator[None]:
         """Rebuild a branch, yielding regularly. An unusable `snapshot` is ignored."""
         if (parent := self.branches.get(saved.get("parent") or "")) is not None:
             reveal_step(parent, saved["at"] or 0)
@@ -56,7 +56,7 @@ class RoomReplay:
         self.branches[saved["id"]].collect()  # The replay may have fewer events than were saved.
         self.differs += session.differs
 
-    def _resume(self, saved: BranchDocument, snapshot: bytes) -> Generator[None, None, None]:
+    def _resume(self, saved: BranchDocument, snapshot: bytes) -> Generator[None]:
         """Rebuild a branch from its snapshot and the commands after it."""
         parent = saved.get("parent")
         if parent is None:

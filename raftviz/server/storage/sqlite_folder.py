@@ -112,7 +112,7 @@ class FolderRoomStore(RoomStore):
                     visit(source)
             except RequestError:  # This server's own file cannot be written.
                 raise
-            except (Error, sqlite3.DatabaseError):
+            except Error, sqlite3.DatabaseError:
                 skipped.add(path)
                 if path not in self._skipped:
                     _log.info("cannot search %s, which is in use, damaged or too new", path)

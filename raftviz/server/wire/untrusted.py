@@ -54,7 +54,7 @@ def inflate_json(text: str, max_bytes: int) -> dict[str, Any]:
         if error.kind == "session.items":
             raise
         value = None
-    except (ValueError, zlib.error):
+    except ValueError, zlib.error:
         value = None
     if not isinstance(value, dict):
         raise RequestError(ErrorCode.BAD_REQUEST, kind="session.damaged", where="session")

@@ -8,27 +8,25 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, islice
-from typing import Any, Generic, TypeVar
+from typing import Any
 from zlib import crc32
 
 from raftviz.engine.interface.base import Value
 from raftviz.utils.immutable import Immutable
 
-Item = TypeVar("Item")
-
 _WIDTH = 32
 """The number of items in a leaf, and of leaves in a branch."""
 
 
-def _chunks(items: tuple[Item, ...]) -> tuple[tuple[Item, ...], ...]:
+def _chunks[Item](items: tuple[Item, ...]) -> tuple[tuple[Item, ...], ...]:
     return tuple([items[at : at + _WIDTH] for at in range(0, len(items), _WIDTH)])
 
 
-def _replaced(items: tuple[Item, ...], at: int, item: Item) -> tuple[Item, ...]:
+def _replaced[Item](items: tuple[Item, ...], at: int, item: Item) -> tuple[Item, ...]:
     return (*items[:at], item, *items[at + 1 :])
 
 
-class Vector(Immutable, Generic[Item]):
+class Vector[Item](Immutable):
     """A sequence that is stored as branches of leaves, all full except for the last."""
 
     _branches: tuple[tuple[tuple[Item, ...], ...], ...] = ()
@@ -114,5 +112,5 @@ class Table(Immutable):
         return {key: found[key][1] for key in sorted(found, key=found.__getitem__)}
 
 
-def _unshared(ours: Iterable[Item], theirs: Iterable[Item]) -> list[tuple[Item, Item]]:
+def _unshared[Item](ours: Iterable[Item], theirs: Iterable[Item]) -> list[tuple[Item, Item]]:
     return [(one, other) for one, other in zip(ours, theirs, strict=True) if one is not other]

@@ -104,7 +104,7 @@ class _Translation:
         self._installed: Position | None = None
         """A reported snapshot that the node did not take itself, until it is translated."""
 
-    def note(self, kind: ev.Kind[ev.D], data: ev.Fields[ev.D], **fields: Any) -> None:
+    def note[D: ev.Data](self, kind: ev.Kind[D], data: ev.Fields[D], **fields: Any) -> None:
         """Change some fields of the state, with an event that describes the change."""
         self._state = replace(self._state, **fields)
         self._effects.append(Note(kind, data, self._state))

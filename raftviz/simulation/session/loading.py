@@ -197,7 +197,7 @@ def _replay_log(
     legacy_bugs: Sequence[str],
     where: str,
     check: Check | None,
-) -> Generator[int, None, None]:
+) -> Generator[int]:
     """Replay a branch's log, yielding event counts. The first counts the events it already has."""
     yield len(branch.simulation.event_log) - (branch.at or 0)
     for number, entry in enumerate(log):
@@ -217,7 +217,7 @@ def _may_withhold(simulation: Simulation, saved_events: int, written: int) -> bo
 
 def _replay_entry(
     simulation: Simulation, entry: CommandLogItem, where: str, check: Check | None
-) -> Generator[int, None, None]:
+) -> Generator[int]:
     """Replay one command log entry, yielding event counts and advancing time in slices.
 
     Raise SessionError if the entry fails.

@@ -207,7 +207,7 @@ class Rerun:
             with suppress(ScriptError):  # The timing may allow no election to succeed.
                 other.do(command)
 
-    def resume(self, max_events: int = MAX_EVENTS) -> Generator[int, None, None]:
+    def resume(self, max_events: int = MAX_EVENTS) -> Generator[int]:
         """Replay the original run's new commands, yielding the number of new events after each step.
 
         Commands added to the original during iteration are left for the next call. Raise LimitError
@@ -378,7 +378,7 @@ def _pass_time(
     end_us: int | None,
     same: bool,
     max_events: int,
-) -> Generator[int, None, None]:
+) -> Generator[int]:
     """Advance a rerun's time as a logged `run_to` did, yielding the event count of each slice.
 
     If the rerun's rules differ from the original's, a property violation does not stop it, because

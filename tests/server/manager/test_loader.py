@@ -59,11 +59,11 @@ def run_concurrently(ask: Callable[[], Any]) -> list[Any]:
     return got
 
 
-def load_deleted_room(_room_id: str, _served: LessonLibrary) -> Generator[None, None, None]:
+def load_deleted_room(_room_id: str, _served: LessonLibrary) -> Generator[None]:
     yield
 
 
-def load_remote_room(_room_id: str, _served: LessonLibrary) -> Generator[None, None, None]:
+def load_remote_room(_room_id: str, _served: LessonLibrary) -> Generator[None]:
     yield
     raise RemoteRoomError("another process")
 

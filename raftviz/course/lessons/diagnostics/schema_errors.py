@@ -126,5 +126,5 @@ def _nodes(tree: Tree) -> list[str]:
         return []
     try:
         return known_nodes(lesson)
-    except (AttributeError, KeyError, TypeError):
+    except AttributeError, KeyError, TypeError:
         return []

@@ -9,7 +9,7 @@ from __future__ import annotations
 import itertools
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import Any
 
 from raftviz.course.lessons.diagnostics.checker import description_of
 from raftviz.course.lessons.format.schema_parts import CLUSTER
@@ -19,8 +19,6 @@ from raftviz.engine.core.commands import COMMANDS
 from raftviz.engine.core.settings import DEFAULT_TIMING
 from raftviz.engine.interface.description import Description
 from raftviz.utils.validation import Schema, match_keys, match_name
-
-Value = TypeVar("Value")
 
 _COMMAND = {"$ref": "#/$defs/command"}
 _TIMING, _OPTIONS = (CLUSTER["properties"][key] for key in ("timing", "options"))
@@ -33,7 +31,7 @@ def normalize_spelling(tree: Tree, schema: Schema) -> Tree:
     reader = _Normalizer(description_of(tree.value))
     value = reader.normalize(tree.value, schema, ())
 
-    def rekey(of: Mapping[Path, Value]) -> dict[Path, Value]:
+    def rekey[Value](of: Mapping[Path, Value]) -> dict[Path, Value]:
         if not reader.moves:
             return {**of}
         return {new: each for path, each in of.items() for new in reader.new_paths(path)}

@@ -42,7 +42,7 @@ class ActionStops:
         self._neutral_step: RecordedStep | None = None
         """The latest step whose title names no action or outcome, so that no outcome belongs in it."""
 
-    def iter_record(self, recorder: Recorder, start: int) -> Generator[None, None, None]:
+    def iter_record(self, recorder: Recorder, start: int) -> Generator[None]:
         """Replay the plan from position `start`, and divide it into steps."""
         source, replay = self._source, recorder.replay
         self._headlines = yield from _iter_choose_titles(source.original)

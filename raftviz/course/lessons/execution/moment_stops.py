@@ -74,7 +74,7 @@ class MomentStops:
         self._is_shortened = False
         """Whether the run has more turning points than stops."""
 
-    def iter_record(self, recorder: Recorder, start: int) -> Generator[None, None, None]:
+    def iter_record(self, recorder: Recorder, start: int) -> Generator[None]:
         """Replay the plan from position `start`, and divide it into steps."""
         rehearsal = recorder.replay.fork()
         try:
@@ -207,7 +207,7 @@ def _group_by_action(commands: Sequence[_Rehearsed]) -> list[list[_Rehearsed]]:
     return merged
 
 
-def _iter_play(recorder: Recorder, rehearsed: _Rehearsed) -> Generator[None, None, None]:
+def _iter_play(recorder: Recorder, rehearsed: _Rehearsed) -> Generator[None]:
     """Record a command, and end a step at each of its stops, or else as soon as possible after it."""
     inner = {place for place in rehearsed.stops if 0 < place < rehearsed.effects}
     parts = yield from iter_divide(recorder.replay.simulation, rehearsed.command, inner)

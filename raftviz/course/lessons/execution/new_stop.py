@@ -89,7 +89,7 @@ def _parts(
     return parts[0].commands, parts[1].commands
 
 
-def _iter_run(simulation: Simulation, commands: Sequence[Command]) -> Generator[None, None, None]:
+def _iter_run(simulation: Simulation, commands: Sequence[Command]) -> Generator[None]:
     for command in commands:
         yield from iter_yield_as(None, simulation.doing(command))
         yield

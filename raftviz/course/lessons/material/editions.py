@@ -8,14 +8,12 @@ from __future__ import annotations
 
 from dataclasses import replace
 from functools import cache
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from raftviz.course.lessons.execution.legacy_rules import without_fixes
 from raftviz.course.lessons.loader import find, load_builtin
 from raftviz.course.lessons.model import Lesson
 from raftviz.engine.interface.fixes import RESTORED_ENTRIES
-
-T = TypeVar("T")
 
 
 class Edition(NamedTuple):
@@ -55,7 +53,7 @@ def _load(name: str) -> Lesson:
     earlier = load_builtin("earlier", name)
     setup = earlier if edition.has_own_cluster else lesson
 
-    def spliced(steps: tuple[T, ...], replacements: tuple[T, ...]) -> tuple[T, ...]:
+    def spliced[T](steps: tuple[T, ...], replacements: tuple[T, ...]) -> tuple[T, ...]:
         by_number = dict(zip(edition.steps, replacements, strict=True))
         return tuple(by_number.get(number, step) for number, step in enumerate(steps, 1))
 

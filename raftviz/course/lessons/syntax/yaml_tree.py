@@ -181,12 +181,14 @@ def _from_yaml(error: yaml.MarkedYAMLError, text: str, file: str) -> LessonError
     if typo:
         return typo.error(file, line)
     # PyYAML reports an unclosed bracket where it gives up, which may be many lines later.
-    if (opening := _unclosed_bracket(text)) and opening.start_mark.line < line:
-        bracket = text[opening.start_mark.index]
+    opening = _unclosed_bracket(text)
+    mark = opening.start_mark if opening else None
+    if mark and mark.line < line:
+        bracket = text[mark.index]
         return LessonError(
             kind="yaml",
             file=file,
-            line=opening.start_mark.line + 1,
+            line=mark.line + 1,
             problem=Part("yaml.unclosed", bracket=bracket),
             right=Part("yaml.brace" if bracket == "{" else "yaml.bracket"),
         )

@@ -53,7 +53,7 @@ def _events(value: object, dumper: yaml.SafeDumper, prose: bool) -> Iterator[yam
     else:
         node = dumper.represent_data(json.loads(json.dumps(value)))  # Strip subclasses of str.
         plain, quoted = (
-            node.tag == dumper.resolve(yaml.ScalarNode, node.value, style)  # type: ignore[no-untyped-call]
+            node.tag == dumper.resolve(yaml.ScalarNode, node.value, style)
             for style in ((True, False), (False, True))
         )
         block = None

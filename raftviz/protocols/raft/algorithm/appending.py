@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TypeVar
 
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.base import NodeId
@@ -12,8 +11,6 @@ from raftviz.protocols.raft.algorithm.core import Core
 from raftviz.protocols.raft.algorithm.state import LeaderState
 from raftviz.protocols.raft.algorithm.types import Configure, Index, LogCommand, LogEntry
 from raftviz.utils.immutable import replace
-
-T = TypeVar("T")
 
 
 def append_as_leader(
@@ -85,7 +82,7 @@ def with_current_followers(node: Core, leader: LeaderState) -> LeaderState:
     followers = [*node.peers, *node.options.learners, *joining]
     last_index = node.state.persistent.log.last_index
 
-    def per_follower(values: Mapping[NodeId, T], default: T) -> dict[NodeId, T]:
+    def per_follower[T](values: Mapping[NodeId, T], default: T) -> dict[NodeId, T]:
         return {peer: values.get(peer, default) for peer in followers if peer != node.id}
 
     return replace(

@@ -6,7 +6,7 @@ changed rule is an event. A value that the node cannot act on stops the node.
 
 from __future__ import annotations
 
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.base import Effect, Fail, NodeId, Remark
@@ -17,8 +17,6 @@ from raftviz.protocols.raft.algorithm.options import Options
 from raftviz.protocols.raft.algorithm.rule_reasons import RaftDecision
 from raftviz.protocols.raft.algorithm.state import NodeState
 from raftviz.utils.immutable import Immutable
-
-T = TypeVar("T")
 
 MAX_TERM = 1_000_000
 
@@ -79,10 +77,10 @@ class ChangedRules:
         """Return whether a condition is true or has no value, without emitting an event."""
         try:
             return bool(self._expressions[name].evaluate(self._values(state, inputs)))
-        except (ArithmeticError, TypeError):
+        except ArithmeticError, TypeError:
             return True
 
-    def decide(self, name: str, raft: T, state: NodeState, inputs: Values) -> tuple[T, Effect]:
+    def decide[T](self, name: str, raft: T, state: NodeState, inputs: Values) -> tuple[T, Effect]:
         """Return a changed rule's answer, and the effect that reports it.
 
         For an impossible value, the effect stops the node, which discards whatever the handler

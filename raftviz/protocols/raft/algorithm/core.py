@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from typing import TypeVar
 
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.base import CancelTimer, NodeId, Send, SetTimer, Value
@@ -30,8 +29,6 @@ from raftviz.protocols.raft.algorithm.types import (
     execute,
 )
 from raftviz.utils.immutable import replace
-
-T = TypeVar("T")
 
 LEADER_CONTACT = "leader_contact"
 CHECK_QUORUM = "check_quorum"
@@ -87,7 +84,7 @@ class Core(BaseNode[NodeState]):
         """Return whether the option `rules` changes a rule of Figure 2."""
         return self.rules is not None and rule in self.rules
 
-    def decide(
+    def decide[T](
         self,
         rule: str,
         raft: T,

@@ -30,14 +30,12 @@ from raftviz.protocols.raft.algorithm.state import LeaderState
 from raftviz.protocols.raft.algorithm.types import Index, LogEntry, Role
 from raftviz.utils.immutable import replace
 
-FOLLOWER, LEADER = Role.FOLLOWER, Role.LEADER  # Python 3.11 looks up enum members slowly.
-
 success_reply = shared(AppendEntriesReply)
 
 
 def heartbeat_timeout(node: Core) -> None:
     """Send the leader's heartbeats, which prevent election timeouts (Leaders 1; Raft §5.2)."""
-    if node.state.role is LEADER:
+    if node.state.role is Role.LEADER:
         node.restart_heartbeat_timer()
         lease.begin_round(node)
         empty = node.options.empty_heartbeats or bugs.LEADER_COMMIT_WITHOUT_MIN in node.bugs
@@ -76,7 +74,7 @@ def check_term(node: Core, request: AppendEntries) -> str | None:
         return None if bugs.ACCEPT_STALE_TERM in node.bugs else "stale_term"
     # Election Safety (Raft §5.2) rules out two leaders in one term, so only a forged message or a
     # changed rule brings a leader here. It never overwrites its log (Leader Append-Only, §5.3).
-    return "is_leader" if state.role is LEADER else None
+    return "is_leader" if state.role is Role.LEADER else None
 
 
 def follow_leader(node: Core, request: AppendEntries) -> None:
@@ -84,7 +82,7 @@ def follow_leader(node: Core, request: AppendEntries) -> None:
     state = node.state
     if request.term < state.persistent.current_term and not node.rules:
         return  # The bug that accepts a stale term takes the entries, but not their leader.
-    if state.role is not FOLLOWER:
+    if state.role is not Role.FOLLOWER:
         node.become_follower("leader_heard")
     node.record_leader_contact(request.leader_id)
     node.restart_election_timer()

@@ -16,7 +16,7 @@ from raftviz.engine.core.events import Event, Handler
 from raftviz.engine.interface import event_data as ev
 from raftviz.protocols.raft.checks.history import History
 
-GoalPredicate = Handler[History, ev.D, bool]
+type GoalPredicate[D: ev.Data] = Handler[History, D, bool]
 """A predicate of (history, event, event data) that is true if the event reaches a goal."""
 
 
@@ -24,7 +24,7 @@ def _any(history: History, event: Event, data: object) -> bool:
     return True
 
 
-def _where(test: Callable[[ev.D], bool]) -> GoalPredicate[ev.D]:
+def _where[D: ev.Data](test: Callable[[D], bool]) -> GoalPredicate[D]:
     """Wrap `test`, a function of an event's data, as the predicate of a coverage goal."""
     return lambda history, event, data: test(data)
 
@@ -80,8 +80,8 @@ def _joint(history: History, event: Event, data: ev.ConfigurationChanged) -> boo
     return bool(data["old"])
 
 
-def _goal(
-    subject: ev.Kind[ev.D], reaches: GoalPredicate[ev.D], name: str, text: str, section: str
+def _goal[D: ev.Data](
+    subject: ev.Kind[D], reaches: GoalPredicate[D], name: str, text: str, section: str
 ) -> tuple[str, GoalPredicate[Any], Property]:
     source = section if section.startswith("dissertation") else f"Raft {section}"
     return subject, reaches, Property(name, Expectation.SOMETIMES, text, source)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from collections.abc import Callable
-from typing import TypeVar
 
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.base import NodeId, Reply, SetTimer, Value
@@ -34,7 +33,6 @@ from raftviz.protocols.zab.algorithm.state import (
 )
 from raftviz.utils.immutable import replace
 
-Ack = TypeVar("Ack", bound=Stored)
 CHECK_QUORUM = "check_quorum"
 MORE_VOTES = "more_votes"
 SAVE_HISTORY = "save_history"
@@ -194,7 +192,9 @@ class Core(Replica[NodeState, Transaction]):
         snapshot = Snapshot(index, last.zxid, applied.state_machine, applied.sessions)
         return self.with_history(self.history.with_snapshot(snapshot))
 
-    def build_ack(self, ack_type: Callable[[Epoch, Zxid, Index, str], Ack], epoch: Epoch) -> Ack:
+    def build_ack[Ack: Stored](
+        self, ack_type: Callable[[Epoch, Zxid, Index, str], Ack], epoch: Epoch
+    ) -> Ack:
         """Build an acknowledgment of type `ack_type` that reports the end of the node's history."""
         history = self.history
         bug = self._false_ack_bug() if self.bugs else ""
