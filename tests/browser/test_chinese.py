@@ -82,8 +82,9 @@ def test_each_client_sees_a_shared_room_in_its_own_language(
     key, params = viewer.model("moments.at(-1).say")
     phrase = narrate.sentence(key, **params)
     for room, language in ((presenter, "en"), (viewer, "zh")):
-        moment = room.current_moment()
-        expect(moment.get_by_role("button", name=narrate.text(phrase, language))).to_be_visible()
+        # The run plays on after the crash, so this line may no longer be the current one.
+        story = room.page.locator("#story")
+        expect(story.get_by_role("button", name=narrate.text(phrase, language))).to_be_visible()
 
 
 REJECTED = (

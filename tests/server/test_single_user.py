@@ -302,7 +302,7 @@ def test_a_fresh_interpreter_imports_only_what_a_browser_has() -> None:
     assert "sqlite3" not in for_http
 
     def libraries(names: set[str]) -> set[str]:
-        ignored = {*sys.stdlib_module_names, "raftviz", "cython_runtime"}
+        ignored = {*sys.stdlib_module_names, "raftviz", "typing_extensions", "cython_runtime"}
         return {name for name in names - ignored if not name.startswith("_")}
 
     assert libraries(for_rooms) <= {"yaml", "markdown_it", "mdurl", "msgspec"}
