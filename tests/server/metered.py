@@ -28,6 +28,24 @@ BYTES_PER_CALL = 30
 """The number of bytes that JSON or zlib processes in about the time of one Python call."""
 
 
+@contextmanager
+def _monitoring_calls(on_call: Callable[..., None]) -> Iterator[None]:
+    """Call `on_call` whenever a Python function starts or resumes in the `with` block.
+
+    With `sys.settrace`, Python 3.15 crashes on an exception in a greenlet that was already waiting.
+    """
+    monitoring = sys.monitoring
+    tool, events = monitoring.PROFILER_ID, monitoring.events
+    monitoring.use_tool_id(tool, "work meter")
+    try:
+        for event in events.PY_START, events.PY_RESUME:
+            monitoring.register_callback(tool, event, on_call)
+        monitoring.set_events(tool, events.PY_START | events.PY_RESUME)
+        yield
+    finally:
+        monitoring.free_tool_id(tool)
+
+
 class WorkMeter:
     """Counter of work, in Python calls. `longest` is the most that was done without a task switch."""
 
@@ -44,15 +62,14 @@ class WorkMeter:
     def counting(self) -> Iterator[None]:
         """Count the work of all tasks in the `with` block."""
         self.longest, self._switched_at = 0, self.work
-        tracer, switch_tracer = sys.gettrace(), greenlet.settrace(self._on_switch)
+        switch_tracer = greenlet.settrace(self._on_switch)
         with pytest.MonkeyPatch.context() as patch:
             for module, name in (json, "dumps"), (json, "loads"), (zlib, "compress"):
                 patch.setattr(module, name, self._by_size(getattr(module, name)))
-            sys.settrace(self._on_call)
             try:
-                yield
+                with _monitoring_calls(self._on_call):
+                    yield
             finally:
-                sys.settrace(tracer)
                 greenlet.settrace(switch_tracer)
                 self._on_switch()
 

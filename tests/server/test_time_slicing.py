@@ -6,10 +6,12 @@ import base64
 import json
 import zlib
 from collections.abc import Iterator
+from contextlib import suppress
 from functools import cache
 from ipaddress import ip_network
 from typing import Any
 
+import greenlet
 import pytest
 
 from raftviz import Simulation
@@ -23,7 +25,7 @@ from raftviz.simulation import session
 from tests.challenges import samples
 from tests.cleanup import close_later
 from tests.server.large_requests import EVENTS, LESSON, MESSAGES, WRITES, opening
-from tests.server.metered import CALLS_PER_SLICE, MeteredClient, MeteredServer
+from tests.server.metered import CALLS_PER_SLICE, MeteredClient, MeteredServer, WorkMeter
 
 MOST_CALLS = 10 * CALLS_PER_SLICE
 """The bound on work between yields, which stands for 100 ms."""
@@ -166,6 +168,18 @@ def metered(tmp_path: Any) -> Iterator[MeteredServer]:
 def test_every_message_and_route_has_a_case() -> None:
     assert set(MESSAGES) == set(MESSAGE_KINDS)
     assert set(ROUTES) == set(MeteredServer().app.view_functions)
+
+
+def test_meter_counts_a_task_that_was_waiting_and_gets_an_exception() -> None:
+    def wait() -> None:
+        with suppress(TimeoutError):
+            greenlet.getcurrent().parent.switch()
+
+    task, meter = greenlet.greenlet(wait), WorkMeter()
+    task.switch()
+    with meter.counting():
+        task.throw(TimeoutError)
+    assert task.dead and meter.work > 0
 
 
 @pytest.mark.slow
