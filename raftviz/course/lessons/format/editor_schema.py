@@ -5,6 +5,7 @@ The loader leaves options and message names to the simulation, which gives bette
 
 from __future__ import annotations
 
+from functools import cache
 from typing import Any
 
 from raftviz.course.lessons.format.schema_parts import FLAG, LABELS, NODE_NAME, NODES, RANGE
@@ -55,10 +56,16 @@ def options_schema() -> Schema:
     }
 
 
+@cache
+def _message_synonyms(protocol: str) -> tuple[str, ...]:
+    """Return the textbook names of a protocol's messages, which each schema lists several times."""
+    return tuple(vocabulary.message_names(PROTOCOLS[protocol]))
+
+
 def with_textbook_names(schema: Any) -> Any:
     """Return a copy of the command schema whose selectors also take textbook names."""
     if schema is MESSAGE_FILTER:
-        synonyms = (name for each in PROTOCOLS.values() for name in vocabulary.message_names(each))
+        synonyms = (name for protocol in PROTOCOLS for name in _message_synonyms(protocol))
         types = list(dict.fromkeys([*MESSAGE_TYPE["enum"], *synonyms]))
         known = {**schema["properties"], "type": {**MESSAGE_TYPE, "enum": types}}
         labels = {label: known["term"] for label, name in LABELS.items() if name == "term"}
