@@ -114,6 +114,7 @@ ROUTES = {
     "api.schema": "/api/lesson-schema.json",
     "api.draft": "/api/draft",
     "api.draft_normalized": "/api/draft/normalized",
+    "api.draft_runnable": "/api/draft/runnable",
     "api.draft_stop": "/api/draft/stop?event=5000",
     "api.frames": "/api/frames/{dictionary}.txt",
     "publish.source": "/api/publish",
@@ -138,6 +139,7 @@ ROUTES = {
 BODIES = {
     "api.draft": {"data": LESSON, "content_type": "application/yaml"},
     "api.draft_normalized": {"data": LESSON, "content_type": "application/yaml"},
+    "api.draft_runnable": {"data": LESSON, "content_type": "application/yaml"},
     "api.draft_stop": {"data": LESSON, "content_type": "application/yaml"},
     "publish.source": {"data": LESSON, "content_type": "application/yaml"},
     "publish.offline": {

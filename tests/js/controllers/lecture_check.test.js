@@ -12,7 +12,7 @@ async function storeLessons(context, texts) {
   useHappyDom();
   Object.assign(globalThis, { localStorage: createStorage() });
   context.mock.method(globalThis, 'fetch', async (_url, { body }) =>
-    Response.json({ ok: true, session: { lesson: { id: readHeader(body).slug } } }),
+    Response.json({ ok: true, id: readHeader(body).slug }),
   );
   const items = [];
   for (const text of texts) items.push(`draft:${await addMyLesson(text)}`);
