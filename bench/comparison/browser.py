@@ -172,4 +172,5 @@ def rows(pair: Pair) -> Iterator[Result]:
     def sample(browser: Browser, url: str) -> list[float]:
         return [_play_in_rows(browser, url, query).main for query in queries.values()]
 
-    return _compare(pair, metrics, sample, rounds=4)
+    # The samples vary so much that the ratio of four rounds can be off by more than the target allows.
+    return _compare(pair, metrics, sample, rounds=12)
