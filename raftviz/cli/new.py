@@ -10,6 +10,7 @@ from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import add_output
 from raftviz.course import lessons
+from raftviz.course.lessons.ids import BUILTIN_LESSON_IDS
 from raftviz.errors import LessonError
 from raftviz.i18n.console import console_text
 from raftviz.i18n.locale import system_language
@@ -32,7 +33,7 @@ def _new(arguments: argparse.Namespace) -> int:
     if not re.fullmatch(r"[a-z0-9]+(-[a-z0-9]+)*", name) or len(name) > 60:
         raise LessonError(kind="new.id", name=repr(name))
     path = arguments.output or f"{name}.yaml"
-    if any(lesson.id == name for lesson in lessons.library()):
+    if name in BUILTIN_LESSON_IDS:
         print(
             f"raftviz: {console_text('new.shipped', system_language(), name=name)}", file=sys.stderr
         )

@@ -230,9 +230,12 @@ def test_recording_reuses_titles_of_matching_lesson_steps(capsys: Capture) -> No
     assert titles == [*(step.title for step in script.steps[:3]), "node2 crashes"]
 
 
-def test_new_warns_about_a_library_lesson_id(capsys: Capture) -> None:
-    assert main(["new", "partition"]) == 0
-    assert "partition is the id of a built-in lesson" in capsys.readouterr().err
+@pytest.mark.parametrize("name", ["partition", "election-1"])
+def test_new_warns_about_a_library_lesson_id(name: str, capsys: Capture) -> None:
+    assert main(["new", name]) == 0
+    warning = capsys.readouterr().err
+    assert f"{name} is the id of a built-in lesson" in warning
+    assert "replaces_builtin: true" in warning
     assert main(["new", "my-lesson"]) == 0
     assert capsys.readouterr().err == ""
 

@@ -11,8 +11,10 @@ from raftviz.course.lessons.material.editions import EDITIONS
 from raftviz.course.lessons.model import Lesson
 from raftviz.errors import Error
 
+BUILTIN_LESSON_IDS = frozenset((*ORDER, *EDITIONS))
+
 _BUILTIN = {
-    *(("lesson", name) for name in (*ORDER, *EDITIONS)),
+    *(("lesson", name) for name in BUILTIN_LESSON_IDS),
     *(("challenge", name) for name in CHALLENGE_ORDER),
 }
 
