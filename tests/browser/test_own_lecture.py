@@ -130,7 +130,7 @@ def test_lesson_that_cannot_be_taught_is_reported_first(context: Contexts, start
     problem = page.locator("#start-problem")
     for button in ("Start a class", "Present"):
         page.get_by_role("button", name=button, exact=True).click()
-        expect(problem).to_contain_text("“Broken” could not be run")
+        expect(problem).to_contain_text("“Broken” has an error")
 
     page.get_by_role("button", name="Delete Broken").click()
     expect(page.locator("#own-lecture li").last).to_contain_text("Missing lesson")

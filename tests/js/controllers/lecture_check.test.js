@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { createClassPlan } from '../../../static/js/controllers/lecture_check.js';
+import { t } from '../../../static/js/lib/i18n.js';
 import { readHeader } from '../../../static/js/lib/lesson_header.js';
 import { addMyLecture, changeMyLecture, readMyLectures } from '../../../static/js/saved/my_lectures.js';
 import { addMyLesson } from '../../../static/js/saved/my_lessons.js';
@@ -37,6 +38,20 @@ for (const [problem, texts, message] of [
 ]) {
   test(`a class cannot have ${problem}`, async (context) => {
     await assert.rejects(createClassPlan(await storeLessons(context, texts)), message);
+  });
+}
+
+const refusal = (code) => async () => Response.json({ ok: false, error: { code, message: 'The reason.' } });
+
+for (const [failure, respond, key, problem] of [
+  ['an error in the lesson', refusal('lesson'), 'teach.own.broken', () => 'The reason.'],
+  ['a busy server', refusal('busy'), 'teach.own.failed', () => 'The reason.'],
+  ['a lost connection', () => Promise.reject(new TypeError()), 'teach.own.failed', () => t('error.unreached')],
+]) {
+  test(`the advice after ${failure} fits its cause`, async (context) => {
+    const lessons = await storeLessons(context, ['id: a\ntitle: One']);
+    globalThis.fetch.mock.mockImplementation(respond);
+    await assert.rejects(createClassPlan(lessons), { message: t(key, { title: 'One', problem: problem() }) });
   });
 }
 

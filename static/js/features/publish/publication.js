@@ -23,14 +23,15 @@ const FRAME_SANDBOX = 'allow-scripts allow-same-origin allow-popups allow-popups
  * Sends a POST request to the server's API.
  * @param {string} path
  * @param {string} [source] A draft lesson.
- * @returns {Promise<any>} The successful response. Rejects with a user-facing message.
+ * @returns {Promise<any>} The successful response. Rejects with a user-facing message, whose `cause` is the server's
+ *   error if the server answered.
  */
 export async function post(path, source = '') {
   const request = { method: 'POST', headers: { 'Content-Type': 'application/yaml' }, body: source };
   const result = await fetchComputed(path, request)
     .then((response) => response.json())
     .catch(() => Promise.reject(new Error(t('error.unreached'))));
-  if (!result.ok) throw new Error(describeError({ ...result.error, where: null }));
+  if (!result.ok) throw new Error(describeError({ ...result.error, where: null }), { cause: result.error });
   return result;
 }
 
