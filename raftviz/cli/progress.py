@@ -27,7 +27,7 @@ class ProgressLine:
         self._interval = REDRAW_INTERVAL_SECONDS if self._terminal else LOG_INTERVAL_SECONDS
         self._started = clock()
         self._next = self._started + self._interval
-        self._stale_at = self._started
+        self._elapsed_due = self._started
         self._width = 0
 
     def update(self, get_text: Callable[[], str], now: bool = False) -> None:
@@ -35,7 +35,7 @@ class ProgressLine:
 
         With `now`, a terminal is updated even if it was updated a moment ago.
         """
-        self._stale_at = self._clock() + STALE_SECONDS
+        self._elapsed_due = self._clock() + STALE_SECONDS
         if self._clock() >= self._next or (now and self._terminal):
             self._print(get_text())
             self._next = self._clock() + self._interval
@@ -43,10 +43,10 @@ class ProgressLine:
     def show_elapsed(self, lang: str) -> None:
         """Print the time since the task began, if an update is due and the task has given none lately."""
         now = self._clock()
-        if now >= self._next and now >= self._stale_at:
+        if now >= self._next and now >= self._elapsed_due:
             self._print(console_text("progress.elapsed", lang, seconds=int(now - self._started)))
             # `_next` stays due, or the elapsed time would crowd out a task's rare updates.
-            self._stale_at = now + self._interval
+            self._elapsed_due = now + self._interval
 
     def _print(self, text: str) -> None:
         if self._terminal:
