@@ -8,6 +8,7 @@ import yaml
 
 from raftviz.cli import main
 from raftviz.course import lessons
+from raftviz.course.possible.analysis import analyze
 
 FIGURE_8: dict[str, dict[str, Any]] = {
     "S1": {"log": [1, 2], "state": "leader"},
@@ -16,6 +17,7 @@ FIGURE_8: dict[str, dict[str, Any]] = {
 }
 TAKEOVER = ({"crash": "S1"}, {"elect": "S5", "by": ["S3", "S4"]})
 OLD_TERMS = {"bugs": ["commit-old-terms"]}
+FORGET_PROMISE = {"bugs": ["forget-promise"]}
 
 
 def lesson_text(given: dict[str, Any], options: object, *steps: object, **cluster: object) -> str:
@@ -47,8 +49,8 @@ def test_figure_8_has_one_leader_per_term_once_its_blank_terms_are_filled_in() -
     [
         ("raft", OLD_TERMS, FIGURE_8, "term"),
         ("raft", {"commit_quorum": 1}, FIGURE_8, "term"),
-        ("paxos", {"bugs": ["forget-promise"]}, {"a": {"accepted": [6, "x"]}}, "promised"),
-        ("multipaxos", {"bugs": ["forget-promise"]}, {"a": {"log": [[11, "x"]]}}, "promised"),
+        ("paxos", FORGET_PROMISE, {"a": {"accepted": [6, "x"]}}, "promised"),
+        ("multipaxos", FORGET_PROMISE, {"a": {"log": [[11, "x"]]}}, "promised"),
         ("zab", {"bugs": ["majority-minus-one"]}, {"a": {"log": ["1-1"]}}, "epoch"),
     ],
 )
@@ -63,12 +65,34 @@ def test_blank_fields_stay_blank_and_get_a_fix(
 
     as_written = lesson_text(given, options, protocol=protocol, allow_unreachable=True)
     assert not warnings_of(as_written)
+    assert not lessons.loads(as_written, "a").start().start_warnings
     assert lessons.loads(text, "a").start().view() == lessons.loads(as_written, "a").start().view()
 
 
 def test_state_that_the_author_spelled_out_may_be_the_work_of_the_bug() -> None:
     given = {node: {**state, "term": state["log"][-1]} for node, state in FIGURE_8.items()}
     assert not warnings_of(lesson_text(given, {"bugs": ["majority-minus-one"]}))
+
+
+def test_state_that_no_filling_in_makes_reachable_starts_without_a_warning() -> None:
+    given = {"a": {"accepted": [6, "x"]}, "b": {"promised": 2}, "c": {"promised": 2}}
+    assert not warnings_of(lesson_text(given, FORGET_PROMISE, protocol="paxos"))
+
+
+def test_no_fix_is_offered_if_the_blank_fields_need_different_values() -> None:
+    given = {"a": {}, "b": {"log": ["1-1"]}, "c": {"log": ["2-1"]}}
+    (warning,) = warnings_of(lesson_text(given, {"bugs": ["majority-minus-one"]}, protocol="zab"))
+    assert not warning["blank"]
+
+
+def test_fix_leaves_written_fields_alone() -> None:
+    given = {"a": {"accepted": [6, "x"]}, "b": {"promised": 2}, "c": {}}
+    (fix,) = warnings_of(lesson_text(given, FORGET_PROMISE, protocol="paxos"))
+    assert fix["blank"] == ["a", "c"]
+
+
+def test_warning_does_not_make_a_grid_impossible_beside_a_bug() -> None:
+    assert analyze("1 term=2 (leader); 1 term=2; 1 term=1", options=OLD_TERMS).possible
 
 
 def test_omitted_votes_are_blamed_only_for_a_second_leader() -> None:

@@ -9,7 +9,9 @@ import yaml
 
 from raftviz import Simulation
 from raftviz.course import lessons
+from raftviz.engine import journal
 from raftviz.errors import CommandError, LessonError
+from raftviz.simulation import snapshot
 from tests.errors import is_error
 
 NODES = ["p", "q", "r", "s"]
@@ -18,8 +20,8 @@ DECLINE = {"accept": "q", "reaches": "r", "accepts_own": False}
 ROUND_Z = ({"prepare": "s", "value": "z", "ballot": 8, "reaches": ["p", "q"]}, {"accept": "s"})
 
 
-def run(*steps: dict[str, Any]) -> lessons.Run:
-    lesson = {"cluster": {"protocol": "paxos", "nodes": NODES}, "steps": list(steps)}
+def run(*steps: dict[str, Any], **cluster: object) -> lessons.Run:
+    lesson = {"cluster": {"protocol": "paxos", "nodes": NODES, **cluster}, "steps": list(steps)}
     text = "id: a\ntitle: A\nsummary: A.\n" + yaml.safe_dump(lesson)
     result = lessons.run(lessons.loads(text, "a"))
     assert result.ok
@@ -72,6 +74,72 @@ def test_key_applies_to_a_ballot_that_a_delayed_prepare_completes() -> None:
     assert accepted(run(early, late, DECLINE).simulation) == {"r": (6, "x")}
 
 
+def test_key_applies_only_to_its_own_proposer() -> None:
+    rival = {"prepare": "s", "value": "z", "ballot": 2, "reaches": ["p", "r"]}
+    result = run(rival, PREPARE_X, {**DECLINE, "accept": "s", "reaches": "none"})
+    assert accepted(result.simulation) == {"q": (6, "x")}
+
+
+def test_key_may_be_repeated_after_others_have_accepted() -> None:
+    result = run(PREPARE_X, {**DECLINE, "delayed": "s"}, {**DECLINE, "reaches": "s"})
+    assert accepted(result.simulation) == {"r": (6, "x"), "s": (6, "x")}
+
+
+def test_key_changes_nothing_for_a_proposer_that_is_not_an_acceptor() -> None:
+    options = {"acceptors": ["p", "r", "s"]}
+    declined, by_default = (
+        run(PREPARE_X, accept, options=options).simulation.state("q")
+        for accept in (DECLINE, {**DECLINE, "accepts_own": True})
+    )
+    assert declined == by_default
+
+
+def test_texts_do_not_say_that_the_proposer_accepts() -> None:
+    prepare, accept = run(PREPARE_X, DECLINE).steps
+    usual_prepare, usual_accept = run(PREPARE_X, {**DECLINE, "accepts_own": True}).steps
+    assert prepare.title == usual_prepare.title
+    assert prepare.say != usual_prepare.say
+    assert accept.title != usual_accept.title
+
+
+def test_declined_proposal_can_still_win() -> None:
+    """Node t can still accept x from q, and then a quorum of q, s and t would adopt it."""
+    result = run(
+        {"prepare": "s", "value": "w", "ballot": 2, "reaches": ["p", "r"]},
+        {"accept": "s", "reaches": "none"},
+        {**PREPARE_X, "reaches": ["p", "t"]},
+        {**DECLINE, "reaches": "none"},
+        {"prepare": "r", "value": "z", "ballot": 8, "reaches": ["p", "s"]},
+        {"accept": "r", "reaches": "p"},
+        nodes=[*NODES, "t"],
+    )
+    assert {each.verdict for each in result.simulation.waiting()} - {None} == {"open"}
+
+
+@pytest.mark.parametrize(
+    ("steps", "kind"),
+    [
+        ([PREPARE_X, {**DECLINE, "accepts_own": "maybe"}], "file.type"),
+        ([{**PREPARE_X, "accepts_own": False}], "shorthand.detail"),
+    ],
+)
+def test_key_is_a_flag_of_an_accept_step(steps: list[dict[str, Any]], kind: str) -> None:
+    with pytest.raises(LessonError, check=is_error(kind)):
+        run(*steps)
+
+
+def test_command_requires_a_flag() -> None:
+    proposal: Any = {"node": "node1", "value": "x", "accepts_own": "no"}
+    with pytest.raises(CommandError, check=is_error("shape", where="propose.accepts_own")):
+        Simulation(protocol="paxos").do({"propose": proposal})
+
+
+def test_multi_paxos_does_not_suggest_the_key() -> None:
+    proposal: Any = {"node": "node1", "accept_own": False}
+    with pytest.raises(CommandError, check=is_error("shape.field", known=["node", "ballot"])):
+        Simulation(protocol="multipaxos").do({"propose": proposal})
+
+
 def test_key_is_refused_if_it_comes_too_late() -> None:
     with pytest.raises(LessonError, check=is_error("shorthand.accept.own")):
         run(PREPARE_X, {"prepare": "q", "reaches": "none"}, DECLINE)
@@ -82,11 +150,15 @@ def test_multi_paxos_refuses_the_key() -> None:
         Simulation(protocol="multipaxos").do({"propose": {"node": "node1", "accepts_own": False}})
 
 
-def test_ballot_stays_declined_after_a_pickle_and_a_change_of_options() -> None:
+def test_ballot_stays_declined_after_a_change_of_options_a_pickle_and_a_snapshot(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(journal, "KEYFRAME_EVENTS", 1)  # Otherwise, loading replays the commands.
     simulation = Simulation(NODES, protocol="paxos")
     simulation.do({"propose": {"node": "q", "value": "x", "accepts_own": False}})
     simulation.do({"option": {"bugs": []}})
     simulation = pickle.loads(pickle.dumps(simulation))
+    simulation = snapshot.load(snapshot.dump(simulation), simulation)
     for _ in range(2):
         simulation.do({"deliver": {"type": "Prepare"}})
     assert simulation.state("q")["state"] == "proposing"

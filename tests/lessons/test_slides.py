@@ -2,6 +2,7 @@
 
 import base64
 from pathlib import Path
+from xml.etree import ElementTree
 
 import pytest
 
@@ -9,6 +10,7 @@ from raftviz.cli import main
 from raftviz.course import lessons
 from raftviz.course.lessons.execution.kept_steps import kept_steps
 from raftviz.errors import LessonError
+from raftviz.explain.drawing import slide_card
 from raftviz.server.content import thumbnails
 from raftviz.server.wire.lessons import wire_step
 from tests.lessons.samples import publish
@@ -71,12 +73,20 @@ def test_slide_rejects_a_key_that_needs_the_cluster(line: str) -> None:
         "https://example.org/figure.png",
         data_url("svg+xml", b"<svg/>"),
         data_url("png", b"<svg/>"),
+        PICTURE.replace("png", "html"),
+        f"https://example.org/?{PICTURE}",
+        PICTURE.replace("AAAA", 'AA"AA'),
         PICTURE[:-3],
         PICTURE[:-4] + "图图==",
     ],
 )
 def test_slide_rejects_anything_but_a_picture(value: str) -> None:
     assert errors(f"  - slide: {value}\n") == [("lesson.slide.picture", 5)]
+
+
+@pytest.mark.parametrize("value", ["1", "[a]"])
+def test_slide_is_a_flag_or_a_string(value: str) -> None:
+    assert errors(f"  - slide: {value}\n") == [("file.type", 5)]
 
 
 @pytest.mark.parametrize(
@@ -133,3 +143,17 @@ def test_thumbnail_shows_a_slide_only_if_it_is_chosen_or_nothing_runs() -> None:
     assert PICTURE in thumbnails.draw(with_run, step=3)
     assert "<text" not in thumbnails.draw(with_run, step=2)
     assert PICTURE in thumbnails.draw(run(ONLY_SLIDES))
+
+
+def test_slide_thumbnail_escapes_its_title_and_picture() -> None:
+    text = 'a < b & "c"'
+    root = ElementTree.fromstring(slide_card(text, text))
+    assert root.findtext("{*}title") == text
+    assert [image.get("href") for image in root.iterfind("{*}image")] == [text]
+
+
+def test_opening_slide_is_not_a_frame_of_an_animated_thumbnail() -> None:
+    text = f"{HEAD}  - slide: true\n  - crash: node2\n  - elect: node1\n"
+    svg = thumbnails.draw(run(text), animated=True)
+    assert 'data-step="2"' in svg
+    assert 'data-step="1"' not in svg

@@ -37,7 +37,9 @@ test('a Paxos run with faults agrees with the pseudocode', async () => {
 test('a proposer that declines its own proposal is not marked as departing from the pseudocode', async () => {
   const run = await playPaxos([{ propose: { node: 'node1', value: 'tea', accepts_own: false } }, { settle: true }]);
   assert.equal(run.viewAt(run.events.length).nodes.node1.commitIndex, 1);
-  assert.ok(audit(run).steps > 5);
+  const { steps, departures } = audit(run);
+  assert.ok(steps > 5);
+  assert.deepEqual(departures, []);
 });
 
 test.slow("negating any of Paxos's conditions fails the audit", async () => {

@@ -1,6 +1,7 @@
 /** Tests how a presenter reaches a run's slides, and which of a class's pages follow. */
 
 import assert from 'node:assert/strict';
+import { hasEmptySummary } from '../../../../static/js/queries/lesson/lesson_ending.js';
 import { openClassRoom } from '../../class_pages.js';
 import { test } from '../../suite.js';
 
@@ -79,3 +80,11 @@ for (const isTaught of [false, true]) {
     assert.deepEqual(await screens('election', true), ['run', 'summary']);
   });
 }
+
+test('a summary with only takeaways or only experiments is not empty', () => {
+  assert.deepEqual([{}, { recap: 'Quorums overlap.' }, { try: 'Crash a node.' }].map(hasEmptySummary), [
+    true,
+    false,
+    false,
+  ]);
+});

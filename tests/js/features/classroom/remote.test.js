@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { composedQuestion, createQuestionForm } from '../../../../static/js/features/classroom/compose.js';
 import { choiceTexts, questionText } from '../../../../static/js/features/classroom/poll.js';
-import { remoteControls, remoteMode } from '../../../../static/js/features/classroom/remote_controls.js';
+import { mainDetail, remoteControls, remoteMode } from '../../../../static/js/features/classroom/remote_controls.js';
 import { roundSummaries } from '../../../../static/js/features/classroom/report_sections.js';
 import { t } from '../../../../static/js/lib/i18n.js';
 import { emptyClassroom } from '../../../../static/js/store/classroom.js';
@@ -147,4 +147,12 @@ test('a question that is pasted with tabs or control characters is sent as plain
   const pasted = { text: '1.\tCan node3 win?', choices: ['a)\tYes', '\u000b', 'No\u0007'], right: 2, why: 'Its\tlog.' };
   const question = { text: '1. Can node3 win?', choices: ['a) Yes', 'No'], right: 1, why: 'Its log.' };
   assert.deepEqual(composedQuestion(pasted), question);
+});
+
+test('after a lesson with only slides, the main button announces the next lesson if the summary is empty', () => {
+  const classroom = { upcoming: { title: 'Gaps' } };
+  const steps = [{ slide: true, start: 1, end: 0 }];
+  const detail = (recap) => mainDetail({ classroom, lesson: { steps, recap }, step: 0 }, { label: 'lesson.finish' });
+  assert.match(detail(''), /Gaps/);
+  assert.equal(detail('Quorums overlap.'), '');
 });

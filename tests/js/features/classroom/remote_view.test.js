@@ -316,3 +316,15 @@ test('the remote says where to change a rule', () => {
   for (const editing of ['wins', null])
     assert.equal(setUp({}, { ...SANDBOX, editing }).shows(t('remote.rules')), editing !== null);
 });
+
+test('a slide shows its picture, and no hint about experiments', () => {
+  const { root, show, shows } = setUp();
+  const pictures = () => visible(root).flatMap((each) => each.getAttribute('src') ?? []);
+  assert.ok(shows(t('remote.experiment')));
+  const picture = 'data:image/png;base64,AA==';
+  const lesson = { ...LESSON, steps: steps.with(1, { ...steps[1], slide: true, picture }) };
+  show({}, { lesson });
+  assert.deepEqual([pictures(), shows(t('remote.experiment'))], [[picture], false]);
+  show({}, { lesson, step: 0 });
+  assert.deepEqual(pictures(), []);
+});

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { lessonSections } from '../../../../static/js/features/handout/sections.js';
 import { shownStep } from '../../../../static/js/queries/lesson/shown_step.js';
+import { createScreenCache } from '../../../../static/js/store/lesson_screen.js';
 import { createSlidePicture } from '../../../../static/js/ui/slide_picture.js';
 import { createDesk } from '../../../../static/js/views/desk/desk.js';
 import { createLesson } from '../../../../static/js/views/lesson/lesson.js';
@@ -38,6 +39,21 @@ test.slow('a slide covers the cluster, unless a poll or Inspect needs it', async
   assert.deepEqual(show(2, { question: null }), [undefined, '', 1]);
 });
 
+test.slow('a comparison or a prediction uncovers the cluster too', async () => {
+  const { room, desk, show } = await openTalk();
+  show(1);
+  for (const view of ['compare', 'guess']) {
+    createDesk(desk).update({ ...room.model(), [view]: {} });
+    assert.equal(desk.dataset.slide, undefined, view);
+  }
+});
+
+test('a slide opens no panel', () => {
+  const panelOf = (step) => createScreenCache()({ steps: [{ panel: 'events', ...step }] }, 0, { classroom: {} }).panel;
+  assert.ok(panelOf({}));
+  assert.equal(panelOf({ slide: true }), null);
+});
+
 test.slow("a projector that shows only pictures keeps a slide's text", async () => {
   const { room, desk, show } = await openTalk();
   room.uiState.pictureOnly = true;
@@ -60,6 +76,30 @@ test.slow("an audience sees the lesson's title in place of a bare first step", a
   assert.equal(shownStep({ ...model, lesson: { ...model.lesson, steps: [acting] } }), acting);
 });
 
+test.slow('the title replaces neither a step with content nor a later step', async () => {
+  const { room, show } = await openTalk();
+  show(0, { taught: true });
+  const model = room.model();
+  const [bare] = model.lesson.steps;
+  const isTitle = (steps, changes) =>
+    Boolean(
+      shownStep({ ...model, lesson: { ...model.lesson, steps }, step: steps.length - 1, ...changes }).isTitleSlide,
+    );
+  assert.ok(isTitle([bare]));
+  for (const key of ['html', 'slide', 'ask', 'predict', 'experiment', 'differs', 'mark', 'beside'])
+    assert.ok(!isTitle([{ ...bare, [key]: 'set' }]), key);
+  assert.ok(!isTitle([bare, { ...bare, index: 1 }]));
+  assert.ok(!isTitle([bare], { event: () => undefined }), 'a step whose events are not loaded may have commands');
+});
+
+test.slow('a title slide shows the summary as plain text', async () => {
+  const { room, pane, show } = await openTalk();
+  const summary = 'Write <em> as &lt;em>';
+  room.store.lesson().summary = summary;
+  show(0, { taught: true });
+  assert.equal(pane.querySelector('.lesson-text').textContent, summary);
+});
+
 test.slow("a handout's slides have no picture of the cluster", async () => {
   async function countPictures(slides) {
     const room = await openRoom({ lesson: { slides } }, { views: [] });
@@ -72,6 +112,7 @@ test.slow("a handout's slides have no picture of the cluster", async () => {
 });
 
 test("a page loads no slide's picture from an address, and shows no SVG", () => {
-  for (const picture of ['https://example.org/a.png', 'data:image/svg+xml;base64,PHN2Zy8+'])
-    assert.equal(createSlidePicture({ title: '', picture }), null);
+  const addresses = ['https://example.org/a.png', 'https://example.org/?data:image/png;base64,AA=='];
+  for (const picture of [...addresses, 'data:image/svg+xml;base64,PHN2Zy8+'])
+    assert.ok(!createSlidePicture({ title: '', picture }), picture);
 });

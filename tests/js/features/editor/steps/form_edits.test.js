@@ -164,6 +164,11 @@ test("after recorded steps, the suggestions follow the recording's leader and it
   assert.deepEqual(parse(addShorthand(recording, 0, 'restart')).steps[1], { restart: 'S2' });
 });
 
+test('a check that expects no leader does not become a suggested node', () => {
+  const recording = `${START}    expect: {leader: S3}\n  - expect: {leader: none}\n`;
+  assert.deepEqual(parse(addShorthand(recording, 1, 'crash')).steps[2], { crash: 'S3' });
+});
+
 test('a ballot and its value can be typed in parentheses', () => {
   const stateOf = (key, text) => parse(setGiven(START, 'S1', key, text)).given.S1[key];
   for (const text of ['(6, x)', '(6,x)', '（6，x）']) assert.deepEqual(stateOf('accepted', text), [6, 'x']);

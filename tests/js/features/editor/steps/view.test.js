@@ -3,6 +3,7 @@ import { parse } from 'yaml';
 import { outcomeOf } from '../../../../../static/js/features/editor/draft_check.js';
 import { problemItem } from '../../../../../static/js/features/editor/problem_list.js';
 import { createStepsView } from '../../../../../static/js/features/editor/steps/view.js';
+import { t } from '../../../../../static/js/lib/i18n.js';
 import { GRAMMAR, useEnglish } from '../../../english.js';
 import { useHappyDom } from '../../../happy_dom.js';
 import { test } from '../../../suite.js';
@@ -231,6 +232,17 @@ test('a click moves a node across a partition, and an empty side asks for a node
   assert.deepEqual(steps()[1], { partition: [['S3'], ['S1', 'S2']] });
 });
 
+test('a fault without nodes asks for one, and can still be reopened', (context) => {
+  const { view, code, rows, field, choose, press } = openView(context, STORY);
+  press('Crash');
+  choose('Node', 'S1');
+  assert.equal(rows()[1].querySelector('b').textContent, t('edit.steps.add.crash'));
+  view.showCheck([{ line: view.line(), severity: 'error', message: '[] is not valid' }], code.text(), []);
+  assert.equal(rows()[1].querySelector('.edit-problems').textContent, t('edit.steps.missing.node'));
+  for (const index of [0, 1]) rows()[index].querySelector('button').click();
+  assert.ok(field('Node').contains(document.activeElement));
+});
+
 test('exactly the buttons that add to a choice look like checkboxes', (context) => {
   const { field, press } = openView(context, STORY);
   const checkboxes = (group) => [...field(group).querySelectorAll('.steps-checkbox')].map((each) => each.textContent);
@@ -257,6 +269,21 @@ steps:
   for (const row of rows().slice(1)) {
     row.querySelector('button').click();
     assert.equal(field(group).hidden, true);
+  }
+});
+
+test("the proposer's button returns for another ballot, and wherever the key is written", (context) => {
+  const lesson = `title: Mine
+cluster: {protocol: paxos, nodes: [p, q, r]}
+steps:
+- {accept: q, ballot: 2}
+- {accept: q, ballot: 5}
+- {accept: q, accepts_own: false}
+`;
+  const { rows, field } = openView(context, lesson);
+  for (const row of rows().slice(1)) {
+    row.querySelector('button').click();
+    assert.equal(field(t('edit.steps.own-acceptance')).hidden, false);
   }
 });
 
@@ -394,6 +421,12 @@ test('a suggested value follows the proposer, and a typed one stays', (context) 
   assert.deepEqual(steps()[1], { prepare: 'P1', value: 'bob' });
 });
 
+test('the buttons for roles and for delayed nodes look like checkboxes', (context) => {
+  const { buttonIn } = openView(context, PAXOS);
+  for (const group of [t('edit.cluster.acceptors'), 'Delayed for'])
+    assert.ok(buttonIn(group, 'A2').classList.contains('steps-checkbox'), group);
+});
+
 test('no node is both reached and delayed', (context) => {
   const { choose, steps } = openView(context, PAXOS.replace('prepare: P1, value: alice', 'accept: P1'));
   choose('Delayed for', 'A1');
@@ -449,6 +482,14 @@ test('one press fills in the blank terms', (context) => {
   press('Fill in the terms');
   assert.deepEqual(parse(code.text()).given, { S1: { log: [2] }, S2: { term: 2 }, S3: { term: 2 } });
   assert.equal(field('S3: Term').value, '2');
+});
+
+test('in Paxos, the press fills in promises', (context) => {
+  const { view, code, press } = openView(context, PAXOS);
+  const facts = { field: 'promised', blank: ['A2'], fitting: '1' };
+  view.showCheck([{ line: 2, severity: 'warning', kind: 'given.unreachable', message: 'Key', facts }], PAXOS, []);
+  press(t('edit.cluster.given.fill_promised'));
+  assert.deepEqual(parse(code.text()).given.A2, { promised: 1 });
 });
 
 test('an invalid value is refused by the name of its control, outside shorthand steps too', (context) => {
@@ -723,4 +764,10 @@ test("removing a slide's picture keeps the slide", (context) => {
   );
   press('Remove the picture');
   assert.deepEqual(steps()[1], { slide: true });
+});
+
+test("a slide's warning leads to the slide", (context) => {
+  const { view } = openView(context, 'title: Mine\nsteps:\n- slide: true\n- title: End\n');
+  assert.ok(view.goTo(3));
+  assert.equal(view.line(), 3);
 });
