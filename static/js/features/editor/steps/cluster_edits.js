@@ -19,8 +19,8 @@ export const QUORUM_OPTIONS = /** @type {const} */ (['election_quorum', 'commit_
 /** The keys of a starting state that take a list. */
 export const LIST_KEYS = ['log', 'accepted'];
 
-/** A ballot and its value as textbooks write them: (6, x). */
-const TEXTBOOK_PAIR = /[(（]\s*(\d[^()（）]*)[)）]/g;
+/** A ballot and its value as textbooks write them: (6, x). It starts a list item, unlike the (5) in add(5). */
+const TEXTBOOK_PAIR = /(?<=(?:^|[,[])\s*)[(（]\s*(\d[^()（）]*)[)）]/g;
 
 /** @param {number} count */
 const numberedNames = (count) => Array.from({ length: count }, (_, index) => `S${index + 1}`);

@@ -175,3 +175,10 @@ test('a ballot and its value can be typed in parentheses', () => {
   assert.deepEqual(stateOf('log', '(11, A)'), [[11, 'A']]);
   assert.deepEqual(stateOf('log', '(11, A), gap, 21'), [[11, 'A'], 'gap', 21]);
 });
+
+test('parentheses in a value are not read as a ballot and its value', () => {
+  const accepted = (text) => parse(setGiven(START, 'S1', 'accepted', text)).given.S1.accepted;
+  for (const value of ['add(5)', 'tea (2 cups)', '(empty)']) {
+    for (const text of [`6, ${value}`, `[6, "${value}"]`]) assert.deepEqual(accepted(text), [6, value]);
+  }
+});
