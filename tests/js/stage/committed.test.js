@@ -36,8 +36,9 @@ for (const protocol of ['raft', 'multi-paxos', 'zab']) {
   });
 }
 
-test('the mark covers no card, no lane, and no client of a phone', () => {
+test('the mark stays on the stage, and covers no card, no lane, and no client of a phone', () => {
   const sizes = [
+    { width: 320, height: 340 },
     { width: 390, height: 400 },
     { width: 970, height: 520 },
     { width: 1024, height: 600, scale: 1.5, isProjected: true },
@@ -47,6 +48,7 @@ test('the mark covers no card, no lane, and no client of a phone', () => {
       const layout = computeLayout(names(count), size, { isSandbox: true });
       const taken = [...layout.obstacles, layout.clientArea];
       const box = placeCommitted(layout, taken);
+      assert.ok(box.x >= 0 && box.x + box.width <= size.width, `${count} nodes at ${size.width} px`);
       const kept = layout.lanes ? [...taken, layout.lanes] : taken;
       assert.ok(!kept.some((each) => overlap(box, each)), `${count} nodes at ${size.width} px`);
     }
