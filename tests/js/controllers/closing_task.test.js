@@ -32,12 +32,12 @@ for (const [byHand, waits] of [
 }
 
 /** Returns the actions of the buttons that start a lesson's tasks; null for a task that has none. */
-function startActions({ try: markup, steps }) {
+function startActions({ try: markup, steps }, current) {
   const root = document.createElement('div');
   root.innerHTML = markup;
   return tasksIn(root).map((task, index) => {
     let action = null;
-    addStartButton(task, index, steps, (sent) => (action = sent));
+    addStartButton(task, index, steps, (sent) => (action = sent), current);
     task.querySelector('button')?.click();
     assert.equal(task.querySelector('[data-link^=step]'), null);
     return action;
@@ -59,6 +59,13 @@ test('a task gets a button for the step that it links to, unless there is no suc
     startActions({ try: `<ul>${items.join('')}</ul>`, steps }).map((action) => action?.step),
     [0, 1, 2, undefined, undefined],
   );
+});
+
+test('the first task leads back to the last step after another task has left it', () => {
+  useHappyDom();
+  const lesson = { try: '<ul><li>Act.</li><li>Go on.</li></ul>', steps: [{ title: 'Start' }, { title: 'Result' }] };
+  assert.deepEqual(startActions(lesson, 1), [null, null]);
+  assert.deepEqual(startActions(lesson, 0), [{ type: 'task', index: 0, step: 1 }, null]);
 });
 
 test.slow('a task survives a reload, but does not follow the reader into another experiment', async (context) => {

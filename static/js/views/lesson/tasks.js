@@ -3,7 +3,7 @@
 import { createButton, firstClickOnly, hide, html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 
-/** @import { Dispatch, LessonStep } from '../../types.js' */
+/** @import { Dispatch, LessonStep, Model } from '../../types.js' */
 
 /** Matches a link to the step at which a task starts: `[its title](@step)`, `@step.first` or `@step.last`. */
 const START_LINK = '[data-link="step"], [data-link="step.first"], [data-link="step.last"]';
@@ -32,10 +32,14 @@ export const tasksIn = (root) => [...([...root.children].find((each) => each.mat
  * @param {number} index The task's index.
  * @param {LessonStep[]} steps
  * @param {Dispatch} dispatch
+ * @param {number} [current] The step at which the reader's experiment began, if there is one.
  */
-export function addStartButton(task, index, steps, dispatch) {
+export function addStartButton(task, index, steps, dispatch, current = steps.length - 1) {
   const links = [...task.querySelectorAll(START_LINK)];
-  const step = links.length > 0 ? linkedStep(links[0], steps) : -1;
+  const last = steps.length - 1;
+  // A task without a link continues the previous one. The first starts at the last step, which a later one may leave.
+  const implied = index === 0 && current !== last ? last : -1;
+  const step = links.length > 0 ? linkedStep(links[0], steps) : implied;
   for (const link of links) link.replaceWith(...link.childNodes);
   if (step < 0) return;
   const start = firstClickOnly(() => dispatch({ type: 'task', index, step }));
@@ -58,16 +62,16 @@ export function createTaskPager(dispatch) {
      * Replaces the list of tasks in a newly drawn text with one of its items.
      * @param {HTMLElement} lessonText
      * @param {number|null} index The task to keep; null if the text has no tasks.
-     * @param {LessonStep[]} steps
+     * @param {Model} model
      */
-    select(lessonText, index, steps) {
+    select(lessonText, index, { session, origin }) {
       const tasks = index === null ? [] : tasksIn(lessonText);
       count = tasks.length;
       shown = Math.min(index ?? 0, count - 1);
       hide(button, count < 2);
       const task = tasks[shown];
       if (!task) return;
-      addStartButton(task, shown, steps, dispatch);
+      addStartButton(task, shown, session.lesson?.steps ?? [], dispatch, origin.step?.index);
       if (task === lessonText) return;
       const only = html('div', { class: 'lesson-task' });
       only.append(...task.childNodes);
