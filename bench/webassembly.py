@@ -24,7 +24,7 @@ def events_per_second(repeats: int) -> float:
 
 def event_rates(engine: Path, repeats: int = 5) -> tuple[float, float]:
     """Return the events per second in a site's `engine` folder under Node, and in this process."""
-    names = ("SECONDS", "WRITE_EVERY_MS", "TIMING", "ELECT")
+    names = ("WRITES", "WRITE_EVERY_MS", "TIMING", "ELECT")
     constants = [f"{name} = {getattr(workloads, name)!r}" for name in names]
     under_pyodide = evaluate(
         engine,

@@ -20,6 +20,7 @@ import pytest
 from playwright.sync_api import Browser
 from run_pyodide import evaluate
 
+from bench.webassembly import event_rates
 from raftviz.course import lessons
 from raftviz.server.core.paths import WEB
 from raftviz.server.single_user import Host
@@ -89,6 +90,10 @@ def test_all_that_the_engine_imports_is_precompiled(engine: Path) -> None:
     imports = "import sys; from raftviz import lessons; from raftviz.server.single_user import Host"
     call = "modules_imported_from_source()"
     assert evaluate(engine, call, imports, modules_imported_from_source, http=True) == []
+
+
+def test_benchmark_workload_runs_in_the_engine(engine: Path) -> None:
+    assert min(event_rates(engine, repeats=1)) > 0
 
 
 class PoorServer(SimpleHTTPRequestHandler):
