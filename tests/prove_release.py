@@ -37,20 +37,12 @@ from tests.server.process import DEADLINE, Client, Server
 SHORT_CASE = "test_term_before_a_log_is_read_as_before[HEAD]"
 """A shallow clone has no earlier commit."""
 
-PREVIOUS_RELEASE = "d89810cd"
+PREVIOUS_RELEASE = "a25b486f"
 
 RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "0.7.0": "25d3bfde"}
 """The commits of the releases that some checks need, whatever the baseline is."""
 
-INTENDED: dict[str, str] = {
-    r"\[version\] was 2, and is 3$": "Every run is saved in format 3, which 0.15.0 reads too.",
-    r"\[run_to\]\[maximum\] was": "The schema admits every time that a run can reach.",
-    r"raftviz explore .*\[(exit code\] was 1, and is 2|found.yaml\] is missing)$": (
-        "Another search no longer replaces found.yaml. The changelog has the upgrade step."
-    ),
-    r"raftviz import .*\[input\] was": "The checksum now also covers the file's text.",
-    r"\[events\]\[\d+\]\[(say|moment)\]": "Narration and moments are reworded, and not stored.",
-}
+INTENDED: dict[str, str] = {}
 """Patterns of differences that break nothing, with the reason. Empty this after a release."""
 
 PROSE = {
