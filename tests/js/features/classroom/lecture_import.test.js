@@ -4,7 +4,7 @@ import { importLecture } from '../../../../static/js/features/classroom/lecture_
 import { t } from '../../../../static/js/lib/i18n.js';
 import { ownIdOf } from '../../../../static/js/queries/lesson/lesson_plan.js';
 import { MAX_DRAFT_BYTES } from '../../../../static/js/saved/draft.js';
-import { MAX_FILE_BYTES, MAX_LESSONS } from '../../../../static/js/saved/lecture_file.js';
+import { MAX_LESSONS, MAX_SOURCE_BYTES } from '../../../../static/js/saved/lecture_file.js';
 import { labelLessons } from '../../../../static/js/saved/lesson_titles.js';
 import { readMyLectures } from '../../../../static/js/saved/my_lectures.js';
 import { addMyLesson, findMyLesson, readMyLessons, storeMyLessons } from '../../../../static/js/saved/my_lessons.js';
@@ -20,6 +20,9 @@ const [BUILTIN, OWN] = LECTURE.lessons;
 /** Returns the sample with other values in its lecture. */
 const fileWith = (values) =>
   SAMPLE.replace(SOURCES, () => JSON.stringify({ ...LECTURE, ...values }).replaceAll('<', '\\u003c'));
+
+/** Returns a file that claims to be larger than the limit on sources. */
+const asHuge = (content) => Object.defineProperty(new Blob([content]), 'size', { value: MAX_SOURCE_BYTES + 1 });
 
 const ownLesson = (source) => ({ id: 'mine', source, builtin: false });
 
@@ -54,6 +57,9 @@ test('the sample of format 1 reopens, however the file was saved', async (contex
     `\ufeff${SAMPLE.replaceAll('\n', '\r\n')}`,
     `${SAMPLE}<script src="platform.js"></script>`,
     Buffer.from(`\ufeff${SAMPLE}`, 'utf16le'),
+    SAMPLE.replace(/<script (type="[^"]+") id="([^"]+)">/g, "<SCRIPT\n  id='$2'\n  $1\n>\n"),
+    asHuge(SAMPLE),
+    asHuge(Buffer.from(`\ufeff${SAMPLE}`, 'utf16le')),
     fileWith({ lessons: [BUILTIN, ownLesson(`\ufeff${OWN.source.replaceAll('\n', '\r\n')}`)] }),
   ]) {
     startOver(context);
@@ -116,7 +122,6 @@ test('a file that cannot be reopened gets its own error, and changes nothing', a
   await addMyLesson('id: earlier');
   const before = everything();
   const withLesson = (source) => fileWith({ lessons: [OWN, ownLesson(source)] });
-  const huge = Object.defineProperty(new Blob([SAMPLE]), 'size', { value: MAX_FILE_BYTES + 1 });
   for (const [content, key, facts] of [
     ['', 'foreign'],
     ['<html><script>alert(1)</script></html>', 'foreign'],
@@ -132,7 +137,9 @@ test('a file that cannot be reopened gets its own error, and changes nothing', a
     [fileWith({ lessons: [OWN, null] }), 'damaged'],
     [fileWith({ lessons: [ownLesson(7)] }), 'damaged'],
     [fileWith({ format: 2, lessons: {} }), 'newer'],
-    [huge, 'large', { most: 50 }],
+    [asHuge(Buffer.from([0x00, 0xff])), 'foreign'],
+    [SAMPLE.replace('id="raftviz-lecture"', 'id="user-raftviz-lecture"'), 'changed'],
+    [SAMPLE.replace(/<script.*?<\/script>/gs, ''), 'changed'],
     [fileWith({ lessons: Array(MAX_LESSONS + 1).fill(OWN) }), 'long', { most: MAX_LESSONS }],
     [withLesson('#'.repeat(MAX_DRAFT_BYTES + 1)), 'lesson.large', { title: 'mine', most: 60 }],
     [withLesson('title: Puzzle\nchallenge: {}'), 'lesson.challenge', { title: 'Puzzle' }],
@@ -141,6 +148,12 @@ test('a file that cannot be reopened gets its own error, and changes nothing', a
     await assert.rejects(open(content), { message: t(`teach.reopen.${key}`, facts) });
     assert.deepEqual(everything(), before, key);
   }
+});
+
+test('sources past the limit are refused', async (context) => {
+  startOver(context);
+  const content = SAMPLE.replace(SOURCES, ' '.repeat(MAX_SOURCE_BYTES + 1));
+  await assert.rejects(open(content), { message: t('teach.reopen.large', { most: 50 }) });
 });
 
 test('a lesson is not called broken because the server is down', async (context) => {
