@@ -1,0 +1,56 @@
+/** Shows an item of an offline file in a frame, so that full screen survives a change of lesson. */
+
+import { pageOf } from './items.js';
+
+/** @import { FrameMessage, FrameSettings } from '../../lib/lecture_frame.js' */
+/** @import { Item } from './items.js' */
+
+const PERMISSIONS = 'fullscreen *; screen-wake-lock *';
+
+/** Without this, a link to a part of a framed page would load the outer page into the frame. */
+const BASE = '<base href="about:srcdoc">';
+
+/**
+ * Creates the owner of the frames. An earlier frame covers the new one until `reveal` is called.
+ * @param {HTMLElement} list The element after which the frames go.
+ * @param {(message: FrameMessage) => void} onMessage Receives the messages of the newest frame, and of no other window.
+ */
+export function createFrames(list, onMessage) {
+  /** @type {HTMLIFrameElement|null} */
+  let frame = null;
+
+  addEventListener('message', ({ source, data }) => frame && source === frame.contentWindow && onMessage(data));
+
+  function removeOthers() {
+    for (const each of document.querySelectorAll('iframe')) if (each !== frame) each.remove();
+  }
+
+  return {
+    /** @param {Item} item @param {FrameSettings} settings */
+    async open(item, settings) {
+      const json = JSON.stringify(settings).replaceAll('<', '\\u003c');
+      const own = Object.assign(document.createElement('iframe'), { title: item.title, allow: PERMISSIONS });
+      frame = own;
+      own.srcdoc = await pageOf(item, `${BASE}<script type="application/json" id="lecture-frame">${json}</script>`);
+      if (frame === own) list.after(own);
+    },
+    reveal() {
+      removeOthers();
+      if (document.activeElement !== frame) frame?.focus(); // The clicker's keys must reach the lesson.
+    },
+    close() {
+      frame = null;
+      removeOthers();
+    },
+  };
+}
+
+/** Replaces the whole document with an item's page, for a file that needs no list. @param {Item} item */
+export async function replaceDocument(item) {
+  const page = await pageOf(item, location.protocol === 'about:' ? BASE : '');
+  // Opening the document again would cancel its loading.
+  if (document.readyState !== 'complete') await new Promise((resume) => addEventListener('load', resume));
+  document.open();
+  document.write(page);
+  document.close();
+}

@@ -1,0 +1,56 @@
+/** The items of an offline file's list (templates/offline_item.html), and the pages that show them. */
+
+/**
+ * @typedef {object} Item
+ * @property {HTMLElement} element
+ * @property {string} place Its name in the file's address.
+ * @property {string} title
+ * @property {number} steps
+ */
+
+/** @param {HTMLElement} element @param {number} index @returns {Item} */
+const readItem = (element, index) => ({
+  element,
+  place: element.dataset.place ?? String(index + 1),
+  title: element.querySelector('strong')?.textContent ?? '',
+  steps: Number(element.dataset.steps),
+});
+
+/** The items in the order in which they are presented. */
+export const items = [
+  .../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.offline-lessons > li')),
+].map(readItem);
+
+/** @param {string} [place] */
+export const findItem = (place) => items.find((each) => each.place === place);
+
+/**
+ * Returns the item after or before another, if there is one.
+ * @param {Item} item
+ * @param {1|-1} direction
+ * @returns {Item|undefined}
+ */
+export const neighborOf = (item, direction) => items[items.indexOf(item) + direction];
+
+/** Returns the text that an element holds in compressed form. @param {Element|null} element */
+function unpack(element) {
+  const text = atob(element?.textContent ?? '');
+  const bytes = new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
+  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate'))).text();
+}
+
+/** @type {Promise<string>|undefined} */
+let app;
+
+/** Returns the start of the room page, which all items share. */
+export const loadApp = () => (app ??= unpack(document.getElementById('app')));
+
+/** Returns the rest of an item's page. @param {Item} item */
+const payloadOf = ({ element }) => unpack(element.lastElementChild);
+
+/**
+ * Returns an item's whole page.
+ * @param {Item} item
+ * @param {string} head Markup to add to its head.
+ */
+export const pageOf = async (item, head) => `${await loadApp()}${head}${await payloadOf(item)}`;
