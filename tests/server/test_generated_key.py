@@ -32,6 +32,7 @@ from tests.server.redis_helpers import RedisServer
 
 KEY = "a generated key"
 PROTECTED = "/api/solutions/two-leaders.yaml"
+SHORT_COOKIE = "raftviz_short_sign_in_"
 STUDENT = {"X-Forwarded-For": "192.0.2.7"}
 
 Start = Callable[..., Server]
@@ -49,7 +50,7 @@ def app_with(key: str | GeneratedKey, tokens: SignInTokens | None = None) -> fla
 
 def signed_in(app: flask.Flask) -> FlaskClient:
     browser = app.test_client()
-    browser.post("/teacher", data={"key": KEY})
+    browser.post("/teacher", data={"key": KEY, "stay": "on"})
     return browser
 
 
@@ -94,6 +95,13 @@ def test_key_is_kept_in_a_private_file(tmp_path: Path) -> None:
     assert stat.S_IMODE((tmp_path / "data" / TEACHER_KEY_FILE).stat().st_mode) == 0o600
 
 
+def test_restored_key_becomes_private(tmp_path: Path) -> None:
+    key = generate(tmp_path).read()
+    (tmp_path / TEACHER_KEY_FILE).chmod(0o644)
+    assert generate(tmp_path).read() == key
+    assert stat.S_IMODE((tmp_path / TEACHER_KEY_FILE).stat().st_mode) == 0o600
+
+
 def test_unusable_file_never_gives_a_weak_key(tmp_path: Path) -> None:
     file = tmp_path / TEACHER_KEY_FILE
     file.write_text("\n")
@@ -126,6 +134,37 @@ def test_first_page_of_a_day_renews_a_sign_in(
     teacher.post("/teacher", data={"sign_out": ""})
     assert not renewal(teacher.get("/teacher"))
     assert teacher.get(PROTECTED).status_code == 403
+
+
+def test_typed_key_lasts_only_until_the_browser_closes(
+    app: flask.Flask, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    browser = signed_in(app)
+    browser.post("/teacher", data={"key": KEY})
+    monkeypatch.setattr(teacher_key, "_today", lambda: "a-later-day")
+    assert not renewal(browser.get("/teacher"))
+    assert browser.get(PROTECTED).status_code == 200
+    for name, is_secret in (("raftviz_teacher", True), (SHORT_COOKIE, False)):
+        cookie = browser.get_cookie(name)
+        assert (cookie.expires, cookie.max_age, cookie.http_only) == (None, None, is_secret)
+
+
+@pytest.mark.parametrize("ending", [{"sign_out": ""}, {"key": KEY, "stay": "on"}])
+def test_each_short_sign_in_has_its_own_id(app: flask.Flask, ending: dict[str, str]) -> None:
+    browser, ids = app.test_client(), []
+    for form in ({"key": KEY}, {"key": KEY}, ending, {"key": KEY}):
+        browser.post("/teacher", data=form)
+        cookie = browser.get_cookie(SHORT_COOKIE)
+        ids.append(cookie and cookie.value)
+    first, repeated, ended, second = ids
+    assert ended is None
+    assert first == repeated != second
+
+
+def test_short_sign_in_is_named_for_the_port_in_front_of_a_proxy(app: flask.Flask) -> None:
+    browser, origin = app.test_client(), {"Origin": "http://localhost:8080"}
+    browser.post("http://localhost:5000/teacher", data={"key": KEY}, headers=origin)
+    assert browser.get_cookie(f"{SHORT_COOKIE}8080")
 
 
 def test_servers_on_one_host_keep_their_own_sign_ins(app: flask.Flask) -> None:

@@ -47,7 +47,7 @@ def blueprint(owner: Owner | None, tokens: SignInTokens | None) -> flask.Bluepri
             lang = locale.request_language()
             problem = as_full_sentence(error.kind, error.localize(lang), lang)
             return sign_in_page(target, problem), 429 if error.code is ErrorCode.LIMIT else 403
-        key.sign_in(response)
+        key.sign_in(response, is_short="stay" not in request.form)
         return response
 
     return pages

@@ -8,15 +8,17 @@ from pathlib import Path
 def make_database_private(path: str | Path) -> None:
     """Create or restrict an SQLite file, before SQLite opens it. Raises OSError.
 
-    SQLite gives a new write-ahead log the file's mode, but leaves the log of a crash as it is.
+    SQLite gives a new log or journal the file's mode, but leaves that of a crash as it is.
     """
     with suppress(FileExistsError):
         Path(path).touch(mode=0o600, exist_ok=False)
-    for suffix in ("", "-wal"):
+    for suffix in ("", "-wal", "-journal"):
         with suppress(FileNotFoundError):
             restrict_to_owner(Path(f"{path}{suffix}"))
 
 
 def restrict_to_owner(path: Path) -> None:
     """Remove all access to a file or folder except its owner's. Raises OSError."""
-    path.chmod(path.stat().st_mode & stat.S_IRWXU)
+    mode = path.stat().st_mode
+    if mode & (stat.S_IRWXG | stat.S_IRWXO):
+        path.chmod(mode & stat.S_IRWXU)

@@ -7,6 +7,7 @@ import threading
 import time
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
+from functools import partial
 from typing import Any
 
 import redis
@@ -24,7 +25,11 @@ MAX_CONNECTIONS = 32
 RETRY_SECONDS = 0.2
 """Delay before retrying a lost connection."""
 
+SYNC_SECONDS = 1.5
+"""Time to wait for a sync, which Redis starts once a second. It must be below `TIMEOUT_SECONDS`."""
+
 _NO_EVICTION = "noeviction"
+_SYNC_KEY = "raftviz:sync"
 _PROBE_CHANNEL = "raftviz:to:probe"
 
 _log = logging.getLogger("raftviz.shared")
@@ -67,6 +72,24 @@ class RedisClient:
     def execute(self, *command: object) -> Any:
         """Execute a Redis command and return its result. Raises RequestError."""
         return self._call(self._redis.execute_command, *command)
+
+    def wait_for_sync(self) -> bool:
+        """Wait until all earlier writes are on Redis's drive, and return whether they are.
+
+        Raises RequestError.
+        """
+        # WAITAOF covers only its own connection's writes. But the log is sequential, so a new
+        # write on that connection stands for everyone's earlier ones.
+        pipeline = self._redis.pipeline(transaction=False)
+        pipeline.set(_SYNC_KEY, 1, px=round(SYNC_SECONDS * 1000))
+        pipeline.execute_command("WAITAOF", 1, 0, round(SYNC_SECONDS * 1000))
+        replies = self._call(partial(pipeline.execute, raise_on_error=False))
+        if any(isinstance(reply, redis.ResponseError) for reply in replies):
+            # Redis has WAITAOF only since 7.2, and rejects the write while it is full.
+            time.sleep(SYNC_SECONDS)
+            return True
+        _, (local_syncs, _) = replies
+        return bool(local_syncs)
 
     def _call(self, function: Callable[..., object], *arguments: object) -> Any:
         try:

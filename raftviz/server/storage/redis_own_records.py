@@ -7,7 +7,10 @@ from raftviz.server.storage.own_records import FORMAT, Change, newer_format_erro
 from raftviz.server.storage.redis import RedisClient
 
 KEY = "raftviz:lessons"
-"""Hash with the field `format`, and for each entry, the fields `head:KEY` and `content:KEY`."""
+"""Hash with the field `format`, and for each entry, the fields `head:KEY` and `content:KEY`.
+
+The field `writes` counts the changes, so that reading an unchanged hash need not wait for a sync.
+"""
 
 
 class RedisRecordStore:
@@ -15,6 +18,7 @@ class RedisRecordStore:
 
     def __init__(self, client: RedisClient) -> None:
         self._client = client
+        self._synced_writes: bytes | None = None
 
     def read_heads(self) -> dict[str, str]:
         """Return every entry's head by its key."""
@@ -41,10 +45,16 @@ class RedisRecordStore:
         return bool(self._client.run(redis_scripts.SET_OWN_RECORDS, [KEY], FORMAT, *values))
 
     def is_durable(self) -> bool:
-        """Return whether Redis reports that it logs every write, and never evicts the hash."""
+        """Return whether Redis never evicts the hash, and has synced its writes to the drive."""
         policy = self._client.run(redis_scripts.EVICTION_POLICY, []).decode()
         may_evict = policy.startswith("allkeys")
-        return not may_evict and bool(self._client.run(redis_scripts.IS_APPEND_ONLY, []))
+        if may_evict or not self._client.run(redis_scripts.IS_APPEND_ONLY, []):
+            return False
+        writes = self._client.execute("HGET", KEY, "writes")
+        if writes != self._synced_writes and not self._client.wait_for_sync():
+            return False
+        self._synced_writes = writes
+        return True
 
     def _read_fields(self, fields: Sequence[str]) -> dict[str, str]:
         """Return the values of the `fields` that exist. Raises RequestError for a later format."""

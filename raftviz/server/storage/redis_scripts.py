@@ -271,6 +271,7 @@ for i = 2, #ARGV, 4 do
 end
 -- A full Redis rejects this first write, so the script changes everything or nothing.
 redis.call('HSET', KEYS[1], 'format', ARGV[1])
+redis.call('HINCRBY', KEYS[1], 'writes', 1)
 for i = 2, #ARGV, 4 do
   local head, content = 'head:' .. ARGV[i], 'content:' .. ARGV[i]
   if ARGV[i + 2] == '' then

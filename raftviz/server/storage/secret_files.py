@@ -6,6 +6,7 @@ from pathlib import Path
 
 from raftviz.server.core.auth import new_token
 from raftviz.server.core.settings import check_key_length
+from raftviz.server.storage.private_files import restrict_to_owner
 
 TEACHER_KEY_FILE = "teacher-key"
 OWNER_SECRET_FILE = "owner-secret"
@@ -16,6 +17,9 @@ def read_or_create(path: Path) -> str:
 
     Raises OSError if the file cannot be read or written, and Error if its secret is too short.
     """
+    # A restored backup may have lost its modes. A read-only file must still give its secret.
+    with suppress(OSError):
+        restrict_to_owner(path)
     with suppress(FileNotFoundError):
         if secret := path.read_text("utf-8-sig", "replace").strip():
             check_key_length(secret, str(path))

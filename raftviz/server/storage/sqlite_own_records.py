@@ -3,12 +3,13 @@
 import logging
 import sqlite3
 from collections.abc import Iterator, Sequence
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.logs import one_line
 from raftviz.server.storage.own_records import FORMAT, Change, newer_format_error
+from raftviz.server.storage.private_files import make_database_private, restrict_to_owner
 
 FILE_NAME = "lessons.sqlite3"
 
@@ -32,6 +33,8 @@ class SqliteRecordStore:
     def __init__(self, data_folder: Path) -> None:
         self._file = data_folder / FILE_NAME
         self._last_failure = ""
+        with suppress(OSError):  # The file may not exist yet. Its first use reports other failures.
+            restrict_to_owner(self._file)
 
     def read_heads(self) -> dict[str, str]:
         """Return every entry's head by its key."""
@@ -84,9 +87,8 @@ class SqliteRecordStore:
         self._last_failure = ""
 
     def _connect(self) -> sqlite3.Connection:
-        if not self._file.exists():
-            self._file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-            self._file.touch(mode=0o600)  # SQLite gives the journal the same mode.
+        self._file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        make_database_private(self._file)  # A backup may be restored while the server runs.
         return sqlite3.connect(self._file, timeout=LOCK_WAIT_SECONDS, isolation_level=None)
 
 

@@ -91,7 +91,38 @@ def test_deleted_and_replaced_texts_are_restorable_for_30_days(records: Records)
     records.now += 0.2 * DAY
     assert records.texts() == ([None, "Kept"], [])
     records.save("New", id="z")
+    records.now += 30.1 * DAY
+    records.save("Newer", id="z", a=2)
     assert records.store.read_heads().keys() == {"x", "y", "z"}
+
+
+def test_clock_that_was_ahead_for_weeks_erases_nothing(records: Records) -> None:
+    records.save("A")
+    records.save(None, a=2)
+    for id, days in (("y", 365), ("z", 20)):
+        records.now += days * DAY
+        records.save("Other", id=id)
+    records.now -= 365 * DAY
+    assert records.texts()[1] == ["deleted A"]
+
+
+def test_deletion_is_never_older_than_its_text(records: Records) -> None:
+    records.now = 400 * DAY
+    records.save("A")
+    records.now -= 365 * DAY
+    records.save(None, a=2)
+    records.now += 365 * DAY
+    assert records.texts()[1] == ["deleted A"]
+
+
+def test_full_store_erases_only_the_oldest_expired_version(records: Records) -> None:
+    records.limits = Limits(restorable_versions=2)
+    for id, days in (("x", 0), ("y", 0), ("z", 31)):
+        records.now += days * DAY
+        records.save(id, id=id)
+        assert records.save(None, id=id, a=2)
+    records.now -= 31 * DAY
+    assert records.texts()[1] == ["deleted y", "deleted z"]
 
 
 def test_limits_reject_a_change_and_lose_nothing(records: Records) -> None:
@@ -122,6 +153,17 @@ def test_file_and_its_journal_are_private(tmp_path: Path) -> None:
         connection.execute("DELETE FROM entries")
         modes = [stat.S_IMODE(each.stat().st_mode) for each in folder.iterdir()]
     assert modes == [0o600, 0o600]
+
+
+def test_restored_file_becomes_private_at_startup_and_on_use(tmp_path: Path) -> None:
+    file = tmp_path / FILE_NAME
+    file.touch()
+    file.chmod(0o644)
+    store = SqliteRecordStore(tmp_path)
+    assert stat.S_IMODE(file.stat().st_mode) == 0o600
+    file.chmod(0o644)
+    Records(store).save("A")
+    assert stat.S_IMODE(file.stat().st_mode) == 0o600
 
 
 def test_damaged_file_confirms_nothing_and_is_left_alone(tmp_path: Path) -> None:
@@ -178,6 +220,19 @@ def test_redis_is_durable_only_if_it_says_so(tmp_path: Path) -> None:
             server.client.execute_command(*undo.split())
     finally:
         server.stop()
+
+
+@pytest.mark.integration
+def test_redis_confirms_a_write_of_any_process_only_after_a_sync(
+    redis_server: RedisServer, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    writer, client = Records(empty_redis_store(redis_server)), open_client(redis_server.url)
+    reader, has_synced = RedisRecordStore(client), [False, True, False]
+    monkeypatch.setattr(client, "wait_for_sync", lambda: has_synced.pop(0))
+    writer.save("A")
+    assert [reader.is_durable() for _ in range(3)] == [False, True, True]
+    writer.save("B", a=2)
+    assert not reader.is_durable()
 
 
 def fetch(server: Server, path: str, body: object = None) -> Any:
