@@ -51,4 +51,4 @@ def test_old_chrome_and_firefox_are_detected(
 def test_exported_page_names_the_versions_that_work(context: Context, tmp_path: Path) -> None:
     file = tmp_path / "election.html"
     assert main(["export", "election", "-o", str(file)]) == 0
-    expect_notice(open_in_old_browser(context, file.as_uri()))
+    expect_notice(open_in_old_browser(context, file.as_uri()), is_readable=True)

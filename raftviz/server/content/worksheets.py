@@ -9,6 +9,7 @@ from typing import Any
 
 from raftviz.course.lessons import Lesson, Run
 from raftviz.course.lessons.format import template
+from raftviz.course.lessons.model import Ask, Prediction, StepResult
 from raftviz.course.lessons.translations import translate_run
 from raftviz.engine.interface.description import Description
 from raftviz.engine.interface.fields import Field, ValueType
@@ -246,6 +247,31 @@ class Choice(Immutable):
     reason: str
 
 
+def sorted_choices(question: Ask | Prediction) -> tuple[Choice, ...]:
+    """Return a question's choices. Unpinned ones are sorted, so that their order does not reveal the answer."""
+    reasons = question.wrong or ("",) * len(question.choices)
+    choices = [
+        Choice(text, text == question.answer, question.why if text == question.answer else reason)
+        for text, reason in zip(question.choices, reasons, strict=True)
+    ]
+    free = len(choices) - question.pinned
+    choices[:free] = sorted(choices[:free], key=lambda each: (len(each.text) > 3, each.text))
+    return tuple(choices)
+
+
+def step_scenes(
+    run: Run, step: StepResult, language: str, verdicts: bool
+) -> tuple[PrintedScene, PrintedScene | None]:
+    """Build the scene at the end of a step, and the other protocol's if the step is side by side."""
+    simulation = run.simulation
+    view = simulation.display_view(step.end_seq)
+    shown = scene(view, simulation.description, step.title, language, verdicts)
+    if not step.screen.beside:
+        return shown, None
+    variant = under(simulation.fork(at=step.end_seq), protocol=step.screen.beside).simulation
+    return shown, scene(variant.view(), variant.description, step.title, language, verdicts)
+
+
 class Item(Immutable):
     """One worksheet question.
 
@@ -281,8 +307,7 @@ class Worksheet(Immutable):
 def build_worksheet(run: Run, language: str, *, answers: bool = False) -> Worksheet:
     """Build the worksheet for a lesson run, in `language`.
 
-    Choices that are not pinned are sorted alphabetically, so that their order does not reveal the answer.
-    For the same reason, the scenes show verdicts only with the `answers`, unless the step asks for them.
+    Verdicts can reveal an answer, so the scenes show them only with the `answers`, unless the step asks for them.
     """
     translated = translate_run(run, language)
     items: list[Item] = []
@@ -291,33 +316,19 @@ def build_worksheet(run: Run, language: str, *, answers: bool = False) -> Worksh
         question = step.ask or step.predict
         if question is None:
             continue
-        reasons = question.wrong or ("",) * len(question.choices)
-        choices = [
-            Choice(
-                text, text == question.answer, question.why if text == question.answer else reason
-            )
-            for text, reason in zip(question.choices, reasons, strict=True)
-        ]
-        simulation = run.simulation
         beside = step.screen.beside
         verdicts = answers or "verdicts" in (step.screen.shows or ())
         shown = other = None
-        if beside:
-            variant = under(simulation.fork(at=step.end_seq), protocol=beside).simulation
-            other = scene(variant.view(), variant.description, step.title, language, verdicts)
         if beside or step.end_seq != drawn:
-            view = simulation.display_view(step.end_seq)
-            shown = scene(view, simulation.description, step.title, language, verdicts)
+            shown, other = step_scenes(run, step, language, verdicts)
         drawn = step.end_seq
-        free = len(choices) - question.pinned
-        choices[:free] = sorted(choices[:free], key=lambda each: (len(each.text) > 3, each.text))
         items.append(
             Item(
                 step.index + 1,
                 step.title,
                 step.say_html,
                 question.question,
-                tuple(choices),
+                sorted_choices(question),
                 shown,
                 beside,
                 other,

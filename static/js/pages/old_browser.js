@@ -15,6 +15,8 @@ if (!isSupported) {
     return OLDEST_BROWSERS[browser];
   });
   notice.style.cssText = 'margin: 0; padding: 24px; background: #fff; color: #000; font: 18px/1.5 sans-serif';
+  // An offline file then shows the text that it has for viewers without scripts.
+  document.documentElement.removeAttribute('data-scripts');
   var body = document.body;
   var showNotice = function () {
     if (notice.parentNode !== body) body.insertBefore(notice, body.firstChild);
