@@ -36,7 +36,8 @@ def _parts(file: str) -> list[str]:
 def pages(file: str) -> list[str]:
     """Return the page of each lesson or saved run, as the file's script builds it."""
     *items, app = _parts(file)
-    return [app + item for item in items]
+    pictures = dict(re.findall(r'<img data-picture="(\w+)"[^>]* src="([^"]+)"', file))
+    return [app + re.sub(r"\0(\w+)\0", lambda match: pictures[match[1]], item) for item in items]
 
 
 def only_page(file: str) -> str:

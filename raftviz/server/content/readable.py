@@ -3,6 +3,7 @@
 import hashlib
 import re
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from raftviz.course.lessons import Run
 from raftviz.course.lessons.format import template
@@ -17,7 +18,7 @@ _IMAGE = re.compile(r"<img [^>]*>")
 _INTERNAL_LINK = re.compile(r'<a href="(?!https?:)[^>]*>(.*?)</a>', re.DOTALL)
 
 
-class Picture(Immutable):
+class Picture(NamedTuple):
     """A slide's picture. `id` depends only on the data URL."""
 
     id: str

@@ -45,8 +45,14 @@ let app;
 /** Returns the start of the room page, which all items share. */
 export const loadApp = () => (app ??= unpack(document.getElementById('app')));
 
+/** Returns the data URL of a slide's picture, which the file stores only in its readable text. @param {string} id */
+const pictureOf = (id) => document.querySelector(`img[data-picture="${id}"]`)?.getAttribute('src') ?? '';
+
 /** Returns the rest of an item's page. @param {Item} item */
-const payloadOf = ({ element }) => unpack(element.lastElementChild);
+async function payloadOf({ element }) {
+  const packed = await unpack(element.lastElementChild);
+  return packed.replace(/\0(\w+)\0/g, (_, id) => pictureOf(id));
+}
 
 /**
  * Returns an item's whole page.
