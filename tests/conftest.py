@@ -13,7 +13,7 @@ import pytest
 from find_browser import CHROME, FIREFOX, FLAGS, Kind, NoBrowserError, find_browser
 from hypothesis import given, settings, strategies
 
-from raftviz.site import cache
+from raftviz.server.core import disk_cache
 from tests.cleanup import OPENED
 
 if TYPE_CHECKING:
@@ -30,6 +30,9 @@ ROOT = Path(__file__).resolve().parent.parent
 _DATA = tempfile.TemporaryDirectory(prefix="raftviz-tests-", ignore_cleanup_errors=True)
 os.environ["RAFTVIZ_DATA"] = _DATA.name
 os.environ["RAFTVIZ_STRICT_PORT"] = "no"  # Tests that run at once ask for the same port.
+
+# No lecture file gets the engine, whose build downloads a runtime, unless its test asks for it.
+os.environ["RAFTVIZ_ENGINE"] = "no"
 
 # The CLI follows the system language, so pin it.
 os.environ["LC_ALL"] = "C.UTF-8"
@@ -115,8 +118,23 @@ def cache_home() -> Iterator[Path]:
     """
     home = ROOT / "build/test-cache"
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(cache, "user_cache_path", lambda *_, **__: home / "raftviz")
+        patch.setattr(disk_cache, "user_cache_path", lambda *_, **__: home / "raftviz")
         yield home
+
+
+@pytest.fixture(scope="session")
+def lecture_engine(cache_home: Path) -> str:
+    """Return the engine of lecture files, and leave it in the tests' cache. Needs Node and npm."""
+    from raftviz.site.lecture_engine import lecture_engine as build
+
+    return build()
+
+
+@pytest.fixture
+def server_has_engine(lecture_engine: str, cache_home: Path, monkeypatch: pytest.MonkeyPatch):
+    """Let the servers and commands that a test starts put the engine in lecture files."""
+    monkeypatch.setenv("RAFTVIZ_ENGINE", "yes")
+    monkeypatch.setenv("XDG_CACHE_HOME", str(cache_home))
 
 
 @pytest.fixture(scope="session")

@@ -124,6 +124,7 @@ def run(
             tokens=tokens,
             poll_marks=_poll_marks(settings, disk),
             record_store=_record_store(settings, disk),
+            offers_engine=settings.engine,
         )
     except Error as error:
         sys.exit(f"raftviz: {error.localize(system_language())}")

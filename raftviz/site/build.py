@@ -18,6 +18,7 @@ from raftviz.server.content.wheel import build_wheel
 from raftviz.server.http.locale import ui_catalogs
 from raftviz.server.http.site import WHEEL_NAME, Site
 from raftviz.site.engine import check_tools, write_engine
+from raftviz.site.lecture_engine import lecture_engine
 from raftviz.site.lesson_copies import copy_for_site
 from raftviz.site.output import list_files, replace_site
 from raftviz.site.question_cache import read_packs, write_packs
@@ -70,6 +71,7 @@ def build_site(
             on_progress("site.step.engine", 0)
             check_tools(runtime)
             _write_engine(assets / "engine", lessons, runtime, notes, solutions)
+            (assets / "engine" / "lecture.txt").write_bytes(lecture_engine(runtime).encode())
         # Links to an earlier version's questions need files only if no engine can generate them.
         versions = [VERSION] if engine else VERSIONS
         practice = _write_practice(assets, questions, versions, workers, on_progress)

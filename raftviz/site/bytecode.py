@@ -7,7 +7,8 @@ import tempfile
 from collections.abc import Mapping
 from pathlib import Path
 
-from raftviz.site import cache, tools
+from raftviz.server.core import disk_cache
+from raftviz.site import tools
 from raftviz.site.runtime import PYODIDE
 
 _COMPILER = Path(__file__).with_name("compile.mjs")
@@ -23,11 +24,11 @@ def compile_modules(sources: Mapping[str, bytes], pyodide: Mapping[str, bytes]) 
         path: f"bytecode/{hashlib.sha256(compiler + path.encode() + bytes(1) + source).hexdigest()}"
         for path, source in sources.items()
     }
-    compiled = {path: code for path, entry in entries.items() if (code := cache.read(entry))}
+    compiled = {path: code for path, entry in entries.items() if (code := disk_cache.read(entry))}
     missing = {path: source for path, source in sources.items() if path not in compiled}
     if missing:
         for path, code in _run_compiler(missing, pyodide).items():
-            cache.write(entries[path], code)
+            disk_cache.write(entries[path], code)
             compiled[path] = code
     return compiled
 

@@ -13,7 +13,8 @@ import zipfile
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
-from raftviz.site import cache, tools
+from raftviz.server.core import disk_cache
+from raftviz.site import tools
 from raftviz.site.bundles import HTTP_LIBRARIES, ROOM_LIBRARIES, Files, http_bundle, room_bundle
 from raftviz.site.bytecode import compile_modules
 from raftviz.site.notices import license_notices
@@ -36,9 +37,10 @@ PRECOMPILED = """
 """The modules and packages of the standard library that the engine imports.
 
 The rest ships as source, which is smaller and quicker to build, and only slower to import.
+A lecture file leaves the rest out.
 """
 
-_STANDARD_LIBRARY = "python_stdlib.zip"
+STANDARD_LIBRARY = "python_stdlib.zip"
 # An extension that no web server treats as a content encoding.
 _ROOM_BUNDLE, _HTTP_BUNDLE = "room.bin", "http.bin"
 _COMPRESSION_LEVEL = 9
@@ -61,26 +63,23 @@ def write_engine(
     built-in lessons.
     """
     pyodide, msgspec = pyodide_files(runtime), msgspec_files(runtime)
-    standard = unzip(pyodide[_STANDARD_LIBRARY])
+    standard = unzip(pyodide[STANDARD_LIBRARY])
     room, http = room_bundle(msgspec, lessons, notes), http_bundle()
-    imported = {path: source for path, source in standard.items() if _is_precompiled(path)}
+    imported = {path: source for path, source in standard.items() if is_precompiled(path)}
     sources = {
         path: text for path, text in (imported | room | http).items() if path.endswith(".py")
     }
     bytecode = compile_modules(sources, pyodide)
-    lock = {"info": json.loads(pyodide["pyodide-lock.json"])["info"], "packages": {}}
+    lock = empty_lock(pyodide)
     at_start = {
-        # Many web servers do not know `.mjs`, and browsers refuse a module of an unknown type.
-        "pyodide.js": pyodide["pyodide.mjs"],
-        "pyodide.asm.js": pyodide["pyodide.asm.mjs"],
-        "pyodide.asm.wasm": pyodide["pyodide.asm.wasm"],
-        _STANDARD_LIBRARY: _archive(_STANDARD_LIBRARY, _zip, _with_bytecode(standard, bytecode)),
-        _ROOM_BUNDLE: _archive(_ROOM_BUNDLE, _pack, _with_bytecode(room, bytecode)),
+        **interpreter_files(pyodide),
+        STANDARD_LIBRARY: archive(STANDARD_LIBRARY, to_zip, with_bytecode(standard, bytecode)),
+        _ROOM_BUNDLE: archive(_ROOM_BUNDLE, to_bundle, with_bytecode(room, bytecode)),
     }
     sizes = {name: len(content) for name, content in at_start.items()}
     index = {"files": sizes, "room": _ROOM_BUNDLE, "http": _HTTP_BUNDLE, "lock": lock}
     others = {
-        _HTTP_BUNDLE: _archive(_HTTP_BUNDLE, _pack, _with_bytecode(http, bytecode)),
+        _HTTP_BUNDLE: archive(_HTTP_BUNDLE, to_bundle, with_bytecode(http, bytecode)),
         # Many hosts name no charset for text files, so the byte order mark does.
         "LICENSES.txt": license_notices(ROOM_LIBRARIES | HTTP_LIBRARIES, msgspec).encode(
             "utf-8-sig"
@@ -93,11 +92,27 @@ def write_engine(
         (folder / name).write_bytes(content)
 
 
-def _is_precompiled(path: str) -> bool:
+def interpreter_files(pyodide: Files) -> Files:
+    """Return Pyodide's scripts and WebAssembly, under the names that `boot.js` loads."""
+    return {
+        # Many web servers do not know `.mjs`, and browsers refuse a module of an unknown type.
+        "pyodide.js": pyodide["pyodide.mjs"],
+        "pyodide.asm.js": pyodide["pyodide.asm.mjs"],
+        "pyodide.asm.wasm": pyodide["pyodide.asm.wasm"],
+    }
+
+
+def empty_lock(pyodide: Files) -> dict[str, object]:
+    """Return Pyodide's lock file without its packages, none of which the engine loads."""
+    return {"info": json.loads(pyodide["pyodide-lock.json"])["info"], "packages": {}}
+
+
+def is_precompiled(path: str) -> bool:
+    """Return whether a file of the standard library belongs to a module in `PRECOMPILED`."""
     return any(path == f"{name}.py" or path.startswith(f"{name}/") for name in PRECOMPILED)
 
 
-def _with_bytecode(files: Files, bytecode: Files) -> Files:
+def with_bytecode(files: Files, bytecode: Files) -> Files:
     """Return `files` sorted by path, with each compiled module in place of its source."""
     return dict(
         (f"{path}c", bytecode[path]) if path in bytecode else (path, files[path])
@@ -105,36 +120,37 @@ def _with_bytecode(files: Files, bytecode: Files) -> Files:
     )
 
 
-def _archive(name: str, compress: Callable[[Files], bytes], files: Files) -> bytes:
+def archive(name: str, compress: Callable[[Files], bytes], files: Files) -> bytes:
     """Return `compress(files)`. The cache keeps only the latest archive of each name."""
     digest = hashlib.sha256(Path(__file__).read_bytes())  # This file defines the formats.
     digest.update(_index(files))
     for content in files.values():
         digest.update(content)
     key = digest.digest()
-    if cached := cache.read(f"archives/{name}", key):
+    if cached := disk_cache.read(f"archives/{name}", key):
         return cached
-    archive = compress(files)
-    cache.write(f"archives/{name}", archive, key)
-    return archive
+    compressed = compress(files)
+    disk_cache.write(f"archives/{name}", compressed, key)
+    return compressed
 
 
 def _index(files: Files) -> bytes:
     return json.dumps([[path, len(content)] for path, content in files.items()]).encode()
 
 
-def _zip(files: Files) -> bytes:
+def to_zip(files: Files, level: int = _COMPRESSION_LEVEL) -> bytes:
     """Return a ZIP archive that records neither the time nor the operating system."""
     output = io.BytesIO()
-    with zipfile.ZipFile(output, "w") as archive:
+    method = zipfile.ZIP_DEFLATED if level else zipfile.ZIP_STORED
+    with zipfile.ZipFile(output, "w") as zipped:
         for path, content in files.items():
             info = zipfile.ZipInfo(path)
             info.create_system = 0
-            archive.writestr(info, content, zipfile.ZIP_DEFLATED, _COMPRESSION_LEVEL)
+            zipped.writestr(info, content, method, level)
     return output.getvalue()
 
 
-def _pack(files: Files) -> bytes:
+def to_bundle(files: Files) -> bytes:
     """Return a gzipped bundle: a line of JSON with each file's path and size, then their contents.
 
     A browser unpacks this natively, much faster than Python in WebAssembly unpacks a ZIP archive.

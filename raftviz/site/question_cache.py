@@ -10,8 +10,8 @@ from collections.abc import Iterable, Iterator, Mapping
 
 import msgspec
 
+from raftviz.server.core import disk_cache
 from raftviz.server.core.sources import SourceFile, source_files
-from raftviz.site import cache
 from raftviz.site.bundles import ROOM_LIBRARIES
 from raftviz.site.questions import Batch, Packed
 
@@ -43,7 +43,7 @@ def read_packs(batches: Iterable[Batch]) -> dict[Batch, Packed]:
     return {
         batch: msgspec.msgpack.decode(content, type=Packed)
         for batch in batches
-        if (content := cache.read(_entry(batch), _KEY))
+        if (content := disk_cache.read(_entry(batch), _KEY))
     }
 
 
@@ -51,7 +51,7 @@ def write_packs(generated: Mapping[Batch, Packed]) -> None:
     """Store new packs, unless the code has changed, so that a worker may have run either version."""
     if generated and _generator_digest() == _KEY:
         for batch, packed in generated.items():
-            cache.write(_entry(batch), msgspec.msgpack.encode(packed), _KEY)
+            disk_cache.write(_entry(batch), msgspec.msgpack.encode(packed), _KEY)
 
 
 def _entry(batch: Batch) -> str:

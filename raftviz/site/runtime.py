@@ -10,15 +10,20 @@ import tarfile
 import tempfile
 import zipfile
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
 from raftviz.errors import Error
-from raftviz.site import cache, tools
+from raftviz.server.core import disk_cache
+from raftviz.site import tools
 
 PYODIDE_VERSION = "314.0.8"
 MSGSPEC_VERSION = "0.23.0"
 _PLATFORM = "pyemscripten_2026_0_wasm32"
+
+PROBE_SECONDS = 7
+"""How long a registry may take to respond. Some networks drop a request instead of refusing it."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -30,6 +35,10 @@ class Download:
     program: str
     find_program: Callable[[], list[str]]
     arguments: str
+    probe: str = ""
+    """The arguments of a small request, for a program whose own time limit does not cover connecting."""
+    options: str = ""
+    """The options that make the program give up quickly without a network."""
 
     @property
     def command(self) -> str:
@@ -47,6 +56,8 @@ PYODIDE = Download(
     program="npm",
     find_program=tools.npm,
     arguments=f"pack --ignore-scripts pyodide@{PYODIDE_VERSION}",
+    probe="ping",
+    options="--fetch-retries=0 --no-update-notifier",
 )
 MSGSPEC = Download(
     file=f"msgspec-{MSGSPEC_VERSION}-cp314-cp314-{_PLATFORM}.whl",
@@ -55,6 +66,7 @@ MSGSPEC = Download(
     find_program=tools.pip,
     arguments=f"download --no-deps --only-binary :all: --platform {_PLATFORM}"
     f" --python-version 3.14 msgspec=={MSGSPEC_VERSION}",
+    options="--retries 0 --timeout 5 --disable-pip-version-check --no-input",
 )
 
 
@@ -93,18 +105,25 @@ def fetch(download: Download, folder: Path | None) -> bytes:
             raise Error(kind="engine.archive.differs", where=where, command=download.command)
         return supplied
     entry = f"downloads/{download.sha256}"
-    content = cache.read(entry)
+    content = disk_cache.read(entry)
     if content is None:
         content = _download(download)
-        cache.write(entry, content)
+        disk_cache.write(entry, content)
     return content
 
 
 def _download(download: Download) -> bytes:
-    command = [*download.find_program(), *download.arguments.split()]
+    program, options = download.find_program(), download.options.split()
     with tempfile.TemporaryDirectory() as folder:
         try:
-            tools.run(command, folder=Path(folder))
+            if download.probe:
+                # A mirror may reject the probe, and still have the archive.
+                with suppress(tools.ToolError):
+                    probe = [*program, *download.probe.split(), *options]
+                    tools.run(probe, folder=Path(folder), seconds=PROBE_SECONDS)
+            tools.run([*program, *download.arguments.split(), *options], folder=Path(folder))
+        except TimeoutError:
+            raise Error(kind="engine.download.silent", program=download.program) from None
         except tools.ToolError as error:
             raise Error(
                 kind="engine.download.failed", command=download.command, output=error.output

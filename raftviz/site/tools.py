@@ -52,11 +52,24 @@ def pip() -> list[str]:
     return _find_on_path("pip")
 
 
-def run(command: Sequence[str], *, folder: Path | None = None, stdin: bytes = b"") -> bytes:
-    """Run a command in `folder`, and return its output. Raise ToolError if it fails."""
+def run(
+    command: Sequence[str],
+    *,
+    folder: Path | None = None,
+    stdin: bytes = b"",
+    seconds: float | None = None,
+) -> bytes:
+    """Run a command in `folder`, and return its output.
+
+    Raise ToolError if it fails, or TimeoutError if it takes more than `seconds`.
+    """
     program = Path(command[0]).stem
     try:
-        result = subprocess.run(command, cwd=folder, input=stdin, capture_output=True, check=False)
+        result = subprocess.run(
+            command, cwd=folder, input=stdin, capture_output=True, check=False, timeout=seconds
+        )
+    except subprocess.TimeoutExpired:
+        raise TimeoutError from None
     except OSError as error:
         raise ToolError(program, str(error)) from None
     if result.returncode:

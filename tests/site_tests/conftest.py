@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.site import cache
+from raftviz.server.core import disk_cache
 from raftviz.site.build import build_site
 from tests.site_tests.hosting import BASE, HostedSite, host
 
@@ -33,5 +33,5 @@ def built_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[HostedSite]
 def cache_folder(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Give a test a cache of its own, whose folder does not exist yet."""
     folder = tmp_path_factory.mktemp("home") / "cache"
-    monkeypatch.setattr(cache, "user_cache_path", lambda *_, **__: folder)
+    monkeypatch.setattr(disk_cache, "user_cache_path", lambda *_, **__: folder)
     return folder

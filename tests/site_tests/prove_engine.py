@@ -22,9 +22,9 @@ from run_pyodide import evaluate
 
 from bench.webassembly import event_rates
 from raftviz.course import lessons
+from raftviz.server.core import disk_cache
 from raftviz.server.core.paths import WEB
 from raftviz.server.single_user import Host
-from raftviz.site import cache
 from raftviz.site.engine import write_engine
 
 SHORT_CASE = "test_a_bad_download_fails_the_start[room.bin-missing]"
@@ -63,12 +63,12 @@ def test_a_build_from_a_partial_cache_gives_the_same_bytes(
     engine: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """What the compiler has seen before must not affect a module's bytecode."""
-    read = cache.read
+    read = disk_cache.read
     missing = ("archives/", "bytecode/0", "bytecode/7", "bytecode/a", "bytecode/f")
     monkeypatch.setattr(
-        cache, "read", lambda name, *key: None if name.startswith(missing) else read(name, *key)
+        disk_cache, "read", lambda name, *key: None if name.startswith(missing) else read(name, *key)
     )
-    monkeypatch.setattr(cache, "write", lambda *_: None)
+    monkeypatch.setattr(disk_cache, "write", lambda *_: None)
     write_engine(tmp_path)
     assert [
         name for name, each in contents(tmp_path).items() if each != (engine / name).read_bytes()

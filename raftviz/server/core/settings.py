@@ -48,6 +48,7 @@ class Settings:
       Without it, the server generates one. "none" makes them public, and the generated key then
       protects only the list of classes.
     - RAFTVIZ_NETWORK_BUTTON: yes or no, whether the Teach dialog may open the server to the network.
+    - RAFTVIZ_ENGINE: yes or no, whether lecture files get the engine. `raftviz export` reads it too.
     """
 
     host: str
@@ -66,6 +67,7 @@ class Settings:
     network_button: bool = True
     json_log: bool = False
     strict_port: bool | None = None
+    engine: bool = True
 
     @property
     def is_service(self) -> bool:
@@ -116,6 +118,7 @@ class Settings:
             _yes_or_no(environment, "RAFTVIZ_NETWORK_BUTTON") is not False,
             log == "json",
             _yes_or_no(environment, "RAFTVIZ_STRICT_PORT"),
+            wants_engine(environment),
         )
 
     @classmethod
@@ -125,7 +128,7 @@ class Settings:
         It listens on loopback, cannot be opened to the network, stores nothing and has no teacher
         key, whatever `environment` says.
         """
-        names = ("RAFTVIZ_PORT", "RAFTVIZ_STRICT_PORT", "RAFTVIZ_OPEN")
+        names = ("RAFTVIZ_PORT", "RAFTVIZ_STRICT_PORT", "RAFTVIZ_OPEN", "RAFTVIZ_ENGINE")
         kept = {name: environment.get(name, "") for name in names}
         fixed = {
             "RAFTVIZ_DATA": "none",
@@ -133,6 +136,11 @@ class Settings:
             "RAFTVIZ_TEACHER_KEY": "none",
         }
         return replace(cls.from_environment(kept | fixed), deployment=Deployment(local_only=True))
+
+
+def wants_engine(environment: Mapping[str, str]) -> bool:
+    """Return whether lecture files get the engine. Raises Error."""
+    return _yes_or_no(environment, "RAFTVIZ_ENGINE") is not False
 
 
 def _yes_or_no(environment: Mapping[str, str], name: str) -> bool | None:

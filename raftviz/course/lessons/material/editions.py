@@ -35,6 +35,9 @@ EDITIONS: Final = {
 
 def earlier_editions(lesson: Lesson) -> list[Lesson]:
     """Return the earlier editions of a built-in lesson, each under its own id."""
+    # A lecture file's engine lacks the built-in lessons, so it must not look its own lesson up.
+    if lesson.file != f"{lesson.id}.yaml":
+        return []
     return [
         _load(name)
         for name, edition in EDITIONS.items()

@@ -33,17 +33,18 @@ export function createFileRow(model, draft, saveRun) {
   const status = html('p', { class: 'share-hint', role: 'status' });
   const button = createButton(t(lesson ? 'publish.file.save' : 'share.run.file'), save, { class: 'primary' });
 
+  /** Saves the file, and returns the status to show. */
   async function download() {
-    if (!lesson) return downloadSession(await saveRun(), title);
-    const { downloadLecture } = await import('./lecture_download.js');
-    return downloadLecture({ title, lessons: [lesson] });
+    if (!lesson) return t('publish.file.saved', { name: await downloadSession(await saveRun(), title) });
+    const { describeSaved, downloadLecture } = await import('./lecture_download.js');
+    return describeSaved(await downloadLecture({ title, lessons: [lesson], onEngine: (step) => text(status, step) }));
   }
 
   async function save() {
     if (button.hasAttribute('aria-disabled')) return;
     attr(button, 'aria-disabled', 'true'); // A disabled button would lose the focus.
     text(status, t('publish.file.making'));
-    text(status, await download().then((name) => t('publish.file.saved', { name }), messageOf));
+    text(status, await download().catch(messageOf));
     attr(button, 'aria-disabled', null);
   }
 

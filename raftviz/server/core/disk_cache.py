@@ -1,11 +1,13 @@
-"""Downloads, bytecode and practice questions that builds share, in the user's cache folder.
+"""Downloads, bytecode, engines and practice questions that builds share, in the user's cache folder.
 
 The cache only saves time. An entry that is damaged counts as missing, and one that cannot be
 written is left out.
 """
 
 import hashlib
-from contextlib import suppress
+import sys
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
 from platformdirs import user_cache_path
@@ -36,6 +38,23 @@ def write(name: str, content: bytes, key: bytes = b"") -> None:
     with suppress(OSError, Error):
         path.parent.mkdir(parents=True, exist_ok=True)
         files.write_all({str(path): _checksum(key, content) + content}, force=True)
+
+
+@contextmanager
+def lock(name: str) -> Iterator[None]:
+    """Wait until no other process is building the entry `name`, and make the others wait.
+
+    Where the cache cannot be locked, each process builds the entry for itself.
+    """
+    with ExitStack() as stack:
+        if sys.platform != "win32":
+            import fcntl
+
+            path = _path(f"{name}.lock")
+            with suppress(OSError):
+                path.parent.mkdir(parents=True, exist_ok=True)
+                fcntl.flock(stack.enter_context(path.open("w")), fcntl.LOCK_EX)
+        yield
 
 
 def _checksum(key: bytes, content: bytes) -> bytes:
