@@ -66,7 +66,9 @@ def test_a_build_from_a_partial_cache_gives_the_same_bytes(
     read = disk_cache.read
     missing = ("archives/", "bytecode/0", "bytecode/7", "bytecode/a", "bytecode/f")
     monkeypatch.setattr(
-        disk_cache, "read", lambda name, *key: None if name.startswith(missing) else read(name, *key)
+        disk_cache,
+        "read",
+        lambda name, *key: None if name.startswith(missing) else read(name, *key),
     )
     monkeypatch.setattr(disk_cache, "write", lambda *_: None)
     write_engine(tmp_path)
