@@ -1,5 +1,6 @@
 /** Plays a lesson step by step, stopping after the events of each step. Playback is local to the page. */
 
+import { firstStepIndex, isExcerpt, nearestStep, untilLastStep } from '../lib/excerpt.js';
 import { adjacentEvent, nextMark, stepAt } from './queries.js';
 
 /** @import { LessonInfo, LessonStep, WireEvent } from '../types.js' */
@@ -197,13 +198,13 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
   const autoplay = createAutoplay(player, steps, hasOpenQuestion);
 
   function steps() {
-    return lessonOf()?.steps ?? [];
+    return untilLastStep(lessonOf()?.steps ?? []);
   }
 
   /** @param {number} index */
   function setStep(index) {
-    step = index;
-    if (index >= 0) lastStep = index;
+    step = index < 0 ? index : nearestStep(index);
+    if (step >= 0) lastStep = step;
   }
 
   function stop() {
@@ -237,13 +238,12 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
 
   /** @param {number} index */
   function go(index) {
-    const target = steps()[index];
-    if (!target) return;
+    if (!lessonOf()?.steps[index]) return;
     outcome.close();
     stop();
     ended = false;
     setStep(index);
-    player.seekSeq(target.end);
+    player.seekSeq(steps()[step].end);
     player.settle();
   }
 
@@ -299,7 +299,7 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     outcome.close();
     const here = all[Math.max(0, step)];
     if (step >= all.length - 1) {
-      ended = player.seq() >= here.end;
+      ended = !isExcerpt && player.seq() >= here.end;
       player.seekSeq(here.end);
       return;
     }
@@ -334,7 +334,7 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     if (direction > 0) player.moveTo(to < last ? to : end, now, { maxDuration: MAX_EVENT_TIME });
     else if (to >= start) player.seekSeq(to);
     else if (outcome.aside()) outcome.close();
-    else if (step > 0) go(step - 1);
+    else if (step > firstStepIndex) go(step - 1);
   }
 
   function back() {

@@ -1,6 +1,7 @@
 /** Announces a run's moments and the user's steps to screen readers. Announcements are throttled. */
 
 import { branchName } from '../queries/words/format.js';
+import { stepCount, stepNumber } from '../lib/excerpt.js';
 import { t } from '../lib/i18n.js';
 import { describeCrossing } from '../queries/run/idle_stretch.js';
 import { latestMoment, momentsAt, momentText } from '../queries/run/moments.js';
@@ -49,8 +50,8 @@ function pageMessage(model, previous) {
   }
   if (model.lesson && model.step !== previous.step && model.step >= 0) {
     return t('announce.step', {
-      step: model.step + 1,
-      of: model.lesson.steps.length,
+      step: stepNumber(model.step),
+      of: stepCount(model.lesson),
       title: shownStep(model)?.title ?? '',
     });
   }

@@ -1,6 +1,7 @@
 /** Chooses the label of a lesson's Next button. */
 
 import { isWithheld } from './choice_verdict.js';
+import { isExcerpt, untilLastStep } from '../../lib/excerpt.js';
 import { t } from '../../lib/i18n.js';
 import { stepMove } from './step_move.js';
 
@@ -14,17 +15,18 @@ export const advancesReview = ({ step, partway, review }) => !partway && review?
 
 /**
  * Returns the translation key for the label of a lesson's Next button. The button finishes a step that is paused
- * partway, and also the last step while it plays. After the last step, it opens the summary.
+ * partway, and also the last step while it plays. After the last step, it opens the summary, or returns to a deck.
  * @param {Pick<Model, 'lesson'|'step'|'seq'|'aside'> & Partial<Pick<Model, 'partway'|'review'>>} model
- * @returns {'lesson.next'|'lesson.complete'|'lesson.finish'|'lesson.review.next'|'lesson.review.finish'}
+ * @returns {'lesson.next'|'lesson.complete'|'lesson.finish'|'lesson.continue'|'lesson.review.next'|'lesson.review.finish'}
  */
 export function nextButton(model) {
   const { lesson, step, seq, aside, partway, review } = model;
   if (advancesReview(model)) return review?.queue.length === 1 ? 'lesson.review.finish' : 'lesson.review.next';
   if (partway) return 'lesson.complete';
-  const last = lesson?.steps.at(-1);
+  const last = untilLastStep(lesson?.steps ?? []).at(-1);
   if (!last || step < last.index) return 'lesson.next';
-  return seq >= last.end || aside ? 'lesson.finish' : 'lesson.complete';
+  if (seq < last.end && !aside) return 'lesson.complete';
+  return isExcerpt ? 'lesson.continue' : 'lesson.finish';
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { isDeparture } from '../../queries/run/departures.js';
 import { attr, createButton, hide, html, style, text, toggle } from '../../lib/dom.js';
+import { stepCount, stepNumber } from '../../lib/excerpt.js';
 import { t } from '../../lib/i18n.js';
 import { STORY_SUBSTITUTE, coversLesson, isInStoryPanel } from '../../queries/screen/story_column.js';
 import { icon, iconButton } from '../../ui/icons.js';
@@ -133,7 +134,7 @@ export function createTabs(root, dispatch) {
   /** Names what the drawer covers on the button that returns to it. @param {Model} model */
   function drawBack({ lesson, step }) {
     const at = Math.max(0, step);
-    const place = lesson && { step: at + 1, of: lesson.steps.length, title: lesson.steps[at].title };
+    const place = lesson && { step: stepNumber(at), of: stepCount(lesson), title: lesson.steps[at].title };
     text(backLabel, place ? t('inspect.step', place) : t('events.story'));
     attr(back, 'aria-label', place ? t('inspect.step.back', place) : t('story.back'));
   }

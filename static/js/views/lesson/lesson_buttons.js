@@ -1,6 +1,7 @@
 /** The buttons at the bottom of the lesson pane. One button goes forward, and only its label changes. */
 
 import { attr, createButton, hide, html, text, toggle } from '../../lib/dom.js';
+import { firstStepIndex } from '../../lib/excerpt.js';
 import { t } from '../../lib/i18n.js';
 import { forwardLabel, nextButton } from '../../queries/lesson/next_button.js';
 import { iconButton } from '../../ui/icons.js';
@@ -69,7 +70,7 @@ export function createLessonButtons(dispatch) {
       hide(root, !lesson && !model.branches.some((each) => each.lesson));
       attr(root, 'data-branched', !lesson);
       for (const each of [back, replay]) hide(each, !lesson);
-      attr(back, 'disabled', step <= 0 && !ended);
+      attr(back, 'disabled', step <= firstStepIndex && !ended);
       toggle(next, 'primary', !asking);
       toggle(next, 'lesson-skip', asking);
       const key = !lesson ? 'lesson.home' : asking ? 'lesson.skip' : nextButton(model);
