@@ -62,7 +62,8 @@ def parse_log(value: Sequence[object], where: str, snapshot: Snapshot = EMPTY_SN
     """Parse the log of a lesson's initial state, or raise ClusterError.
 
     The entries follow `snapshot`. The accepted forms are `[{term, set: {k: v}}, …]`, `["(set,
-    k=v)", …]` and bare terms such as `[1, 1, 4]`, which run as no-ops.
+    k=v)", …]` and bare terms such as `[1, 1, 4]`, which run as no-ops. An entry without a term has that
+    of the one before it.
     """
     log = Log(snapshot=snapshot)
     for position, item in enumerate(yield_between(value)):
@@ -88,8 +89,9 @@ def _parse_log_item(item: object, log: Log, where: str) -> LogEntry:
             raise ClusterError(kind="given.set", where=where, value=format_user_value(item))
         return LogEntry(log.last_term or 1, index, Set(match[1], match[2]))
     if isinstance(item, Mapping):
+        defaults = {"index": index, "term": log.last_term or 1}
         with as_cluster_errors():
-            entry = parse_entry({"index": index, **_with_command(item)}, where)
+            entry = parse_entry({**defaults, **_with_command(item)}, where)
         if entry.index != index:
             raise ClusterError(
                 kind="given.index", where=where, index=str(entry.index), place=str(index)
