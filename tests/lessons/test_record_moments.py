@@ -268,3 +268,13 @@ def test_short_run_is_repeated_and_told(protocol: str, timers: str) -> None:
 @pytest.mark.parametrize(("protocol", "timers"), SETUPS)
 def test_seeded_run_is_repeated_and_told(protocol: str, timers: str, seed: int) -> None:
     assert_recorded(seeded_run(protocol, timers, seed, actions=12))
+
+
+@pytest.mark.parametrize("stops", ["actions", "moments"])
+def test_setup_of_a_client_shares_the_step_of_its_request(stops: str) -> None:
+    write = {"write": {"key": "x", "value": 1, "to": "node1", "client": "Ann"}}
+    for client, counts in (("Ann", [0, 2]), ("Bob", [0, 1, 1])):
+        simulation = ran({"client": {"client": client, "tries": 3}}, write)
+        lesson = lessons.loads(lessons.recorded(simulation, "a", stops=stops), "a.yaml")
+        assert [len(step.do) for step in lesson.steps] == counts
+        assert "x = 1" in lesson.steps[-1].title

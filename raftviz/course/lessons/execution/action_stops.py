@@ -18,6 +18,7 @@ from raftviz.course.lessons.execution.step_texts import (
     as_title,
     describe_action,
     importance,
+    sets_up,
 )
 from raftviz.course.lessons.execution.waits import Wait, WaitRewriter
 from raftviz.engine.core.commands import TIMER_COMMANDS, is_timer_switch, is_user_action
@@ -89,7 +90,11 @@ class ActionStops:
             recorder.start_step(as_title(outcome.localize(self._lang)))
         elif not fires_timer or not recorder.step.do:
             action = describe_action(recorder.replay.simulation, command, self._lang)
-            recorder.start_step(as_title(action))
+            done = [each for each in recorder.step.do if not is_timer_switch(each)]
+            if len(done) == 1 and sets_up(done[0], command):
+                recorder.step.title = as_title(action)
+            else:
+                recorder.start_step(as_title(action))
 
     def _start_headline_step(self, recorder: Recorder) -> None:
         """Start a step for what happens before the next action, unless nothing notable does."""

@@ -22,6 +22,7 @@ from raftviz.course.lessons.execution.step_texts import (
     describe_action,
     importance,
     moment_title,
+    sets_up,
     short_title,
 )
 from raftviz.course.lessons.execution.waits import WaitRewriter
@@ -187,7 +188,8 @@ def _has_moments(commands: Sequence[_Rehearsed]) -> bool:
 def _group_by_action(commands: Sequence[_Rehearsed]) -> list[list[_Rehearsed]]:
     """Return the commands before the first action, and then each action with those that follow it.
 
-    A timer that the user fires to no effect stays in the previous group.
+    A timer that the user fires to no effect stays in the previous group. A client's setup and its
+    request form one group, which is named after the request.
     """
     groups: list[list[_Rehearsed]] = [[]]
     for each in commands:
@@ -199,6 +201,14 @@ def _group_by_action(commands: Sequence[_Rehearsed]) -> list[list[_Rehearsed]]:
         fires_timer = next(iter(group[0].command)) in TIMER_COMMANDS
         is_first = len(merged) == 1 and all(is_timer_switch(each.command) for each in merged[0])
         if fires_timer and not _has_moments(group) and not is_first:
+            merged[-1] += group
+        elif (
+            len(merged) > 1
+            and len(merged[-1]) == 1
+            and sets_up(merged[-1][0].command, group[0].command)
+        ):
+            setup = merged[-1][0]
+            setup.action, setup.moments = group[0].action, []
             merged[-1] += group
         else:
             merged.append(group)

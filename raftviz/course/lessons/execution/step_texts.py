@@ -1,7 +1,8 @@
 """The titles and captions of recorded steps."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
+from typing import Any
 
 from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
@@ -30,6 +31,17 @@ def describe_action(simulation: Simulation, command: Command, lang: str) -> str:
     view = simulation.view
     phrase = describe_command_on(command, lambda number: view()["messages"].get(str(number)))
     return text(phrase, lang)
+
+
+def sets_up(command: Mapping[str, Any], action: Mapping[str, Any]) -> bool:
+    """Return whether `command` only configures the client that then sends the request `action`.
+
+    Without a leader, one press of *Write* sends such a pair, which a lesson shows as one step.
+    """
+    ((name, argument),) = action.items()
+    if "client" not in command or name == "client" or not isinstance(argument, Mapping):
+        return False
+    return bool(command["client"].get("client") == argument.get("client"))
 
 
 def as_title(title: str) -> str:
