@@ -433,3 +433,8 @@ def test_command_has_a_bare_value_only_in_a_lesson_with_prepare(command, bare, p
         (written,) = run(first, f"do: {{{command}}}", cluster=PAXOS).lesson.steps[1].do
         (argument,) = written.values()
         assert {key: argument.get(key) for key in expected} == expected
+
+
+def test_too_low_a_ballot_names_the_ballot_of_a_delayed_prepare():
+    steps = ["{prepare: P1, value: A, ballot: 11, delayed: A3}", "{prepare: P1, ballot: 1}"]
+    check_refusal(steps, PAXOS, "shorthand.prepare.waiting", ballot="11", nodes=["A3"])

@@ -1,6 +1,7 @@
 """The Prepare and Accept messages that one Paxos step delays and a later one delivers."""
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 
 from raftviz.course.lessons.execution.refusals import refusal
 from raftviz.course.lessons.format.shorthand import Shorthand
@@ -35,6 +36,25 @@ def repeats_ballot(step: Shorthand, simulation: Simulation) -> bool:
     if is_running(simulation, step.node) and step.number > simulation.state(step.node)["term"]:
         return False
     return bool(requests_in_flight(step, simulation) or _find_ends(step, simulation))
+
+
+def require_usable_ballot(step: Shorthand, simulation: Simulation) -> None:
+    """Raise CommandError if a `prepare` names too low a ballot while its node has delayed Prepares.
+
+    The author has probably meant to deliver those, so the error names their ballot.
+    """
+    if step.number is None or step.number > simulation.state(step.node)["term"]:
+        return
+    if waiting := requests_in_flight(replace(step, number=None), simulation):
+        ballot = max(each.message.term for each in waiting)
+        targets = [each.target for each in waiting if each.message.term == ballot]
+        raise refusal(
+            "prepare.waiting",
+            step.node,
+            written=str(step.number),
+            ballot=str(ballot),
+            nodes=targets,
+        )
 
 
 def missing_requests(

@@ -107,8 +107,10 @@ function putNames(tree, names) {
       .map((node, index) => /** @type {[string, string]} */ ([node, names[index]]))
       .filter(([node, name]) => name && !names.includes(node) && !nodes.includes(name)),
   );
-  // Before the story starts, all-new names describe another cluster, whose roles are derived again.
-  const keepsRoles = nodes.some((node) => names.includes(node)) || usesNodes(tree);
+  // All-new names describe another cluster, whose roles are derived again, unless they rename every node of a story.
+  // Otherwise, replacing P1, P2, A1, A2 and A3 with S1, S2 and S3 would leave one acceptor.
+  const renamesStory = usesNodes(tree) && names.length >= nodes.length;
+  const keepsRoles = nodes.some((node) => names.includes(node)) || renamesStory;
   renameNodes(tree, renamed, keepsRoles ? [] : ROLES);
   setData(mapAt(tree.root, 'cluster'), 'nodes', names);
   if (ROLES.some((role) => role in options)) completeRoles(tree);

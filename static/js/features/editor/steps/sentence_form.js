@@ -1,6 +1,6 @@
 /** A shorthand step as a sentence, whose nodes are buttons and whose values are fields. */
 
-import { html } from '../../../lib/dom.js';
+import { hide, html, text } from '../../../lib/dom.js';
 import { t } from '../../../lib/i18n.js';
 import { createField, createSwitch, createToggles, labeled, toggled } from './fields.js';
 import { detailsOf } from './grammar.js';
@@ -249,6 +249,20 @@ function createKeyField(writer, index, key, written) {
 }
 
 /**
+ * Explains how a Prepare step can deliver what its proposer's previous one has delayed.
+ * @param {StepOutline[]} steps
+ * @param {number} index
+ * @returns {string} Empty if nothing was delayed, or if the step has its ballot.
+ */
+function delayedPrepareHint(steps, index) {
+  const { prepare: node, ballot } = steps[index].data;
+  const previous = steps.slice(0, index).findLastIndex(({ data }) => data.prepare === node);
+  const delayed = readNodes(steps[previous]?.data.delayed ?? 'none', []);
+  if (ballot !== undefined || delayed?.length === 0) return '';
+  return t('edit.steps.prepare.delayed', { node, number: previous + 1 });
+}
+
+/**
  * Creates the sentence of a shorthand step, with its rarer keys under More.
  * @param {Writer} writer
  * @param {() => Outline} outline Returns the current lesson.
@@ -315,11 +329,22 @@ export function createSentenceForm(writer, outline, index, isNew) {
   const words = templateOf(verb).flatMap((part, position) => {
     if (position % 2) return [slots[part]()];
     // A comma would float between the controls.
-    const text = part.replace(/^[,，]/, '').trim();
-    return text ? [html('span', { text })] : [];
+    const phrase = part.replace(/^[,，]/, '').trim();
+    return phrase ? [html('span', { text: phrase })] : [];
   });
 
   if (verb === 'accept') words.push(toggles(t('edit.steps.own-acceptance'), ownAcceptanceToggles));
+
+  if (verb === 'prepare') {
+    const hint = html('p', { class: 'hint steps-advice' });
+    const updateHint = () => {
+      text(hint, delayedPrepareHint(outline().steps, index));
+      hide(hint, !hint.textContent);
+    };
+    updateHint();
+    updates.push(updateHint);
+    words.push(hint);
+  }
 
   const labeledField = (/** @type {'client'|'term'|'ballot'} */ key) =>
     labeled(t(`edit.steps.key-${key}`), createKeyField(writer, index, key, data[key]).root);

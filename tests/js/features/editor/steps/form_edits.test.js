@@ -126,6 +126,13 @@ test('all-new names keep the roles of a story that has started', () => {
   assert.deepEqual(cluster.options, { proposers: ['z'], acceptors: ['x', 'y'] });
 });
 
+test('fewer, all-new names do not inherit the roles at their positions', () => {
+  const story = withSteps(setProtocol(START, 'paxos'), ['prepare']);
+  const { cluster, steps } = parse(setNames(story, ['S1', 'S2', 'S3']));
+  assert.equal(cluster.options, undefined, 'Every node proposes and accepts.');
+  assert.equal(steps[1].prepare, 'S1');
+});
+
 test('a new name reaches the choices of a question, with its answer and its explanations', () => {
   const lesson = (a, b) => `${START.replace('S1, S2', `${a}, ${b}`)}  - ask:
       question: Does ${a}'s log win?
