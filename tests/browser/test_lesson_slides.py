@@ -1,11 +1,14 @@
 """A lecturer adds slides in the editor's form, and presents them."""
 
 from collections.abc import Callable
+from urllib.parse import quote
 
 from playwright.sync_api import BrowserContext, expect
 
+from tests.browser.classroom import join, project, start_class
 from tests.browser.editor_bar import latest_draft
 from tests.browser.room import Room
+from tests.lessons.slide_lessons import WITH_QUESTION
 from tests.server.process import Server
 
 PASTE_NOISE = """async ([width, height]) => {
@@ -19,6 +22,14 @@ PASTE_NOISE = """async ([width, height]) => {
   document.activeElement.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
 }"""
 """Pastes a picture that hardly compresses."""
+
+
+DIAGRAM = """<svg xmlns="http://www.w3.org/2000/svg" width="100%" viewBox="0 0 320 160">
+  <foreignObject width="320" height="160">
+    <p xmlns="http://www.w3.org/1999/xhtml" style="color: {color}">Leader</p>
+  </foreignObject>
+</svg>"""
+"""An SVG as diagram tools write it: transparent, with HTML labels and without a size."""
 
 
 def bullets(count: int) -> str:
@@ -35,7 +46,18 @@ def test_slide_that_the_editor_accepts_fits_a_projector(
     page.evaluate(PASTE_NOISE, [160, 90])
     expect(page.frame_locator("#preview").get_by_role("img", name="Quorums")).to_be_visible()
 
+    def choose_diagram(color: str) -> None:
+        content = DIAGRAM.format(color=color).encode()
+        file = {"name": "diagram.svg", "mimeType": "image/svg+xml", "buffer": content}
+        page.locator(".steps-form input[type=file]").set_input_files(file)
+
+    choose_diagram("black")
+    picture = page.frame_locator("#preview").get_by_role("img", name="Quorums")
+    expect(picture).to_have_js_property("naturalWidth", 1280)
+
     saved = latest_draft(page)
+    choose_diagram("white")
+    expect(page.get_by_role("alert").filter(has_text="blank")).to_be_visible()
     page.evaluate(PASTE_NOISE, [640, 360])
     expect(page.get_by_role("alert").filter(has_text="does not fit in the lesson")).to_be_visible()
     assert latest_draft(page) == saved
@@ -53,3 +75,22 @@ def test_slide_that_the_editor_accepts_fits_a_projector(
     for part in (page.get_by_text("Point 7"), page.get_by_role("img", name="Quorums")):
         expect(part).to_be_in_viewport(ratio=1)
     expect(page.locator("#stage")).to_be_hidden()
+
+
+def test_slide_stays_in_view_while_the_class_answers_its_question(
+    context: Callable[..., BrowserContext], server: Server
+) -> None:
+    path = f"/published#yaml={quote(WITH_QUESTION)}"
+    teacher, code = start_class(context(), server, path)
+    project(teacher)
+    student = join(context(viewport={"width": 390, "height": 664}).new_page(), server, code)
+    for _ in range(2):  # Leave the join screen, and the title slide.
+        teacher.page.keyboard.press("PageDown")
+        teacher.wait_for("!model.classroom.joining")
+    student.page.get_by_role("button", name="Impossible").click()
+    for page in (teacher.page, student.page):
+        expect(page.get_by_role("cell", name="Term")).to_be_in_viewport()
+        expect(page.get_by_role("img", name="One log")).to_be_visible()
+        expect(page.locator("#stage")).to_be_hidden()
+    teacher.page.keyboard.press("PageDown")
+    expect(teacher.page.locator(".projector-note")).to_contain_text("Terms never decrease")

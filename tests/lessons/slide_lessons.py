@@ -16,4 +16,19 @@ ONLY_SLIDES = f"""{HEAD}\
   - slide: {PICTURE}
 """
 
+WITH_QUESTION = f"""{HEAD}\
+  - title: The starting state
+  - title: One log
+    slide: {PICTURE}
+    say: |
+      | Index | 1 | 2 |
+      |---|---|---|
+      | Term | 3 | 2 |
+    ask:
+      question: Is this log possible?
+      choices: [Possible, Impossible]
+      answer: Impossible
+      why: Terms never decrease.
+"""
+
 WITH_RUN = f"{ONLY_SLIDES}  - elect: node1\n"

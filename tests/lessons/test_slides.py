@@ -9,12 +9,13 @@ import pytest
 from raftviz.cli import main
 from raftviz.course import lessons
 from raftviz.course.lessons.execution.kept_steps import kept_steps
+from raftviz.course.lessons.format import template
 from raftviz.errors import LessonError
 from raftviz.explain.drawing import slide_card
 from raftviz.server.content import thumbnails
 from raftviz.server.wire.lessons import wire_step
 from tests.lessons.samples import publish
-from tests.lessons.slide_lessons import HEAD, ONLY_SLIDES, PICTURE, WITH_RUN
+from tests.lessons.slide_lessons import HEAD, ONLY_SLIDES, PICTURE, WITH_QUESTION, WITH_RUN
 
 
 def run(text: str) -> lessons.Run:
@@ -44,6 +45,30 @@ def test_slides_reach_the_page_and_leave_the_run_unchanged() -> None:
     assert with_slides.simulation.view() == run(f"{HEAD}  - elect: node1\n").simulation.view()
 
 
+def test_slide_can_ask_a_question() -> None:
+    step = wire_step(run(WITH_QUESTION).steps[1])
+    assert (step["slide"], step["picture"], step["ask"]["answer"]) == (True, PICTURE, "Impossible")
+
+
+def test_table_keeps_its_rows_and_alignment_and_escapes_its_cells() -> None:
+    text = "| a | b |\n|---|--:|\n| <i> | 2 |\n| | 3 |"
+    table = ElementTree.fromstring(template.html(text))
+    cells = [(cell.text, cell.attrib) for cell in table.iterfind("tbody/tr[1]/td")]
+    assert cells == [("<i>", {}), ("2", {"class": "align-right"})]
+    assert template.plain(text).splitlines() == ["a | b", "<i> | 2", " | 3"]
+
+
+def test_short_rows_cannot_inflate_a_table() -> None:
+    text = f"{'|a' * 200}|\n{'|-' * 200}|\n" + "x\n" * 200
+    assert template.html(text).count("<td") < len(text)
+
+
+def test_headings_stay_below_the_title_of_their_step() -> None:
+    markup = template.html("\n".join(f"{'#' * level} A" for level in range(1, 7)))
+    tags = [each.tag for each in ElementTree.fromstring(f"<div>{markup}</div>")]
+    assert tags == ["h3", "h3", "h3", "h4", "h4", "h4"]
+
+
 def test_slide_false_is_an_ordinary_step() -> None:
     assert not run(f"{HEAD}  - {{slide: false, elect: node1}}\n").steps[0].screen.slide
 
@@ -54,7 +79,6 @@ def test_slide_false_is_an_ordinary_step() -> None:
         "do: {timeout: node1}",
         "elect: node1",
         "crash: node1",
-        "ask: {question: How many, choices: [1, 2], answer: 2}",
         "predict: {field: leader, after: {timeout: node1}}",
         "beside: zab",
         "try: Crash a node.",
@@ -115,9 +139,14 @@ def test_recording_keeps_the_slides_of_its_lesson() -> None:
     [
         ("See ![a figure](figure.png).", ["typed.picture"]),
         ("Write `![a](b)`, or \\![a](https://example.org).", []),
+        (r"We need $n \ge 2f+1$.", ["typed.formula"]),
+        ("Then $$ n = 3 $$.", ["typed.formula"]),
+        (r"Then \(n\) is odd.", ["typed.formula"]),
+        ("See term<sub>V</sub>.", ["typed.formula"]),
+        ("Pay $5 and $6, or $5-$6, with `$a$`.", []),
     ],
 )
-def test_markdown_picture_gets_a_warning(text: str, kinds: list[str]) -> None:
+def test_markdown_picture_or_formula_gets_a_warning(text: str, kinds: list[str]) -> None:
     lesson = lessons.loads(f"{HEAD}  - say: {text}\n", "talk.yaml")
     assert [each.kind for each in lesson.warnings] == kinds
 

@@ -219,14 +219,15 @@ def test_intentional_text_does_not_warn(text: str) -> None:
     assert read(changed(2, text)).warnings == ()
 
 
-def test_markdown_table_warns_unless_it_is_code() -> None:
+def test_markdown_table_warns_only_if_it_cannot_be_rendered() -> None:
     def warnings(*rows: str, style: str = "|") -> list[tuple[str, int | None]]:
         say = "".join(f"\n    {row}" for row in rows)
         text = f"id: a\ntitle: A\nsummary: A.\nsteps:\n- title: A\n  say: {style}{say}\n"
         return [(each.kind, each.line) for each in lessons.loads(text, "a.yaml").warnings]
 
     for rule in ("|---|---|", "| :-- | --: |", "--- | ---", "|-|-|"):
-        assert warnings("| a | b |", rule) == [("typed.table", 6)]
+        assert warnings("| a | b |", rule) == []
+        assert warnings("| a | b | c |", rule) == [("typed.table", 6)]
         assert warnings("| a | b |", rule, style=">") == [("typed.table", 6)]
         assert warnings("```", "| a | b |", rule, "```") == []
         assert warnings("Logs:", "", "    | a | b |", f"    {rule}") == []

@@ -7,11 +7,13 @@ import { t } from '../lib/i18n.js';
 const DATA_URL = /^data:image\/(png|jpeg|webp);base64,/;
 
 /**
- * Creates the image of a slide; null if it has no picture.
+ * Creates the image of a slide; null if it has no picture. On a phone, a tap shows it at its own size.
  * @param {{title: string, picture?: string}} step
  * @returns {HTMLElement|null}
  */
-export const createSlidePicture = ({ title, picture = '' }) =>
-  DATA_URL.test(picture)
-    ? html('img', { class: 'slide-picture', src: picture, alt: title || t('lesson.picture') })
-    : null;
+export function createSlidePicture({ title, picture = '' }) {
+  if (!DATA_URL.test(picture)) return null;
+  const image = html('img', { class: 'slide-picture', src: picture, alt: title || t('lesson.picture') });
+  image.addEventListener('click', () => image.classList.toggle('enlarged'));
+  return image;
+}

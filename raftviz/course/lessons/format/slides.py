@@ -5,7 +5,7 @@ import re
 
 from raftviz.course.lessons.format import shorthand
 
-CLUSTER_KEYS = ("do", "ask", "predict", "beside", "try", *shorthand.DETAILS)
+CLUSTER_KEYS = ("do", "predict", "beside", "try", *shorthand.DETAILS)
 """The keys that a slide cannot have, because the reader would need to see the cluster."""
 
 # SVG can hold scripts, and an address would tell its host who is reading.

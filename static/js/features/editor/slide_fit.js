@@ -10,7 +10,7 @@ import { richText } from '../../ui/rich_text.js';
 /** @import { LessonStep } from '../../types.js' */
 
 /** @param {LessonStep} step */
-function overflows({ title, html: markup, picture }) {
+function overflows({ title, html: markup, picture, ask }) {
   const text = html('div', { class: 'lesson-text' });
   richText(text, markup);
   const body = html('div', { class: 'lesson-body' }, [
@@ -18,7 +18,7 @@ function overflows({ title, html: markup, picture }) {
     text,
     picture ? html('div', { class: 'slide-figure' }, [html('span')]) : null,
   ]);
-  const probe = document.body.appendChild(html('div', { id: 'slide-probe' }, [body]));
+  const probe = document.body.appendChild(html('div', { id: 'slide-probe', 'data-question': Boolean(ask) }, [body]));
   const isTooLong = body.scrollHeight > body.clientHeight;
   probe.remove();
   return isTooLong;

@@ -57,7 +57,6 @@ function drawPicture({ model, journal, name }, legend) {
  */
 function sectionNotes(section, answers, explained) {
   const { title, pictures, step, lines } = section;
-  if (step?.slide) return page(title, { text: blocksOf(step.html), figures: slidePictureOf(section) });
   const figures = pictures.map((picture) => {
     const { size } = explained;
     for (const symbol of symbolsOnStage(picture.model)) explained.add(symbol);
@@ -65,8 +64,9 @@ function sectionNotes(section, answers, explained) {
   });
   const question = questionOf(section, answers);
   const text = [...blocksOf(step?.html ?? ''), ...question];
-  const deviations = deviationsOf(section);
-  return page(title, { text, figures, lines, deviations, endsPage: question.length > 0 && !answers });
+  const endsPage = question.length > 0 && !answers;
+  if (step?.slide) return page(title, { text, figures: slidePictureOf(section), endsPage });
+  return page(title, { text, figures, lines, deviations: deviationsOf(section), endsPage });
 }
 
 /**

@@ -106,19 +106,27 @@ function addSectionSlides(deck, section, answers) {
 }
 
 /**
- * Adds a lesson's slide. Its text stays above its picture if that leaves the picture enough room.
+ * Adds a lesson's slide. Its text and question stay above its picture if that leaves the picture enough room. The answer
+ * gets a slide of its own.
  * @param {HTMLElement} deck
  * @param {Section} section
+ * @param {boolean} answers
  */
-function addLessonSlide(deck, section) {
-  const text = blocksOf(section.step?.html ?? '');
+function addLessonSlide(deck, section, answers) {
+  const blocks = blocksOf(section.step?.html ?? '');
+  const question = questionOf(section, false);
+  const text = [...blocks, ...question];
   const figures = slidePictureOf(section);
   const slide = deck.appendChild(page(section.title, { text, figures }));
   if (overflows(slide)) {
     slide.remove();
-    addText(deck, section.title, text);
-    if (figures.length > 0) deck.append(page(section.title, { figures }));
+    addText(deck, section.title, figures.length > 0 ? blocks : text);
+    if (figures.length > 0) {
+      deck.append(page(section.title, { figures }));
+      addText(deck, section.title, question);
+    }
   }
+  if (answers) addText(deck, section.title, questionOf(section, true));
   addText(deck, section.title, misconceptionOf(section));
 }
 
@@ -162,7 +170,7 @@ export function* addSlides(deck, run, sections, { answers, arrangement }) {
   const slides = [];
   for (const section of sections) {
     yield;
-    if (section.step?.slide) addLessonSlide(deck, section);
+    if (section.step?.slide) addLessonSlide(deck, section, answers);
     else slides.push(...addSectionSlides(deck, section, answers));
   }
   yield* illustrate(slides, arrangement);

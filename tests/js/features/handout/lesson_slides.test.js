@@ -9,8 +9,8 @@ import { openRoom } from '../../room_page.js';
 import { test } from '../../suite.js';
 
 /** Opens a lesson with a bare first step, a slide of text and a slide with a picture. */
-async function openSlides() {
-  const room = await openRoom({ lesson: { slides: 'ONLY_SLIDES' } }, { views: [] });
+async function openSlides(slides = 'ONLY_SLIDES') {
+  const room = await openRoom({ lesson: { slides } }, { views: [] });
   Object.assign(globalThis, { DOMParser: window.DOMParser, Text: window.Text });
   const run = { model: room.model(), journal: room.store.journal() };
   return { room, run, sections: lessonSections(run, run.model.lesson, 'ring', new Map()) };
@@ -26,6 +26,21 @@ function pagesOf(add, run, sections) {
 test.slow('the handouts of a lesson with only slides show neither the cluster nor the run', async () => {
   const { run, sections } = await openSlides();
   for (const add of [addNotes, addSlides]) assert.deepEqual(pagesOf(add, run, sections), [['p'], ['img']], add.name);
+});
+
+test.slow("a handout has a slide's table and question, and its answer only on request", async () => {
+  const { run, sections } = await openSlides('WITH_QUESTION');
+  for (const add of [addNotes, addSlides]) {
+    const [blank, answered] = [false, true].map((answers) => {
+      const root = document.createElement('div');
+      Array.from(add(root, run, sections, { answers, arrangement: 'ring' }));
+      return root;
+    });
+    assert.ok(blank.querySelector('td') && blank.querySelector('img'), add.name);
+    assert.match(blank.textContent, /Is this log possible/);
+    assert.doesNotMatch(blank.textContent, /never decrease/);
+    assert.match(answered.textContent, /never decrease/);
+  }
 });
 
 test.slow('a handout keeps a first step that is a slide', async () => {

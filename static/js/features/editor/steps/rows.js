@@ -43,7 +43,7 @@ function summaryOf(step, automatic, nodes) {
   if (isUnfinished) return [t('edit.steps.unfinished'), ask?.question ?? ''];
   if (verb)
     return [title || automatic?.title || sentenceText(step, nodes), ask?.question || say || automatic?.caption || ''];
-  if (isSlide(step.data.slide)) return [title || t('edit.slide'), say];
+  if (isSlide(step.data.slide)) return [title || t('edit.slide'), ask?.question || say];
   if (ask) return [title || automatic?.title || t('edit.steps.question'), ask.question];
   return [
     title || automatic?.title || t(keys.includes('predict') ? 'edit.steps.prediction' : 'edit.steps.untitled'),

@@ -2,7 +2,7 @@
 
 import { YAMLMap } from 'yaml';
 import { editLesson } from './lesson_source.js';
-import { insertStep, setData } from './yaml_nodes.js';
+import { insertStep, mapAt, removeKey, setData } from './yaml_nodes.js';
 
 /** Returns whether a step's `slide` makes it one. The form reads every scalar as a string. @param {unknown} value */
 export const isSlide = (value) => value !== undefined && !/^false$/i.test(String(value));
@@ -18,3 +18,24 @@ export const addSlide = (source, index) =>
 /** @param {string} source @param {number} index @param {string|null} picture A data URL, or null to remove it. */
 export const setSlidePicture = (source, index, picture) =>
   editLesson(source, ({ steps }) => setData(steps[index], 'slide', picture ?? true));
+
+/**
+ * Gives a slide an empty question. The slide is unfinished until that is complete or removed.
+ * @param {string} source
+ * @param {number} index
+ */
+export const addSlideQuestion = (source, index) =>
+  editLesson(source, ({ steps, unfinished }) => {
+    setData(mapAt(steps[index], 'ask'), 'shuffle', false);
+    unfinished.add(steps[index]);
+  });
+
+/**
+ * @param {string} source
+ * @param {number} index
+ */
+export const removeSlideQuestion = (source, index) =>
+  editLesson(source, ({ steps, unfinished }) => {
+    removeKey(steps[index], 'ask');
+    unfinished.delete(steps[index]);
+  });

@@ -31,6 +31,17 @@ export function watchForPictures(list, take) {
 }
 
 /**
+ * Says how far a picture was scaled down, because only its author can tell whether its smallest text still matters.
+ * @param {import('./picture_encoding.js').Picture} picture
+ * @param {{width: number, height: number}} stored
+ * @returns {string} Empty if it kept its size.
+ */
+function describeReduction({ image }, { width, height }) {
+  if (width >= image.naturalWidth) return '';
+  return t('edit.slide.reduced', { from: `${image.naturalWidth}×${image.naturalHeight}`, to: `${width}×${height}` });
+}
+
+/**
  * Creates the buttons that set and remove a slide's picture.
  * @param {import('./fields.js').Writer} writer
  * @param {() => import('./lesson_source.js').Outline} outline Returns the current lesson.
@@ -44,9 +55,11 @@ export function createPictureForm(writer, outline, index) {
     choose.focus();
   });
   const refusal = html('p', { class: 'steps-refusal', role: 'alert' });
+  const reduction = html('p', { class: 'hint', role: 'status' });
   const hint = html('span', { class: 'hint', text: t('edit.slide.paste') });
   const root = html('div', {}, [
     html('div', { class: 'steps-buttons wrap-row' }, [choose, remove, hint, input]),
+    reduction,
     refusal,
   ]);
 
@@ -55,17 +68,21 @@ export function createPictureForm(writer, outline, index) {
     text(choose, t(hasPicture ? 'edit.slide.replace' : 'edit.slide.choose'));
     hide(remove, !hasPicture);
     text(refusal, '');
+    text(reduction, '');
   }
 
   /** Makes a file the slide's picture, or says why it cannot be. @param {File} file */
   async function take(file) {
     try {
-      const image = await decodePicture(file);
+      const picture = await decodePicture(file);
       if (!root.isConnected) return; // Another step may have this index by now.
+      let note = '';
       writer.write((source) => {
-        const picture = encodeToFit(image, setSlidePicture(source, index, null));
-        return setSlidePicture(source, index, picture);
+        const encoded = encodeToFit(picture, setSlidePicture(source, index, null));
+        note = describeReduction(picture, encoded);
+        return setSlidePicture(source, index, encoded.url);
       });
+      text(reduction, note);
     } catch (error) {
       text(refusal, messageOf(error));
     }

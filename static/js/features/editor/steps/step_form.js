@@ -8,7 +8,7 @@ import { stepFix } from './fixes.js';
 import { grammarOf } from './grammar.js';
 import { createQuestionForm } from './question_form.js';
 import { createSentenceForm } from './sentence_form.js';
-import { isSlide } from './slide_edits.js';
+import { addSlideQuestion, isSlide, removeSlideQuestion } from './slide_edits.js';
 import { createPictureForm } from './slide_form.js';
 
 /** @import { Verb } from './grammar.js' */
@@ -118,6 +118,19 @@ function createStepButtons(steps, index, { move, merge, remove }) {
 }
 
 /**
+ * Creates the button that puts a question on a slide, or removes it.
+ * @param {StepOutline} slide
+ * @param {number} index
+ * @param {StepActions} actions
+ */
+function createQuestionSwitch({ ask }, index, { fix }) {
+  const edit = ask ? removeSlideQuestion : addSlideQuestion;
+  const label = t(ask ? 'edit.slide.ask.remove' : 'edit.slide.ask');
+  const button = createAction(label, () => fix((source) => edit(source, index)));
+  return html('div', { class: 'steps-buttons wrap-row' }, [button]);
+}
+
+/**
  * Creates the form of a step. Its fields are never redrawn, so typing and composition are not disturbed.
  * @param {import('./fields.js').Writer} writer
  * @param {() => Outline} outline Returns the current lesson.
@@ -145,7 +158,7 @@ export function createStepForm(writer, outline, index, actions, isNew) {
     });
 
   const sentence = createSentenceForm(writer, outline, index, isNew);
-  const isOnlyQuestion = step.ask && !step.verb && !['title', 'say', 'do'].some(has);
+  const isOnlyQuestion = step.ask && !step.verb && !picture && !['title', 'say', 'do'].some(has);
   const fields = isOnlyQuestion ? [] : [textField('title'), textField('say', has('do') ? 4 : 3)];
   const question = step.ask && createQuestionForm(writer, index, step.ask, !/^false$/i.test(step.data.ask?.shuffle));
   const picker = createStopPicker(actions);
@@ -163,6 +176,7 @@ export function createStepForm(writer, outline, index, actions, isNew) {
     ...fields.map(({ root, input }) => (step.verb ? labeled(String(input.getAttribute('aria-label')), root) : root)),
     picture?.root ?? null,
     question?.root ?? null,
+    picture && createQuestionSwitch(step, index, actions),
     picker.root,
     refusal,
     html('div', { class: 'steps-buttons wrap-row' }, Object.values(buttons)),
@@ -183,7 +197,9 @@ export function createStepForm(writer, outline, index, actions, isNew) {
     /** Focuses the first control, or the button that has just moved the step. @param {'up'|'down'} [moved] */
     focus(moved) {
       const button = moved && (buttons[moved] ?? buttons.up ?? buttons.down);
-      const target = button ?? sentence?.firstControl() ?? (fields[0] ?? question?.firstField).input;
+      const field =
+        picture && question && step.isUnfinished ? question.firstField : (fields[0] ?? question?.firstField);
+      const target = button ?? sentence?.firstControl() ?? field.input;
       target.focus({ preventScroll: true });
       if (isNew && target instanceof window.HTMLInputElement) target.select();
     },

@@ -11,20 +11,27 @@ import { flush } from '../../../fake_dom.js';
 import { useHappyDom } from '../../../happy_dom.js';
 import { test } from '../../../suite.js';
 
-const PHOTO = { naturalWidth: 3200, naturalHeight: 1800 };
+const PHOTO = { image: { naturalWidth: 3200, naturalHeight: 1800 }, isVector: false };
 const FILE = new File([''], 'figure.png', { type: 'image/png' });
 const LESSON = 'title: Mine\nsteps:\n- slide: true\n- title: End\n';
 
 /** Installs a page whose images decode as `PHOTO`, and returns the size of each canvas that it has encoded. */
-function useCodecs(context, { bytesPerPixel = 0.01, writesWebp = true, decode = async () => {} } = {}) {
+function useCodecs(
+  context,
+  { bytesPerPixel = 0.01, writesWebp = true, pixels = () => [0, 255], decode = async () => {} } = {},
+) {
   useHappyDom();
   useEnglish();
   globalThis.Image = function () {
-    return { ...PHOTO, decode };
+    return { ...PHOTO.image, decode };
   };
   const sizes = [];
   const canvas = Object.getPrototypeOf(document.createElement('canvas'));
-  context.mock.method(canvas, 'getContext', () => ({ fillRect() {}, drawImage() {} }));
+  context.mock.method(canvas, 'getContext', () => ({
+    fillRect() {},
+    drawImage() {},
+    getImageData: () => ({ data: pixels() }),
+  }));
   context.mock.method(canvas, 'toDataURL', function (type, quality) {
     sizes.push([this.width, this.height]);
     const written = type === 'image/webp' && !writesWebp ? 'image/png' : type;
@@ -61,7 +68,7 @@ test('a picture shrinks to fit a 16:9 frame, and never grows or vanishes', (cont
     [40, 30],
     [9000, 1],
   ];
-  for (const [naturalWidth, naturalHeight] of originals) encodeToFit({ naturalWidth, naturalHeight }, '');
+  for (const [naturalWidth, naturalHeight] of originals) encodeToFit({ image: { naturalWidth, naturalHeight } }, '');
   assert.deepEqual(sizes, [
     [1280, 360],
     [500, 720],
@@ -70,25 +77,65 @@ test('a picture shrinks to fit a 16:9 frame, and never grows or vanishes', (cont
   ]);
 });
 
+test('a vector picture grows to fill the frame', (context) => {
+  const sizes = useCodecs(context);
+  for (const size of [
+    [240, 135],
+    [0, 0],
+  ])
+    encodeToFit({ image: { naturalWidth: size[0], naturalHeight: size[1] }, isVector: true }, '');
+  assert.deepEqual(sizes, [
+    [1280, 720],
+    [1280, 720],
+  ]);
+});
+
+test('the form says how far it has reduced a picture', async (context) => {
+  useCodecs(context);
+  const { list } = openView();
+  send('paste');
+  await flush();
+  assert.ok(list.textContent.includes(t('edit.slide.reduced', { from: '3200×1800', to: '1280×720' })));
+});
+
+test('a slide takes a question, and is whole again without it', (context) => {
+  useCodecs(context);
+  const { list, code, steps } = openView();
+  const press = (key) => [...list.querySelectorAll('button')].find((each) => each.textContent === t(key)).click();
+  press('edit.slide.ask');
+  assert.deepEqual(steps(), [{ title: 'End' }], 'An unfinished question must not break the lesson.');
+  for (const key of ['edit.slide.text', 'edit.steps.question'])
+    assert.ok(list.querySelector(`[aria-label="${t(key)}"]`));
+  press('edit.slide.ask.remove');
+  assert.equal(code.text(), LESSON);
+});
+
 test('a browser that cannot write WebP writes JPEG', (context) => {
   useCodecs(context, { writesWebp: false });
-  assert.match(encodeToFit(PHOTO, ''), /^data:image\/jpeg;/);
+  assert.match(encodeToFit(PHOTO, '').url, /^data:image\/jpeg;/);
 });
 
 test('the best encodings are skipped to leave room for a second picture', (context) => {
   useCodecs(context, { bytesPerPixel: 0.05 });
-  assert.ok(encodeToFit(PHOTO, '').length < MAX_DRAFT_BYTES / 2);
+  assert.ok(encodeToFit(PHOTO, '').url.length < MAX_DRAFT_BYTES / 2);
 });
 
 test('a picture fits in the bytes that its lesson has left, with some to spare for typing', (context) => {
   useCodecs(context);
-  const best = encodeToFit(PHOTO, '');
+  const best = encodeToFit(PHOTO, '').url;
   const source = '图'.repeat((MAX_DRAFT_BYTES - best.length) / 3);
-  assert.ok(encodeToFit(PHOTO, source).length < best.length);
+  assert.ok(encodeToFit(PHOTO, source).url.length < best.length);
 });
 
 for (const [problem, codecs, message] of [
   ['is too large', { bytesPerPixel: 1 }, () => t('edit.slide.large', { most: MAX_DRAFT_BYTES / 1000 })],
+  [
+    'fits only if it is unreadable',
+    { bytesPerPixel: 0.25 },
+    () => t('edit.slide.large', { most: MAX_DRAFT_BYTES / 1000 }),
+  ],
+  ['comes out blank', { pixels: () => [255, 238] }, () => t('edit.slide.blank')],
+  ['cannot be read back', { pixels: () => assert.fail('Tainted canvas') }, () => t('edit.slide.unreadable')],
   ['cannot be decoded', { decode: () => Promise.reject(new Error('Bad data')) }, () => t('edit.slide.unreadable')],
 ]) {
   test(`a picture that ${problem} is refused, and changes nothing`, async (context) => {
