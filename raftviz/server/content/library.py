@@ -1,6 +1,6 @@
 """The server's lesson library: cached lesson runs and their descriptions for the browser."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Container, Sequence
 from dataclasses import replace
 
 from raftviz.course import lessons
@@ -69,6 +69,8 @@ class LessonLibrary:
         self._translations: dict[tuple[str, str], LessonTexts] = {}
         self._builtin: dict[str, Lesson] = {}
         self._files = files
+        self._superseded: dict[str, LessonLibrary] = {}
+        """The earlier versions of served files that rooms still show, by their digests."""
         self.challenges = ChallengeLibrary(files)
         served = files.lessons.values() if files else ()
         custom = {each.id: each for each in served if not each.is_only_a_challenge}
@@ -92,8 +94,11 @@ class LessonLibrary:
             self._builtin, lesson_id, lambda: lessons.find(lesson_id)
         )
 
-    def refresh(self) -> list[str]:
-        """Reload the lessons whose files have changed, and return their ids."""
+    def refresh(self, shown: Callable[[], Container[str | None]] = tuple) -> list[str]:
+        """Reload the lessons whose files have changed, and return their ids.
+
+        `shown` returns the digests of the versions that rooms show, which `version` then still has.
+        """
         changed_ids = []
         for old_id, run in self._files.changed() if self._files else ():
             lesson = run.lesson
@@ -102,6 +107,7 @@ class LessonLibrary:
             self._starts, self._translations, self._courses = {}, {}, {}
             if lesson.is_only_a_challenge:
                 continue
+            self._keep_versions(old_id, shown())
             self._supplied.pop(old_id, None)
             self._supplied[lesson.id] = lesson
             self._outlines = {
@@ -115,6 +121,17 @@ class LessonLibrary:
             self._editions[lesson.id] = edition(lesson)
             changed_ids += [old_id] if old_id == lesson.id else [old_id, lesson.id]
         return changed_ids
+
+    def _keep_versions(self, lesson_id: str, shown: Container[str | None]) -> None:
+        """Keep a lesson that is about to be replaced, and forget the versions that are not `shown`."""
+        if digest := self.edition(lesson_id):
+            runs = [self._runs[lesson_id]] if lesson_id in self._runs else []
+            self._superseded[digest] = LessonLibrary([self._supplied[lesson_id]], runs)
+        self._superseded = {key: each for key, each in self._superseded.items() if key in shown}
+
+    def version(self, lesson_id: str, digest: str) -> LessonLibrary | None:
+        """Return the library that has the version of a served file with this digest, if any has."""
+        return self if self.edition(lesson_id) == digest else self._superseded.get(digest)
 
     @property
     def watches_files(self) -> bool:
@@ -310,6 +327,8 @@ class LessonLibrary:
         branch = Branch("main", "The lesson", run.simulation, lesson=True, shared=shared)
         branch.collect()
         session = describe_session("lesson", lesson.title, run.simulation)
+        if lesson.id in self._editions:
+            session["fileDigest"] = edition(lesson)
         warning = fallback_warning(lesson)
         # The page already names an earlier rule that is an injected bug, as ZAB's is.
         if warning and run.simulation.without_fixes:

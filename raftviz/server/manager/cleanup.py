@@ -10,6 +10,7 @@ from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.reload import changed_notice
 from raftviz.server.core import errors
+from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.errors import RequestError
 from raftviz.server.manager.registry import RoomRegistry, room_gone_error
 from raftviz.server.wire.broadcasts import TaskTransport, notice
@@ -65,9 +66,17 @@ class Cleanup:
 
     def refresh(self) -> None:
         """Reload changed lesson files and notify the rooms that show those lessons."""
-        for lesson_id in self._lesson_library.refresh():
+        for lesson_id in self._lesson_library.refresh(self._shown_files):
             for room in self._rooms.with_lesson(lesson_id):
-                self._io.emit("notice", notice("info", changed_notice()), to=room.id)
+                # In a class, only the presenter's reload brings the new version.
+                presenters = [
+                    sid for sid, role in room.members.items() if role is ClientRole.PRESENTER
+                ]
+                for recipient in presenters if room.classroom.code else [room.id]:
+                    self._io.emit("notice", notice("info", changed_notice()), to=recipient)
+
+    def _shown_files(self) -> set[str | None]:
+        return {room.main_session.get("fileDigest") for room in self._rooms}
 
     def _watch_lessons(self) -> None:
         while len(self._rooms):

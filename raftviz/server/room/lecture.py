@@ -47,7 +47,7 @@ class Lecture:
     ends: list[int] = field(default_factory=list)
     """For each finished lesson, the id of the last poll question asked by then, or 0."""
     revision: str | None = None
-    """The revision of the current lesson, if it is a draft."""
+    """The revision of the current lesson, if it is a draft or a corrected file."""
     drafts: Mapping[str, str] = field(default_factory=dict)
     """The source of each planned draft, by its id. They contain answers, so no page gets them."""
 

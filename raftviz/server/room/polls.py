@@ -61,6 +61,12 @@ class Question:
         own = self.definition
         return all(own.get(key) == definition.get(key) for key in ("kind", "choices", "right"))
 
+    def has_shape_of(self, definition: PollDefinition) -> bool:
+        """Return whether `definition` has as many choices as this question, and the same answer."""
+        own = self.definition
+        is_alike = all(own.get(key) == definition.get(key) for key in ("kind", "right"))
+        return is_alike and len(own["choices"]) == len(definition["choices"])
+
     def reword(self, definition: PollDefinition) -> None:
         """Correct the wording of every round."""
         for each in self.rounds:

@@ -14,7 +14,6 @@ from raftviz.server.room.branches import Branch
 from raftviz.server.room.lecture import DRAFT_PREFIX
 from raftviz.server.room.polls import step_poll
 from raftviz.server.room.programs import program_info, require_writable
-from raftviz.server.room.progress import LessonKey
 from raftviz.server.wire.lessons import WireStep
 from raftviz.server.wire.responses import SessionInfo
 from raftviz.simulation import Simulation
@@ -58,27 +57,12 @@ def lecture_id(session: SessionInfo) -> str:
     return library_lesson_id(session) or DRAFT_PREFIX + session["lesson"]["id"]
 
 
-def lesson_key(session: SessionInfo) -> LessonKey | None:
-    """Return the key under which a class saves its progress in a lesson, or None if there is no lesson.
-
-    A key ignores the lesson's wording. A draft's ignores its questions altogether, because
-    `Progress.revise` compares them one by one.
-    """
-    if "lesson" not in session:
-        return None
-    steps = session["lesson"]["steps"]
-    worded = _digest([(each["end"], step_poll(each["index"], each)) for each in steps])
-    ends = [each["end"] for each in steps]
-    digest = steps_digest(steps) if library_lesson_id(session) else _digest(ends)
-    return LessonKey(lecture_id(session), digest, worded)
-
-
 def steps_digest(steps: Sequence[WireStep]) -> str:
     """Hash where a lesson's steps end and what they ask, however they are worded.
 
     Stored classes and `RELEASED_DIGESTS` hold the result, so it must not change.
     """
-    return _digest([(each["end"], question_shape(each)) for each in steps])
+    return short_digest([(each["end"], question_shape(each)) for each in steps])
 
 
 def question_shape(step: WireStep) -> tuple[object, ...] | None:
@@ -90,7 +74,8 @@ def question_shape(step: WireStep) -> tuple[object, ...] | None:
     return poll["kind"], len(poll["choices"]), poll.get("right"), predicted
 
 
-def _digest(value: object) -> str:
+def short_digest(value: object) -> str:
+    """Hash a JSON value."""
     return hashlib.sha256(json.dumps(value, sort_keys=True).encode()).hexdigest()[:16]
 
 

@@ -89,7 +89,8 @@ def _complete(progress: StoredJson) -> SavedProgress:
     """Add the fields that are newer than the layers, and update the digests of visited lessons."""
     visits = progress.get("visits", {})
     for lesson, visit in visits.items():
-        if not lesson.startswith(DRAFT_PREFIX):  # A draft has a digest of its own.
+        # A draft has a digest of its own, and a visit since format 10 has one for each step.
+        if "steps" in visit and not lesson.startswith(DRAFT_PREFIX):
             visit["steps"] = RELEASED_DIGESTS.get(visit["steps"], visit["steps"])
     layered_polls = [each for each in progress["layers"] if isinstance(each, int)]
     return cast("SavedProgress", {"carried": layered_polls, **progress, "visits": visits})

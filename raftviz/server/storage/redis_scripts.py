@@ -20,7 +20,7 @@ CODE = "raftviz:code:"
 PROCESS = "raftviz:process:"
 """A process's lease. The key exists while the process is alive."""
 
-FORMAT = 6
+FORMAT = 7
 """The format of a room's keys, in the field `format` of its hash. A room without it has format 1.
 
 Raise it whenever an older process would misread a room. Format 2 adds a class's progress, polls that
@@ -30,6 +30,7 @@ room by raising its number. Format 5 adds kept classes, whose keys have no deadl
 fields `kept`, `lifetime` and `head`. `RETAIN` adds the first two to an older room, even if nobody loads it.
 Format 5 also adds the row `drafts`, with the teacher's own lessons in a lecture. Format 6 adds the rows `run`
 and `run.gone`, and a kept class's field `listing`, which an older class gets with its next change.
+Format 7 gives a visit a digest of each step's events, and the session of a served file its `fileDigest`.
 """
 
 _DEADLINES = f"""

@@ -17,7 +17,7 @@ from raftviz.server.core.logs import one_line
 from raftviz.server.storage.private_files import make_database_private
 from raftviz.utils.yielding import yield_point
 
-SCHEMA_VERSION = 9
+SCHEMA_VERSION = 10
 
 MIN_SQLITE = (3, 24)
 """The first version with upserts. Before 3.35, an upsert must name its conflict target."""
@@ -160,6 +160,11 @@ CREATE TABLE runs (
 );
 """
 
+_SCHEMA_10 = """
+-- No table changes. A visit in rooms.class has a digest of each step's events instead of one of all
+-- steps, and the session of a served file has "fileDigest". Earlier versions cannot read such a visit.
+"""
+
 MIGRATIONS = {
     1: _SCHEMA_1,
     2: _SCHEMA_2,
@@ -170,6 +175,7 @@ MIGRATIONS = {
     7: _SCHEMA_7,
     8: _SCHEMA_8,
     9: _SCHEMA_9,
+    10: _SCHEMA_10,
 }
 """Migration script for each schema version, applied to the previous version.
 

@@ -81,9 +81,11 @@ class SessionInfo(TypedDict):
     """Stored with the room, and removed by `public_session` before a client sees it."""
     draft: NotRequired[bool]
     revision: NotRequired[str]
-    """A digest of the draft's source, if a class has switched to a draft lesson."""
+    """A digest of the source, if a class has switched to a draft or to a corrected file."""
+    fileDigest: NotRequired[str]
+    """A digest of the source, if the lesson is served from a file. Absent before format 10."""
     outdated: NotRequired[bool]
-    """Whether the library's lesson has changed its steps since, so that its texts no longer match."""
+    """Whether the library's lesson has changed since, so that its texts no longer match."""
     detour: NotRequired[int]
     """The detour's number, if this session is a detour."""
     program: NotRequired[ProgramInfo]
@@ -232,8 +234,8 @@ class ListedSolution(TypedDict):
 class MoveResponse(Ok):
     """The response to `next`, `goto`, `detour` and `return`."""
 
-    restarted: NotRequired[bool]
-    """Whether an edit has changed the steps of the class's lesson, which therefore starts over."""
+    movedTo: NotRequired[int]
+    """The 0-based step to which a correction has moved the class, if it could not keep its place."""
 
 
 class ClassResponse(Ok, total=False):

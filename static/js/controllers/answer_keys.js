@@ -69,7 +69,9 @@ export function createAnswerKeys({ store, uiState, room, changed }) {
       for (const step of [...Object.keys(uiState.answers).map(Number), ...closed]) {
         if (!withheld(step) || attempted.steps.has(step)) continue;
         attempted.steps.add(step);
-        load(step).catch(() => {}); // The question stays unanswered on screen.
+        // Outside a class, the server gives the answer for any choice, as it does to a reader.
+        const choice = uiState.classroom.taught ? undefined : (uiState.answers[step] ?? 0);
+        load(step, choice).catch(() => {}); // The question stays unanswered on screen.
       }
     },
   };

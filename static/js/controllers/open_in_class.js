@@ -18,7 +18,7 @@ let isStarting = false;
  * Joins a room as its teacher, moves the class to a draft, and leaves. Rejects with a user-facing message.
  * @param {string} room
  * @param {string} draft
- * @returns {Promise<boolean>} Whether the draft's steps have changed, so that it starts over.
+ * @returns {Promise<number|undefined>} The 0-based step to which a correction has moved the class, if it has.
  */
 async function moveClass(room, draft) {
   const link = createLink(() => {});
@@ -35,7 +35,7 @@ async function moveClass(room, draft) {
       rememberEnded(room);
       throw new Error(t('edit.class.ended'));
     }
-    return Boolean((await link.request(REQUEST.goto, { draft })).restarted);
+    return (await link.request(REQUEST.goto, { draft })).movedTo;
   } catch (error) {
     if (error instanceof RequestError && error.kind === 'gone') rememberTaught(room);
     throw error;
@@ -73,7 +73,8 @@ function showClassDialog(draft) {
     text(status, t('edit.class.opening'));
     toggle(status, 'failed', false);
     try {
-      text(status, t((await moveClass(room, draft)) ? 'edit.class.restarted' : 'edit.class.opened'));
+      const movedTo = await moveClass(room, draft);
+      text(status, movedTo === undefined ? t('edit.class.opened') : t('edit.class.moved', { step: movedTo + 1 }));
     } catch (error) {
       text(status, messageOf(error));
       toggle(status, 'failed', true);

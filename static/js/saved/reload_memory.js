@@ -111,9 +111,11 @@ export const visitOf = ({ kind }, now) =>
  * @param {Visit} visit
  */
 function belongsToVisit({ room, branch }, { kind }) {
-  const isClass = taughtRooms().some((each) => each.room === room);
-  return !isClass && (kind === 'run' || branch !== LESSON_BRANCH);
+  return !isClass(room) && (kind === 'run' || branch !== LESSON_BRANCH);
 }
+
+/** Returns whether this browser teaches a class in a room. @param {string} room */
+const isClass = (room) => taughtRooms().some((each) => each.room === room);
 
 /** @returns {Array<[string, string]>} The stored pairs of a room and its token, most recent first. */
 const readTokens = () => readStoredValue(TOKENS_KEY, browserStorage) ?? [];
@@ -141,11 +143,11 @@ export function createReloadStorage(page, edition = '', visit = null) {
   return {
     /**
      * @returns {SavedPosition|null} The saved position. Its room is cleared if it was saved for another edition of the
-     *   lesson.
+     *   lesson, unless the room has a class, which takes the new edition as a correction.
      */
     load() {
       const position = readStoredValue(visitKey, tabStorage) ?? readStoredValue(key, tabStorage);
-      return position?.branch === LESSON_BRANCH && (position.edition ?? '') !== edition
+      return position?.branch === LESSON_BRANCH && (position.edition ?? '') !== edition && !isClass(position.room)
         ? { ...position, room: '' }
         : position;
     },

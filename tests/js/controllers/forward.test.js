@@ -43,7 +43,7 @@ function page(opened, role = 'presenter') {
   const room = { ask: async (name) => void sent.push(name) };
   const dispatch = (action) => createDispatch(all)(action);
   const context = { store, player, lessonPlayer, uiState, room, now: () => 0, changed() {}, dispatch };
-  const { handlers } = withLessonActions(context, createHandlers(context, {}));
+  const { handlers, ...lessonActions } = withLessonActions(context, createHandlers(context, {}));
   const classroom = withClassActions({ ...context, openNextLesson: () => sent.push('next lesson') }, handlers);
   const all = classroom.handlers;
   const model = () => createModel(store, player, lessonPlayer, uiState, () => null);
@@ -59,7 +59,8 @@ function page(opened, role = 'presenter') {
   };
   lessonPlayer.go(0);
   return {
-    ...{ player, lessonPlayer, uiState, sent, dispatch, model, key, buttons, classroom },
+    ...{ player, lessonPlayer, uiState, sent, dispatch, model, key, buttons, classroom, room },
+    updateLesson: () => lessonActions.part.update(model()),
     /** Each control's way forward and back. */
     controls: {
       buttons: [button('.lesson-next'), button('button')],
@@ -274,8 +275,17 @@ test('when presenting without a class, forward reveals the answer before it move
   assert.deepEqual(sent, []);
 });
 
-test('a question whose answer the server withholds is not presented as a poll', () => {
-  assert.equal(presentQuestion({ withheld: true }).model().classroom.question, null);
+test('forward fetches and reveals an answer that the server withholds', async () => {
+  const { press, model, step, room, updateLesson, draw, uiState } = presentQuestion({ withheld: true });
+  uiState.connection = 'open';
+  const answer = step.ask.choices[1];
+  room.ask = async (_, { choice }) => (assert.ok(choice >= 0), { question: { ...step.ask, answer } });
+  assert.equal(model().classroom.question.open, true);
+  assert.deepEqual(await press('PageDown'), [0, 'results']);
+  updateLesson();
+  await flush();
+  draw();
+  assert.equal(pollRows(model(), model().classroom.question).find(({ mark }) => mark === 'right').text, answer);
 });
 
 test('a question without a class survives a visitor and going back, and ends with presenting', async () => {

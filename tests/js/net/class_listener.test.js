@@ -9,8 +9,9 @@ const POLLING = { question: { open: true } };
  * @param {any[]} answers The response or the error for each `open`.
  * @param {any} [update] A class state that overtakes the response.
  * @param {string} [leftAt]
+ * @param {string[]} [branches] The branches that the teacher shows later, in turn.
  */
-async function statusesAfter(answers, update, leftAt) {
+async function statusesAfter(answers, update, leftAt, branches = []) {
   /** @type {string[]} */
   const statuses = [];
   const listeners = new Map();
@@ -27,6 +28,7 @@ async function statusesAfter(answers, update, leftAt) {
   listenToClass(link, 'r', report, (retry) => retry(), leftAt);
   if (update) listeners.get('class')(update);
   await new Promise(setImmediate);
+  for (const branch of branches) listeners.get('place')({ branch });
   return statuses;
 }
 
@@ -47,6 +49,20 @@ test('a private copy waits for a class whose storage cannot be read', async () =
 });
 
 const AT_STEP = { lesson: 'election', progress: { step: 1, ended: false, version: 2 } };
+
+for (const [left, joined, later, status] of [
+  ['b1', 'b1', [], 'teaching'],
+  ['b1', 'b1', ['main'], 'moved'],
+  ['b1', 'main', [], 'moved'],
+  ['main', 'main', ['main', 'b1'], 'teaching'],
+  ['main', 'main', ['b1', 'main'], 'moved'],
+]) {
+  test(`a class that shows the branches ${[left, joined, ...later]} in turn is "${status}"`, async () => {
+    const answers = [{ class: AT_STEP, place: { branch: joined } }];
+    const statuses = await statusesAfter(answers, null, classPlace(AT_STEP, { branch: left }), later);
+    assert.equal(statuses.at(-1), status);
+  });
+}
 
 for (const [change, status] of [
   [{ progress: { ...AT_STEP.progress, version: 3 } }, 'teaching'],

@@ -54,7 +54,7 @@ def room_in(*steps: Json) -> Room:
 
 
 @pytest.mark.slow
-def test_draft_resumes_after_a_fix_and_restarts_with_other_steps(join: Join, server: Server):
+def test_draft_resumes_after_a_fix_and_goes_back_to_a_changed_step(join: Join, server: Server):
     teacher, student = join(), join()
     welcome = teacher.open(draft=source(ELECT, LEADER))
     code = teacher.request_ok("teach", {"on": True})["code"]
@@ -66,7 +66,7 @@ def test_draft_resumes_after_a_fix_and_restarts_with_other_steps(join: Join, ser
     revisions = []
     for title in ("Mien", "Mine", "Mine"):
         moved = teacher.request_ok("goto", {"draft": source(ELECT, LEADER, title=title)})
-        assert "restarted" not in moved
+        assert "movedTo" not in moved
         seen = student.open(room=welcome["room"])
         state = seen["class"]
         assert (seen["session"]["title"], state["question"]["id"]) == (title, poll)
@@ -79,12 +79,12 @@ def test_draft_resumes_after_a_fix_and_restarts_with_other_steps(join: Join, ser
         revisions.append(state["revision"])
     assert revisions[0] != revisions[1] == revisions[2]
 
-    assert teacher.request_ok("goto", {"draft": source(ELECT, LEADER, NODES)})["restarted"]
+    assert teacher.request_ok("goto", {"draft": source(NODES, LEADER)})["movedTo"] == 0
     state = rejoin(teacher, welcome)["class"]
-    assert (state["code"], state["progress"]["step"], state["question"]) == (code, 0, None)
+    assert (state["code"], state["progress"]["step"], state["question"]["step"]) == (code, 0, 0)
     poll = go(teacher, welcome, 1)["question"]["id"]
     student.request_ok("reply", {"question": poll, "choice": 0})
-    [question] = teacher.request_ok("report")["questions"]
+    question = teacher.request_ok("report")["questions"][0]
     assert question["rounds"] == [[0, 1], [1, 0]]
 
 
@@ -194,23 +194,22 @@ def restart(tmp_path: Path) -> Iterator[Callable[..., Client]]:
 
 @pytest.mark.sweep
 @pytest.mark.parametrize(
-    ("steps", "asked"),
-    [([ELECT, NODES, LEADER], "Who leads?"), ([ELECT, {**LEADER, "title": "Reworded"}], "谁？")],
+    "steps",
+    [[ELECT, NODES, LEADER], [ELECT, {**LEADER, "title": "Reworded"}]],
     ids=["inserted", "reworded"],
 )
-def test_stored_class_is_translated_only_if_its_steps_are_unchanged(restart, steps, asked):
-    teacher, is_outdated = restart(ELECT, LEADER), asked == "Who leads?"
+def test_stored_class_gets_the_file_that_changed_during_a_restart(restart, steps):
+    teacher = restart(ELECT, LEADER)
     welcome = teacher.open(lesson="mine")
     teacher.request_ok("teach", {"on": True})
     teacher = restart(*steps)
-    assert rejoin(teacher, welcome)["session"].get("outdated", False) is is_outdated
-    assert go(teacher, welcome, 1, "zh")["question"]["text"] == asked
+    session = rejoin(teacher, welcome)["session"]
+    assert "outdated" not in session
+    assert session["lesson"]["steps"][1]["title"] == steps[1]["title"]
+    assert go(teacher, welcome, 1, "zh")["question"]["text"] == "谁？"
     feedback = teacher.request_ok("answer", {"step": 1, "choice": 0, "language": "zh"})
-    assert feedback["question"]["question"] == asked
-    assert len(teacher.request_ok("notes", {"language": "zh"})["steps"]) == (
-        0 if is_outdated else 2
-    )
-    assert go(teacher, welcome, 2, "zh")["progress"]["ended"]
+    assert feedback["question"]["question"] == "谁？"
+    assert len(teacher.request_ok("notes", {"language": "zh"})["steps"]) == len(steps)
 
 
 @pytest.mark.slow

@@ -99,17 +99,17 @@ def test_round_follows_its_own_poll_rather_than_an_equal_one(tmp_path: Path) -> 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("changes", "resumes"),
+    ("changes", "expected"),
     [
-        (REWORDED, True),
-        ({"answer": "node2"}, False),
-        ({"choices": ["node1", "node2", "node3"]}, False),
-        ({"do": ELECT[:1]}, False),
+        (REWORDED, (1, [{"Ann": 0}])),
+        ({"answer": "node2"}, (1, [{}])),
+        ({"choices": ["node1", "node2", "node3"]}, (1, [{}])),
+        ({"do": ELECT[:1]}, (0, [])),
     ],
     ids=["words", "answer", "choices", "commands"],
 )
-def test_lesson_resumes_only_if_no_more_than_a_library_lessons_words_changed(
-    tmp_path: Path, changes: dict[str, Any], resumes: bool
+def test_library_lesson_that_an_upgrade_changed_resumes_where_it_still_matches(
+    tmp_path: Path, changes: dict[str, Any], expected: tuple[int, list[Any]]
 ) -> None:
     before, after = mine(), mine(**changes)
     stored = StoredRooms(tmp_path / "first", LIBRARY)
@@ -121,7 +121,6 @@ def test_lesson_resumes_only_if_no_more_than_a_library_lessons_words_changed(
     stored = restart(stored)
     room = stored.load(room.id)
     move(stored, room, after)
-    expected = (1, [{"Ann": 0}]) if resumes else (0, [])
     assert (room.classroom.progress.screen["step"], open_rounds(room)) == expected
 
 

@@ -311,6 +311,5 @@ def test_store_counts_the_events_needed_to_load_a_room(stored: StoredRooms) -> N
 
 
 def test_every_format_has_a_sample() -> None:
-    assert sorted(path.stem for path in SAMPLES.glob("*.sql")) == [
-        f"format-{n + 1}" for n in range(SCHEMA_VERSION)
-    ]
+    samples = {path.stem for path in SAMPLES.glob("*.sql")}
+    assert samples == {f"format-{n + 1}" for n in range(SCHEMA_VERSION)}
