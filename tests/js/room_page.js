@@ -113,7 +113,8 @@ export async function openRoom(what, { views: ids = VIEWS } = {}) {
   const lessonPlayer = createLessonPlayer(player, store.lesson, () => false);
   const cursors = createCursors(player, lessonPlayer, store);
   const uiState = { ...createUiState(), connection: 'open' };
-  const model = () => createModel(store, player, lessonPlayer, uiState, () => null);
+  const explain = () => null;
+  const model = () => createModel(store, player, lessonPlayer, uiState, explain);
   const commands = [];
   let shown = null;
 

@@ -114,7 +114,7 @@ export function createStoryList(dispatch, narrator) {
   /** The values on which the lines depend. @type {unknown[]} */
   let lastInputs = [];
   /** What each element shows, so that a new moment redraws only its neighbors. @type {WeakMap<Element, unknown>} */
-  const contents = new WeakMap();
+  let contents = new WeakMap();
 
   function askWhy() {
     if (root.dataset.ask) dispatch({ type: 'ask', about: root.dataset.ask });
@@ -208,10 +208,12 @@ export function createStoryList(dispatch, narrator) {
         story.length,
         story.at(-1),
         model.observer,
+        model.explain,
         words?.text,
         words?.seq,
         hint,
       ];
+      if (shown?.explain !== model.explain) contents = new WeakMap(); // The phrases may arrive after the run.
       shown = model;
       if (inputs.every((each, i) => each === lastInputs[i])) return;
       lastInputs = inputs;

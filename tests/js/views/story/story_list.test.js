@@ -43,6 +43,12 @@ test('a click on a line goes there, and the later lines stay', async () => {
   assert.deepEqual(texts('[aria-current] .story-text', root), ['1']);
 });
 
+test('every line gets its words when the phrases arrive after the run', async () => {
+  const { show } = await openStory(3);
+  assert.deepEqual(show({ explain: () => null }), [0, 0, 0]);
+  assert.deepEqual(show(), [1, 2, 3]);
+});
+
 test('the story leaves out what is not revealed yet, and verdicts that wait', async () => {
   const { show } = await openStory(3);
   assert.deepEqual(show({ seq: 2, reveal: 2 }), [1, 2]);

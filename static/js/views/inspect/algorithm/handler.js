@@ -139,7 +139,8 @@ export function createHandlerView(algorithm, dispatch) {
     draw(model, events) {
       shown = model;
       const isAllowed = mayMark(model);
-      const inputs = [isAllowed, model.showsAlgorithm, model.events, model.first, ...(events ?? cursorInputs(model))];
+      const run = [model.events, model.first, model.explain];
+      const inputs = [isAllowed, model.showsAlgorithm, ...run, ...(events ?? cursorInputs(model))];
       if (inputs.length === lastInputs.length && inputs.every((each, i) => each === lastInputs[i])) return;
       lastInputs = inputs;
       foldedFor = events;

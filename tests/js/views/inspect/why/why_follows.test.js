@@ -58,6 +58,15 @@ async function openWhy(context, ...commands) {
 
 const CRASHED = [{ advance: 1000 }, { crash: 'leader' }, { advance: 1000 }];
 
+test.slow('an answer gets its words when the phrases arrive after the question', async (context) => {
+  const { root, draw, start } = await openWhy(context, ...CRASHED);
+  const answer = texts('.why-answer', root);
+  draw(start, { explain: createPhrases({}) });
+  assert.notDeepEqual(texts('.why-answer', root), answer);
+  draw(start);
+  assert.deepEqual(texts('.why-answer', root), answer);
+});
+
 test.slow('the headline changes with the situation, and the old details go with it', async (context) => {
   const { root, draw, stay, start, last } = await openWhy(context, ...CRASHED);
   const before = draw(start).situation;
