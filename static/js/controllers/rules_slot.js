@@ -1,14 +1,15 @@
 /** Loads the rules pane when it is first opened, and keeps the URL's `edit` parameter in sync with it. */
 
 import { errorReporter } from '../lib/error_text.js';
+import { pageLocation, replaceUrl } from '../lib/page_url.js';
 import { showsRules } from '../queries/screen/rule_editing.js';
 
 /** @param {string|null} rule */
 function writeUrl(rule) {
-  const url = new URL(location.href);
+  const url = new URL(pageLocation().href);
   if (rule === null) url.searchParams.delete('edit');
   else url.searchParams.set('edit', rule);
-  history.replaceState(history.state, '', url);
+  replaceUrl(url);
 }
 
 /**

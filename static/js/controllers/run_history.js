@@ -3,6 +3,7 @@
  * browser's Back button returns to the previous run.
  */
 
+import { pushUrl } from '../lib/page_url.js';
 import { historyEntryTime } from '../saved/reload_memory.js';
 import { dateNow } from '../store/clock.js';
 import { createTimeWindows } from '../store/time_window.js';
@@ -37,7 +38,7 @@ export function createRunHistory({ store, player, uiState, room, dispatch }, lea
     leaveRun();
     dispatch({ type: 'leaveCompare' });
     shownEntry = Math.max(dateNow(), historyEntryTime(history, dateNow()) + 1);
-    history.pushState({ opened: shownEntry, isPushed: true }, '', url);
+    pushUrl(url, { opened: shownEntry, isPushed: true });
     Object.assign(document.body.dataset, { kind, room: '', branch: '', event: '' });
     Object.assign(uiState, { selection: null, question: null, waits: null, pointed: null, notice: null, stops: null });
     uiState.timeWindows = createTimeWindows();

@@ -1,5 +1,6 @@
-/** Replaces the socket on a static site, where the room runs in a Web Worker of the page. */
+/** Replaces the socket on a static site and in an offline file, where the room runs in a Web Worker of the page. */
 
+import { pageLocation } from '../lib/page_url.js';
 import { loadEngine } from '../site/engine_access.js';
 import { createPendingRequests } from './pending_requests.js';
 import { PUSH, REQUEST, RequestError } from './protocol.js';
@@ -47,7 +48,7 @@ export function createWorkerLink(showProgress, load = loadEngine) {
     if (!engine.isReady()) await engine.send({ kind: 'ping' }, watcher?.signal);
     if (name === REQUEST.open && message.sandbox && message.sandbox.query === undefined) {
       // No server has parsed the sandbox's URL on a static site, so ask the engine to do it.
-      const parsed = await engine.send({ kind: 'sandbox', query: location.search.slice(1) });
+      const parsed = await engine.send({ kind: 'sandbox', query: pageLocation().search.slice(1) });
       if (!parsed.ok) return parsed;
       document.title = `${parsed.title} · raftviz`;
       message = { ...message, sandbox: parsed.sandbox };

@@ -13,13 +13,16 @@ const BASE = '<base href="about:srcdoc">';
 /**
  * Creates the owner of the frames. An earlier frame covers the new one until `reveal` is called.
  * @param {HTMLElement} list The element after which the frames go.
- * @param {(message: FrameMessage) => void} onMessage Receives the messages of the newest frame, and of no other window.
+ * @param {(message: FrameMessage, port: MessagePort) => void} onMessage Receives the messages of the newest frame, and of
+ *   no other window.
  */
 export function createFrames(list, onMessage) {
   /** @type {HTMLIFrameElement|null} */
   let frame = null;
 
-  addEventListener('message', ({ source, data }) => frame && source === frame.contentWindow && onMessage(data));
+  addEventListener('message', ({ source, data, ports }) => {
+    if (frame && source === frame.contentWindow) onMessage(data, ports[0]);
+  });
 
   function removeOthers() {
     for (const each of document.querySelectorAll('iframe')) if (each !== frame) each.remove();

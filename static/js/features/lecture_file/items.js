@@ -6,6 +6,8 @@
  * @property {string} place Its name in the file's address.
  * @property {string} title
  * @property {number} steps
+ * @property {string} [lesson] A lesson's id.
+ * @property {string} [url] The URL that a sandbox would have on a server.
  */
 
 /** @param {HTMLElement} element @param {number} index @returns {Item} */
@@ -14,6 +16,8 @@ const readItem = (element, index) => ({
   place: element.dataset.place ?? String(index + 1),
   title: element.querySelector('strong')?.textContent ?? '',
   steps: Number(element.dataset.steps),
+  lesson: element.dataset.lesson,
+  url: element.dataset.sandbox === undefined ? undefined : `/sandbox?${element.dataset.sandbox}`,
 });
 
 /** The items in the order in which they are presented. */
@@ -21,8 +25,22 @@ export const items = [
   .../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.offline-lessons > li')),
 ].map(readItem);
 
+const sandboxElement = document.getElementById('sandbox');
+
+/** The sandbox below the list, which is not presented. It holds the page of every sandbox, if the file has the engine. */
+export const sandbox = sandboxElement ? readItem(sandboxElement, items.length) : undefined;
+
+/** Every item that has a link. */
+export const allItems = sandbox ? [...items, sandbox] : items;
+
+/** Returns whether an item can be shown. A sandbox is hidden without a working engine. @param {Item} item */
+const isAvailable = ({ element }) => !element.hidden;
+
 /** @param {string} [place] */
-export const findItem = (place) => items.find((each) => each.place === place);
+export const findItem = (place) => allItems.filter(isAvailable).find((each) => each.place === place);
+
+/** @param {string} id */
+export const findLesson = (id) => items.find((each) => each.lesson === id);
 
 /**
  * Returns the item after or before another, if there is one.
@@ -30,10 +48,13 @@ export const findItem = (place) => items.find((each) => each.place === place);
  * @param {1|-1} direction
  * @returns {Item|undefined}
  */
-export const neighborOf = (item, direction) => items[items.indexOf(item) + direction];
+export function neighborOf(item, direction) {
+  const order = items.filter((each) => each === item || isAvailable(each));
+  return order.includes(item) ? order[order.indexOf(item) + direction] : undefined;
+}
 
 /** Returns the text that an element holds in compressed form. @param {Element|null} element */
-function unpack(element) {
+export function unpack(element) {
   const text = atob(element?.textContent ?? '');
   const bytes = new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate'))).text();

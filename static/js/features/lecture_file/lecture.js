@@ -1,12 +1,15 @@
 /** Moves between the list of an offline file and its items. The address says what is on screen. */
 
+import { newVisit } from '../../lib/lecture_frame.js';
 import { createTheme } from '../../ui/theme.js';
-import { addressOf, currentTarget } from './addresses.js';
+import { addressOf, currentTarget, targetOfLink } from './addresses.js';
+import { createFileEngine } from './engine.js';
 import { createFrames } from './frames.js';
-import { items, neighborOf } from './items.js';
+import { items, neighborOf, sandbox } from './items.js';
 import { createList } from './list.js';
+import { savedStep } from './places.js';
 
-/** @import { FrameMessage } from '../../lib/lecture_frame.js' */
+/** @import { EngineProblem, FrameMessage } from '../../lib/lecture_frame.js' */
 /** @import { Target } from './addresses.js' */
 
 /** @param {string} id */
@@ -18,27 +21,58 @@ function exitFullScreen() {
 
 /** Returns the id of the current history entry. It survives a reload, which then restores the lesson's answers. */
 function currentVisit() {
-  if (!history.state) history.replaceState({ visit: crypto.getRandomValues(new Uint32Array(2)).join('-') }, '');
+  if (!history.state) history.replaceState({ visit: newVisit() }, '');
   return history.state.visit;
 }
 
-/** Shows what the address names, and follows the user from there. */
-export function startLecture() {
+/** Returns whether a URL is shown by the sandbox's page, as a bug's run is too. @param {string} [url] */
+const needsSandbox = (url) => /^\/(sandbox|run)\b/.test(url ?? '');
+
+/** Makes a file's only lesson the address, unless the user has already chosen another or the list. */
+function skipList() {
+  if (location.href.includes('#')) return;
+  const [item] = items;
+  history.replaceState(null, '', addressOf({ item, step: Number(item.element.dataset.step) || savedStep(item) }));
+}
+
+/**
+ * Shows what the address names, and follows the user from there.
+ * @param {boolean} opensOnList Whether an address without a fragment shows the list, instead of the first item.
+ */
+export function startLecture(opensOnList) {
   /** Null on the list. @type {Target|null} */
   let shown = null;
   let showsNotes = false;
+  const engine = createFileEngine();
   const frames = createFrames(byId('lecture'), onMessage);
   const list = createList(byId('lecture'), { visit, present });
 
-  function show() {
+  /** @param {Target} target @param {boolean} reportsProblem */
+  function openFrame({ item, step, isPresenting = false, url: movedTo }, reportsProblem) {
+    const problem = engine.problem();
+    const url = problem ? undefined : (movedTo ?? item.url);
+    if (isPresenting) engine.warmUp(); // The first what-if must not keep a room waiting.
+    void frames.open(sandbox && needsSandbox(url) ? sandbox : item, {
+      visit: currentVisit(),
+      step: String(step ?? ''),
+      isPresenting,
+      showsNotes,
+      next: neighborOf(item, 1)?.title,
+      url,
+      turnsPages: Boolean(item.url) && item !== sandbox,
+      lessons: items.flatMap(({ lesson }) => lesson ?? []),
+      problem,
+      reportsProblem,
+    });
+  }
+
+  function show(reportsProblem = false) {
     const left = shown?.item;
     shown = currentTarget();
     byId('loading').hidden = !shown;
     if (shown) {
-      const { item, step = '', isPresenting = false } = shown;
-      const next = neighborOf(item, 1)?.title;
       list.hide();
-      void frames.open(item, { visit: currentVisit(), step: String(step), isPresenting, showsNotes, next });
+      openFrame(shown, reportsProblem);
     } else {
       showsNotes = false;
       frames.close();
@@ -68,7 +102,7 @@ export function startLecture() {
   }
 
   /** @param {Extract<FrameMessage, {type: 'drawn'}>} message */
-  function onDrawn({ step, isPresenting, theme }) {
+  function onDrawn({ step = shown?.step, isPresenting, theme }) {
     if (!shown) return;
     if (shown.isPresenting && !isPresenting) exitFullScreen();
     shown = { ...shown, step, isPresenting };
@@ -78,16 +112,37 @@ export function startLecture() {
     history.replaceState(history.state, '', addressOf(shown));
   }
 
-  /** @param {FrameMessage} message */
-  function onMessage(message) {
+  /** Keeps the page's new URL in the address. @param {Extract<FrameMessage, {type: 'moved'}>} message */
+  function onMoved({ url, visit: id }) {
+    if (!shown) return;
+    shown = { ...shown, url };
+    if (id) history.pushState({ visit: id }, '', addressOf(shown));
+    else history.replaceState(history.state, '', addressOf(shown));
+  }
+
+  /** Shows the lesson again as a recording. A presentation goes on after a sandbox. @param {EngineProblem} problem */
+  function onFailed(problem) {
+    engine.giveUp(problem);
+    if (shown?.isPresenting && shown.item.url && neighborOf(shown.item, 1)) turn(1);
+    else show(true);
+  }
+
+  /** @param {FrameMessage} message @param {MessagePort} port */
+  function onMessage(message, port) {
     if (message.type === 'next') turn(1);
     else if (message.type === 'previous') turn(-1);
     else if (message.type === 'list') visit(null);
+    else if (message.type === 'back') history.back();
+    else if (message.type === 'open') visit(shown && targetOfLink(message.url, shown));
+    else if (message.type === 'moved') onMoved(message);
+    else if (message.type === 'engine') engine.connect(port);
+    else if (message.type === 'failed') onFailed(message.problem);
     else if (message.type === 'notes') showsNotes = message.isOpen;
     else if (message.type === 'drawn') onDrawn(message);
   }
 
   createTheme(() => {});
-  addEventListener('hashchange', show);
+  addEventListener('popstate', () => show());
+  if (!opensOnList) skipList();
   show();
 }

@@ -1,7 +1,8 @@
 /** The list with which an offline file opens. */
 
 import { addressOf } from './addresses.js';
-import { items, loadApp } from './items.js';
+import { allItems, loadApp } from './items.js';
+import { drawProgress, savedStep } from './places.js';
 
 /** @import { Target } from './addresses.js' */
 /** @import { Item } from './items.js' */
@@ -24,12 +25,11 @@ async function addFonts() {
  * @param {{visit: (target: Target) => void, present: () => void}} actions
  */
 export function createList(root, { visit, present }) {
-  for (const item of items) {
-    linkOf(item).href = addressOf({ item });
+  for (const item of allItems) {
     linkOf(item).addEventListener('click', (event) => {
       if (event.ctrlKey || event.metaKey || event.shiftKey) return;
       event.preventDefault();
-      visit({ item });
+      visit({ item, step: savedStep(item) });
     });
   }
   document.getElementById('present')?.addEventListener('click', present);
@@ -43,6 +43,10 @@ export function createList(root, { visit, present }) {
   return {
     /** @param {Item} [left] The item that was on screen, whose link gets the focus. */
     show(left) {
+      for (const item of allItems) {
+        linkOf(item).href = addressOf({ item, step: savedStep(item) });
+        drawProgress(item);
+      }
       root.hidden = false;
       if (left) linkOf(left).focus();
     },

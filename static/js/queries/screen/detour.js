@@ -1,6 +1,7 @@
 /** Takes a class to the cluster that a URL describes, on a detour that suspends its session. */
 
 import { readStored, tabStorage, writeStored } from '../../lib/storage.js';
+import { pageLocation } from '../../lib/page_url.js';
 import { urlOf } from '../../lib/urls.js';
 
 /** @import { ClassDetour, ClassState } from '../../store/classroom.js' */
@@ -35,7 +36,7 @@ export function claimDetour({ number }) {
  * @param {Pick<ClassState, 'detour'>} classroom
  * @returns {Pick<URL, 'search'|'hash'>}
  */
-export const clusterAddress = ({ detour }) => (detour ? new URL(detour.query, location.origin) : location);
+export const clusterAddress = ({ detour }) => (detour ? new URL(detour.query, location.origin) : pageLocation());
 
 /** Returns whether a URL opens a new sandbox on this server. @param {Pick<URL, 'origin'|'pathname'>} url */
 export const isSandboxUrl = ({ origin, pathname }) => origin === location.origin && pathname === urlOf('/sandbox');

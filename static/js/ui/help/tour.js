@@ -1,6 +1,7 @@
 /** A short tour of the page, started from the help dialog. Loaded on first use. */
 
 import { attr, createButton, html, style, text } from '../../lib/dom.js';
+import { isOfflinePage } from '../../lib/fetching.js';
 import { t } from '../../lib/i18n.js';
 
 /** @typedef {{x: number, y: number, width: number, height: number}} Box A rectangle, px. */
@@ -130,6 +131,7 @@ export function createTour({ cardPosition }) {
     show(kind) {
       if (dialog.open) return;
       stops = kind === 'lesson' ? STOPS : STOPS.map((stop) => (stop.name === 'lesson' ? TOOLS : stop));
+      if (isOfflinePage()) stops = stops.filter(({ name }) => name !== 'share');
       dialog.showModal();
       go(0);
       next.focus();

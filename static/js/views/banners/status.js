@@ -8,6 +8,8 @@ import { attr, createButton, hide, html, text } from '../../lib/dom.js';
 import { showsFlightLimit } from '../../lib/error_text.js';
 import { createWhenIdle } from '../../lib/idle.js';
 import { hasEngine, isSite, urlOf } from '../../lib/urls.js';
+import { isLiveFile } from '../../lib/lecture_frame.js';
+import { openUrl, pageLocation } from '../../lib/page_url.js';
 import { t } from '../../lib/i18n.js';
 import { fitIntoHeader } from './header_gap.js';
 import { canRetry, overlayFor, terminalState } from './overlay_content.js';
@@ -29,6 +31,9 @@ const continueLabel = ({ savedRunKind }) => t(savedRunKind === 'copy' ? 'veil.co
 /** Returns whether the command form is open, in which case it displays errors itself. */
 const isFormOpen = () => document.querySelector('.acts:not([hidden])') !== null;
 
+/** Returns whether the room has no server. */
+const runsInBrowser = () => isSite() || isLiveFile();
+
 /**
  * Retries the same room if that may work. Otherwise discards the saved run, and loads a page that starts afresh.
  * @param {Model|null} model
@@ -46,10 +51,10 @@ function startAgain(model, dispatch) {
     return;
   }
   // On a static site, an invalid query can cause the error, so drop it. A server would not have served the page.
-  const ownUrl = isSite() && model?.connection === 'error' ? location.pathname : location.href;
+  const ownUrl = runsInBrowser() && model?.connection === 'error' ? pageLocation().pathname : pageLocation().href;
   const fallbackUrl = kind === 'draft' ? urlOf('/edit') : kind === 'room' || kind === 'run' ? urlOf('/') : ownUrl;
   const step = model && model.step > 0 ? `?step=${model.step + 1}` : '';
-  location.assign(kind === 'lesson' && lesson ? urlOf(`/lesson/${encodeURIComponent(lesson)}${step}`) : fallbackUrl);
+  openUrl(kind === 'lesson' && lesson ? urlOf(`/lesson/${encodeURIComponent(lesson)}${step}`) : fallbackUrl);
 }
 
 /**
@@ -143,8 +148,8 @@ export function createStatus(root, dispatch) {
   function drawOverlay(model) {
     const content = overlayFor(model, {
       kind: document.body.dataset.kind,
-      isSite: isSite(),
-      hasEngine: hasEngine(),
+      isSite: runsInBrowser(),
+      hasEngine: hasEngine() || isLiveFile(),
       isTypedLesson: isTypedLesson(location.hash),
     });
     const wasHidden = overlay.hidden;
@@ -177,12 +182,12 @@ export function createStatus(root, dispatch) {
     const isUsable = model.last > 0 && !model.room && !model.reason;
     const isConnecting =
       (model.connection === 'reconnecting' && !model.notice) || (model.connection === 'connecting' && !isUsable);
-    const waiting = isConnecting && !isSite(); // A static site's engine shows its own progress.
+    const waiting = isConnecting && !runsInBrowser(); // The engine shows its own progress.
     connectionBanner.hidden = !waiting && !isDismissed && !model.awaitsInput;
     restart.hidden = !isDismissed;
     dismissButton.hidden = isDismissed;
     if (isDismissed) {
-      text(connectionText, t(terminal === 'error' && isSite() ? 'error.title' : `banner.${terminal}`));
+      text(connectionText, t(terminal === 'error' && runsInBrowser() ? 'error.title' : `banner.${terminal}`));
       text(restart, model.savedRunKind ? continueLabel(model) : t(canRetry(terminal) ? 'veil.retry' : 'veil.again'));
     } else if (model.awaitsInput) {
       text(connectionText, t('banner.inactive'));

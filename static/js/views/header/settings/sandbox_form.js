@@ -90,7 +90,7 @@ export function createSandboxForm(latest) {
     const created = setupFields(usable, () => Number(nodes.value()), options);
     text(about, t(`home.protocol.${protocol.name}`));
     attr(givenLogs, 'href', urlOf(`/possible?protocol=${protocol.name}`));
-    hide(givenLogs, !PROTOCOLS_WITH_GRID.includes(protocol.name));
+    hide(givenLogs, !offers(model, 'pages') || !PROTOCOLS_WITH_GRID.includes(protocol.name));
     specific.replaceChildren(created.root);
     return created;
   }
