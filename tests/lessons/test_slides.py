@@ -13,6 +13,7 @@ from raftviz.course.lessons.format import template
 from raftviz.errors import LessonError
 from raftviz.explain.drawing import slide_card
 from raftviz.server.content import thumbnails
+from raftviz.server.content.worksheets import build_worksheet
 from raftviz.server.wire.lessons import wire_step
 from tests.lessons.samples import publish
 from tests.lessons.slide_lessons import HEAD, ONLY_SLIDES, PICTURE, WITH_QUESTION, WITH_RUN
@@ -48,6 +49,13 @@ def test_slides_reach_the_page_and_leave_the_run_unchanged() -> None:
 def test_slide_can_ask_a_question() -> None:
     step = wire_step(run(WITH_QUESTION).steps[1])
     assert (step["slide"], step["picture"], step["ask"]["answer"]) == (True, PICTURE, "Impossible")
+
+
+def test_worksheet_shows_a_slide_in_place_of_the_cluster() -> None:
+    later = "  - ask: {question: How many, choices: [1, 2], answer: 2}\n"
+    slide, question = build_worksheet(run(WITH_QUESTION + later), "en").items
+    assert (slide.picture, slide.scene) == (PICTURE, None)
+    assert question.scene is not None
 
 
 def test_table_keeps_its_rows_and_alignment_and_escapes_its_cells() -> None:

@@ -276,8 +276,8 @@ class Item(Immutable):
     """One worksheet question.
 
     `step` is 1-based, and `html` is the step's text as HTML. `scene` is None if the previous
-    question already shows the same state. For a side-by-side step, `other` is the same instant under
-    the protocol `beside`.
+    question already shows the same state, and on a slide, which may have a `picture` instead. For a
+    side-by-side step, `other` is the same instant under the protocol `beside`.
     """
 
     step: int
@@ -288,6 +288,7 @@ class Item(Immutable):
     scene: PrintedScene | None
     beside: str | None
     other: PrintedScene | None
+    picture: str | None
 
 
 class Worksheet(Immutable):
@@ -319,9 +320,9 @@ def build_worksheet(run: Run, language: str, *, answers: bool = False) -> Worksh
         beside = step.screen.beside
         verdicts = answers or "verdicts" in (step.screen.shows or ())
         shown = other = None
-        if beside or step.end_seq != drawn:
+        if not step.screen.slide and (beside or step.end_seq != drawn):
             shown, other = step_scenes(run, step, language, verdicts)
-        drawn = step.end_seq
+        drawn = -1 if step.screen.slide else step.end_seq
         items.append(
             Item(
                 step.index + 1,
@@ -332,6 +333,7 @@ def build_worksheet(run: Run, language: str, *, answers: bool = False) -> Worksh
                 shown,
                 beside,
                 other,
+                step.screen.picture,
             )
         )
     return Worksheet(
