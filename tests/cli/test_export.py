@@ -189,6 +189,13 @@ def test_invalid_export_is_rejected_without_writing_a_file(
     assert not list(Path().glob("*.html"))
 
 
+@pytest.mark.parametrize("name", ["week.pdf", "WEEK.PPTX"])
+def test_slides_are_sent_to_the_teach_page(name: str, capsys: Capture) -> None:
+    Path(name).write_bytes(b"%PDF-1.5\n\xff")
+    assert main(["export", "partition", name]) == 2
+    assert str(Error(kind="export.slides", where=name)) in capsys.readouterr().err
+
+
 @pytest.mark.parametrize("name", ["p.gif", "p.svg", "P.PNG", "p.webm", "p.mp4", "p.pdf"])
 @pytest.mark.parametrize("command", [["export", "partition", "-o"], ["import", "x.log", "--page"]])
 def test_a_page_cannot_be_named_like_an_image_or_a_video(
