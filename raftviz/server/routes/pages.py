@@ -25,7 +25,7 @@ from raftviz.server.content.lectures import exercise_cards, find_exercise, trans
 from raftviz.server.content.library import LessonLibrary, lesson_title
 from raftviz.server.content.outlines import Outline
 from raftviz.server.content.reload import edition
-from raftviz.server.content.sandbox import start_sandbox
+from raftviz.server.content.sandbox import MAX_NODES, MIN_NODES, start_sandbox
 from raftviz.server.content.sandbox_query import BOOLEANS, parse_int, parse_sandbox_query
 from raftviz.server.core.errors import invalid_parameter
 from raftviz.server.core.limits import Limits
@@ -110,6 +110,8 @@ def _add_teaching_pages(
             plans=plans,
             chosen=_chosen_plan("single") or plans[0]["id"],
             course=lesson_library.course(language),
+            editions=lesson_library.edition_ids(),
+            node_counts=range(MIN_NODES, MAX_NODES + 1),
             signed_in=has_teacher_access(),
             manages_classes=is_signed_in(),
             retention_days=round(limits.retention_days) if rooms.disk else None,

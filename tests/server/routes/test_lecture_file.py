@@ -57,7 +57,8 @@ def test_teachers_copy_has_the_notes_and_the_exact_sources() -> None:
     own = f"# <b>é\r\n{WITH_NOTES}"
     file = lecture_file(course(), ["election", own], "notes=1", "A <b>")
     assert sources(file) == {
-        "format": 1,
+        "format": 2,
+        "deck": None,
         "title": "A <b>",
         "lessons": [
             {"id": "election", "source": lessons.find("election").tree.text, "builtin": True},
@@ -68,7 +69,7 @@ def test_teachers_copy_has_the_notes_and_the_exact_sources() -> None:
 
 
 def test_sources_have_the_shape_of_the_released_sample() -> None:
-    sample = sources((ROOT / "tests/fixtures/lecture_file/format-1.html").read_text("utf-8"))
+    sample = sources((ROOT / "tests/fixtures/lecture_file/format-2.html").read_text("utf-8"))
     written = sources(lecture_file(browser(), [SAMPLE], "notes=1"))
     assert (written["format"], written.keys()) == (sample["format"], sample.keys())
     assert all(each.keys() == written["lessons"][0].keys() for each in sample["lessons"])

@@ -136,7 +136,7 @@ test('a file that cannot be reopened gets its own error, and changes nothing', a
     [fileWith({ lessons: [] }), 'damaged'],
     [fileWith({ lessons: [OWN, null] }), 'damaged'],
     [fileWith({ lessons: [ownLesson(7)] }), 'damaged'],
-    [fileWith({ format: 2, lessons: {} }), 'newer'],
+    [fileWith({ format: 3, lessons: {} }), 'newer'],
     [asHuge(Buffer.from([0x00, 0xff])), 'foreign'],
     [SAMPLE.replace('id="raftviz-lecture"', 'id="user-raftviz-lecture"'), 'changed'],
     [SAMPLE.replace(/<script.*?<\/script>/gs, ''), 'changed'],
