@@ -29,7 +29,7 @@ def test_teacher_finds_the_runs_of_a_class_in_another_browser(
     settings = {"RAFTVIZ_DATA": str(tmp_path), "RAFTVIZ_TEACHER_KEY": KEY}
     server = start_server(port=5561, **settings)
     teacher, _ = start_class(context(cold=True, viewport=LAPTOP), server, "/lesson/election")
-    teach_dialog(teacher).get_by_role("link", name="Sign in to keep it").click()
+    teach_dialog(teacher).get_by_role("link", name="Sign in to keep its results").click()
     enter_key(teacher.page)
     teacher.wait_until_open()
     teacher.wait_for("model.classroom.byTeacher")
@@ -87,7 +87,9 @@ def test_class_needs_the_key_again_without_the_sign_in(
     page.goto(f"{server.url}/teacher")
     enter_key(page)
     teacher, _ = start_class(laptop, server, "/lesson/election")
-    expect(teach_dialog(teacher).get_by_role("link", name="Sign in to keep it")).to_be_hidden()
+    expect(
+        teach_dialog(teacher).get_by_role("link", name="Sign in to keep its results")
+    ).to_be_hidden()
     close_dialog(teacher)
     laptop.clear_cookies()
     report_url = f"{server.url}/room/{teacher.model('room')}?screen=report"

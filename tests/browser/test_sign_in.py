@@ -1,10 +1,17 @@
 """A default server before a browser signs in, and the browser's storage after it signs out."""
 
+from contextlib import closing
+
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.classroom import PHONE, pairing_link, start_class
 from tests.browser.room import Room
 from tests.server.network_helpers import start_with_button, token_url
+from tests.server.process import Client
+from tests.server.sockets.classes import poll
+
+KEY = "a long enough teacher key"
 
 
 @pytest.fixture(scope="module")
@@ -57,3 +64,34 @@ def test_signing_out_removes_stored_lessons_and_signing_in_returns_them(context,
     page.get_by_role("button", name="Sign out").click()
     expect(page.get_by_role("status")).to_contain_text("still in this browser")
     assert "Exam review" in page.evaluate("JSON.stringify(localStorage)")
+
+
+def test_signing_in_claims_the_classes_and_signing_out_locks_them(context, start_server, tmp_path):
+    server = start_server(port=0, RAFTVIZ_TEACHER_KEY=KEY, RAFTVIZ_DATA=str(tmp_path))
+    laptop, home = context(cold=True, may_log="403"), {"Authorization": f"Bearer {KEY}"}
+    projector, _ = start_class(laptop, server, "/lesson/election")
+    room, remote = projector.model("room"), Room(context(**PHONE).new_page())
+    remote.page.goto(pairing_link(projector))
+    expect(remote.page.get_by_role("main", name="Teacher's remote")).to_be_visible()
+    page = projector.page
+    token = page.evaluate("JSON.parse(localStorage['raftviz:tokens'])[0][1]")
+    with closing(Client(server)) as presenter, closing(Client(server)) as student:
+        presenter.open(room=room, token=token)
+        student.open(room=room)
+        poll(presenter, student)
+
+    page.goto(f"{server.url}/teacher?next=/glossary")
+    page.get_by_label("Teacher key").fill(KEY)
+    page.keyboard.press("Enter")
+    page.wait_for_url("**/glossary")
+    remote.wait_for("model.classroom.byTeacher")
+    listed = page.request.get(f"{server.url}/api/classes.json", headers=home).json()["classes"]
+    assert [each["room"] for each in listed] == [room]
+
+    page.goto(f"{server.url}/teach")
+    page.get_by_role("button", name="Sign out").click()
+    expect(page).to_have_url(f"{server.url}/teacher")
+    remote.wait_for("model.role === 'viewer'")
+    assert room not in page.evaluate("localStorage['raftviz:classes']")
+    page.goto(f"{server.url}/room/{room}?screen=report")
+    expect(page.get_by_label("Teacher key")).to_be_visible()

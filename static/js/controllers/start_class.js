@@ -2,7 +2,7 @@
 
 import { createTeachPanel } from '../features/classroom/panel.js';
 import { language, t } from '../lib/i18n.js';
-import { leaveOnSignOut, rememberEnded, rememberTaught } from '../saved/taught_rooms.js';
+import { leaveOnSignOut, rememberClaimed, rememberEnded, rememberTaught } from '../saved/taught_rooms.js';
 import { urlOf } from '../lib/urls.js';
 import { createReloadStorage } from '../saved/reload_memory.js';
 import { createRoom } from '../net/room.js';
@@ -100,6 +100,7 @@ async function openClass(choice) {
     classChanged({ taught: true, code });
     model.session.title = choice.title ?? store.session()?.title ?? '';
     rememberTaught(String(model.room), model.session.title, dateNow(), code);
+    if (model.classroom.byTeacher) rememberClaimed(String(model.room));
     return { choice: JSON.stringify(choice), model, ask: room.ask, leave: link.stop };
   } catch (error) {
     link.stop();

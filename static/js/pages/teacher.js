@@ -1,24 +1,25 @@
-/** The sign-in page. Before it signs out, it removes from this browser what only a teacher may have. */
+/** The sign-in page. Signing in claims this browser's classes, and signing out locks them. */
 
-import { forgetKeptClasses } from '../features/classroom/sign_out.js';
-import { removeStoredCopies } from '../saved/stored_copies.js';
+import { claimClasses, unclaimedClasses } from '../net/class_claims.js';
+import { setUpSignOut } from '../features/classroom/sign_out.js';
+import { urlOf } from '../lib/urls.js';
 
-/** @param {HTMLFormElement} form */
-async function signOut(form) {
-  for (const button of form.querySelectorAll('button')) button.disabled = true;
-  // The day's first page renews the sign-in. If another tab loaded it while leaving its class, that could undo signing out.
-  await fetch(form.action).catch(() => null);
-  // Both need the key, so they finish before the request that ends the sign-in.
-  const [remaining] = await Promise.allSettled([removeStoredCopies(), forgetKeptClasses()]);
-  const isClean = remaining.status === 'fulfilled' && remaining.value === 0;
-  form.querySelector('[name=next]')?.setAttribute('value', isClean ? '/teacher' : '/teacher?remaining=1');
-  form.submit();
+/**
+ * Makes the sign-in form return to this page before it continues to its target, because only a script has the tokens.
+ * @param {HTMLInputElement} target
+ */
+function returnToClaim(target) {
+  if (unclaimedClasses().length === 0 || !target.value || target.value.startsWith('/teacher')) return;
+  target.value = `/teacher?then=${encodeURIComponent(target.value)}`;
 }
 
-const form = document.querySelector('form#sign-out');
-if (form instanceof HTMLFormElement) {
-  form.addEventListener('submit', (event) => {
-    event.preventDefault();
-    void signOut(form);
-  });
+const target = document.querySelector('.sign-in [name=next]');
+if (target instanceof HTMLInputElement) {
+  target.form?.addEventListener('submit', () => returnToClaim(target));
+} else {
+  setUpSignOut();
+  await claimClasses();
+  const then = new URLSearchParams(location.search).get('then');
+  // The server checks that `next` is one of its own paths.
+  if (then) location.replace(urlOf(`/teacher?next=${encodeURIComponent(then)}`));
 }

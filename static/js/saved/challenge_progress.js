@@ -4,6 +4,7 @@
  */
 
 import { browserStorage, readStoredValue, writeStoredValue } from '../lib/storage.js';
+import { updateStoredValue } from './shared_updates.js';
 
 /** @typedef {{moves: number, solution: object, link: string}} Solved A solution, as a file's content and as a link. */
 
@@ -22,6 +23,12 @@ export const CHALLENGES_KEY = 'raftviz:challenges';
  */
 const readRecords = (storage) => new Map(Object.entries(readStoredValue(CHALLENGES_KEY, storage) ?? {}));
 
+/** @param {any} record */
+const isSolved = (record) => Number.isInteger(record?.moves) && record.moves >= 0;
+
+/** @param {any} record @returns {Solved|null} */
+const bestOf = (record) => (record?.best?.solution && record.best.link ? record.best : null);
+
 /**
  * Reads the saved results by challenge id, skipping invalid records.
  * @param {import('../lib/storage.js').StorageArea} [storage]
@@ -29,7 +36,7 @@ const readRecords = (storage) => new Map(Object.entries(readStoredValue(CHALLENG
  */
 export function readResults(storage = browserStorage) {
   const records = [...readRecords(storage)];
-  return new Map(records.filter(([, result]) => Number.isInteger(result?.moves) && result.moves >= 0));
+  return new Map(records.filter(([, result]) => isSolved(result)));
 }
 
 /**
@@ -38,10 +45,7 @@ export function readResults(storage = browserStorage) {
  * @param {import('../lib/storage.js').StorageArea} [storage]
  * @returns {Solved|null}
  */
-export function readBest(id, storage = browserStorage) {
-  const best = readRecords(storage).get(id)?.best;
-  return best?.solution && best.link ? best : null;
-}
+export const readBest = (id, storage = browserStorage) => bestOf(readRecords(storage).get(id));
 
 /**
  * Records a solution, unless a shorter one is already saved.
@@ -50,11 +54,16 @@ export function readBest(id, storage = browserStorage) {
  * @param {import('../lib/storage.js').StorageArea} [storage]
  */
 export function storeResult(id, solved, storage = browserStorage) {
-  const all = readRecords(storage);
-  const earlier = readBest(id, storage);
-  const best = earlier && earlier.moves < solved.moves ? earlier : solved;
-  all.set(id, { moves: Math.min(best.moves, readResults(storage).get(id)?.moves ?? best.moves), best });
-  writeStoredValue(CHALLENGES_KEY, Object.fromEntries(all), storage);
+  /** @param {object|null} stored */
+  function addResult(stored) {
+    const all = new Map(Object.entries(stored ?? {}));
+    const record = all.get(id);
+    const earlier = bestOf(record);
+    const best = earlier && earlier.moves < solved.moves ? earlier : solved;
+    const moves = isSolved(record) ? Math.min(best.moves, record.moves) : best.moves;
+    return Object.fromEntries(all.set(id, { moves, best }));
+  }
+  updateStoredValue(CHALLENGES_KEY, addResult, storage);
 }
 
 /**

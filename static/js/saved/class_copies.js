@@ -1,7 +1,8 @@
 /** Records the private copies that a student has made of a class's cluster, so that they can return to one. */
 
-import { readStoredValue, writeStoredValue } from '../lib/storage.js';
+import { readStoredValue } from '../lib/storage.js';
 import { urlOf } from '../lib/urls.js';
+import { updateStoredValue } from './shared_updates.js';
 
 /**
  * @typedef {object} ClassCopy
@@ -21,4 +22,7 @@ export const classCopies = () => readStoredValue(KEY) ?? [];
 export const copyUrl = ({ room, from }) => urlOf(`/room/${encodeURIComponent(room)}?class=${encodeURIComponent(from)}`);
 
 /** @param {ClassCopy} copy */
-export const rememberCopy = (copy) => writeStoredValue(KEY, [copy, ...classCopies()].slice(0, MAX_COPIES));
+export const rememberCopy = (copy) =>
+  updateStoredValue(KEY, (/** @type {ClassCopy[]|null} */ copies) =>
+    [copy, ...(copies ?? []).filter(({ room }) => room !== copy.room)].slice(0, MAX_COPIES),
+  );

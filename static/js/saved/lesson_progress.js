@@ -8,7 +8,8 @@
 
 import { isWithheld } from '../queries/lesson/choice_verdict.js';
 import { t } from '../lib/i18n.js';
-import { browserStorage, readStoredValue, writeStoredValue } from '../lib/storage.js';
+import { browserStorage, readStoredValue } from '../lib/storage.js';
+import { updateStoredValue } from './shared_updates.js';
 
 /** @import { LessonInfo, Model } from '../types.js' */
 /** @import { StorageArea } from '../lib/storage.js' */
@@ -55,15 +56,15 @@ function isValidProgress(value) {
 export const seenSteps = ({ seen, step }) =>
   seen?.filter((index) => index < step) ?? Array.from({ length: step }, (_, index) => index);
 
+/** @param {any} stored @returns {Record<string, Progress>} */
+const validProgress = (stored) =>
+  Object.fromEntries(Object.entries(stored ?? {}).filter(([, value]) => isValidProgress(value)));
+
 /**
  * @param {StorageArea} [storage]
  * @returns {Record<string, Progress>} The saved progress by lesson id, without invalid records.
  */
-export function readProgress(storage = browserStorage) {
-  return Object.fromEntries(
-    Object.entries(readStoredValue(PROGRESS_KEY, storage) ?? {}).filter(([, value]) => isValidProgress(value)),
-  );
-}
+export const readProgress = (storage = browserStorage) => validProgress(readStoredValue(PROGRESS_KEY, storage));
 
 /**
  * Limits a stored score to the lesson's current number of questions.
@@ -152,8 +153,18 @@ export const answersForReview = (lesson, answers) => answersWith(lesson, answers
  * @param {StorageArea} [storage]
  * @returns {Required<Progress>} The record, whose time is that of the previous visit.
  */
-export function currentProgress({ step, ended, answers: shown, session, review }, lesson, storage = browserStorage) {
-  const before = session.draft ? undefined : readProgress(storage)[lesson.id]; // A draft may reuse a lesson's id.
+export function currentProgress(model, lesson, storage = browserStorage) {
+  const before = model.session.draft ? undefined : readProgress(storage)[lesson.id]; // A draft may reuse a lesson's id.
+  return addProgress(before, model, lesson);
+}
+
+/**
+ * @param {Progress|undefined} before
+ * @param {Pick<Model, 'step'|'ended'|'answers'|'review'>} model
+ * @param {LessonInfo} lesson
+ * @returns {Required<Progress>}
+ */
+function addProgress(before, { step, ended, answers: shown, review }, lesson) {
   const of = lesson.steps.length;
   const earlier = storedAnswers(before, lesson);
   const given = { ...shown, ...review?.firstAnswers };
@@ -208,8 +219,13 @@ export function createProgress(now, storage = browserStorage, isLookup = false, 
       isOnlyLooking &&= step === opened.step && !ended && (isLookup || answers[step] === opened.answer);
       if (isOnlyLooking) return;
       saved = inputs;
-      const progress = { ...currentProgress(model, lesson, storage), at: now() };
-      writeStoredValue(PROGRESS_KEY, { ...readProgress(storage), [lesson.id]: progress }, storage);
+      const [shown, at] = [{ step, ended, answers, review: model.review }, now()];
+      /** @param {unknown} stored */
+      const addShown = (stored) => {
+        const all = validProgress(stored);
+        return { ...all, [lesson.id]: { ...addProgress(all[lesson.id], shown, lesson), at } };
+      };
+      updateStoredValue(PROGRESS_KEY, addShown, storage);
     },
   };
 }

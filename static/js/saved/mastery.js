@@ -5,7 +5,8 @@
  * is stored, so that tabs do not overwrite each other's answers.
  */
 
-import { browserStorage, readStoredValue, writeStoredValue } from '../lib/storage.js';
+import { browserStorage, readStoredValue } from '../lib/storage.js';
+import { updateStoredValue } from './shared_updates.js';
 
 /**
  * @typedef {object} Mastery
@@ -41,17 +42,22 @@ const repair = (record) => ({
   missed: [...new Set(stringsIn(record?.missed))].filter((id) => QUESTION_ID.test(id)).slice(-MAX_MISSED),
 });
 
+/**
+ * @param {any} stored
+ * @returns {Record<string, unknown>|null} The records by kind; null if a later release wrote them.
+ */
+function kindsIn(stored) {
+  const { format, kinds } = stored ?? {};
+  if (Number.isInteger(format) && format > FORMAT) return null;
+  return format === FORMAT && kinds?.constructor === Object ? kinds : {};
+}
+
 /** @param {import('../lib/storage.js').StorageArea} [storage] */
 export function createMastery(storage = browserStorage) {
   /** Records that could not be stored. They last as long as the page. @type {Map<string, Mastery>} */
   const unsaved = new Map();
 
-  /** @returns {Record<string, unknown>|null} The records by kind; null if a later release wrote them. */
-  function readKinds() {
-    const { format, kinds } = readStoredValue(MASTERY_KEY, storage) ?? {};
-    if (Number.isInteger(format) && format > FORMAT) return null;
-    return format === FORMAT && kinds?.constructor === Object ? kinds : {};
-  }
+  const readKinds = () => kindsIn(readStoredValue(MASTERY_KEY, storage));
 
   /** @param {string} kind @returns {Mastery} */
   const of = (kind) => unsaved.get(kind) ?? repair(readKinds()?.[kind]);
@@ -60,9 +66,9 @@ export function createMastery(storage = browserStorage) {
   function update(kind, changes) {
     const record = { ...of(kind), ...changes };
     const stored = { ...record, missed: record.missed.length > 0 ? record.missed : undefined };
-    const kinds = readKinds();
-    const isSaved =
-      kinds && writeStoredValue(MASTERY_KEY, { format: FORMAT, kinds: { ...kinds, [kind]: stored } }, storage);
+    /** @param {unknown} all */
+    const setRecord = (all) => ({ format: FORMAT, kinds: { ...kindsIn(all), [kind]: stored } });
+    const isSaved = readKinds() && updateStoredValue(MASTERY_KEY, setRecord, storage);
     if (isSaved) unsaved.delete(kind);
     else unsaved.set(kind, record);
   }

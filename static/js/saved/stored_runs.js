@@ -1,6 +1,7 @@
 /** Backs up the latest runs in browser storage, one per room, so that a run survives the loss of its room. */
 
-import { browserStorage, readStored, readStoredValue, writeStored, writeStoredValue } from '../lib/storage.js';
+import { browserStorage, readStored, readStoredValue, writeStored } from '../lib/storage.js';
+import { updateStoredValue } from './shared_updates.js';
 
 /** @import { StorageArea } from '../lib/storage.js' */
 
@@ -25,24 +26,26 @@ const MAX_RUN_LENGTH = 500_000;
 /** @param {unknown} value @returns {value is string} */
 const isText = (value) => typeof value === 'string';
 
+/** @param {unknown} stored @returns {string[]} */
+const roomsIn = (stored) => (Array.isArray(stored) ? stored.filter(isText) : []);
+
+/** @param {unknown} stored @param {string} room */
+const otherRooms = (stored, room) => roomsIn(stored).filter((each) => each !== room);
+
 /**
  * Returns the ids of the rooms whose runs are saved in browser storage, most recent first.
  * @param {StorageArea} storage
  * @returns {string[]}
  */
-function rooms(storage) {
-  const list = readStoredValue(RUNS_KEY, storage);
-  return Array.isArray(list) ? list.filter(isText) : [];
-}
+const rooms = (storage) => roomsIn(readStoredValue(RUNS_KEY, storage));
 
 /**
- * Reads from browser storage which rooms have been replaced by new ones.
- * @param {StorageArea} storage
+ * Lists the rooms that have been replaced by new ones.
+ * @param {unknown} stored
  * @returns {string[][]} Pairs of a room id and its replacement's id.
  */
-function readSuccessors(storage) {
-  const list = readStoredValue(SUCCESSORS_KEY, storage);
-  return Array.isArray(list) ? list.filter((each) => Array.isArray(each) && each.every(isText)) : [];
+function successorsIn(stored) {
+  return Array.isArray(stored) ? stored.filter((each) => Array.isArray(each) && each.every(isText)) : [];
 }
 
 /**
@@ -52,11 +55,7 @@ function readSuccessors(storage) {
  */
 export function deleteRun(room, storage = browserStorage) {
   writeStored(RUN_KEY_PREFIX + room, null, storage);
-  writeStoredValue(
-    RUNS_KEY,
-    rooms(storage).filter((each) => each !== room),
-    storage,
-  );
+  updateStoredValue(RUNS_KEY, (stored) => otherRooms(stored, room), storage);
 }
 
 /**
@@ -89,7 +88,7 @@ export function storeRun(room, session, storage = browserStorage) {
     if (oldest === undefined) fits = false;
     else deleteRun(oldest, storage);
   }
-  if (fits) writeStoredValue(RUNS_KEY, [room, ...others], storage);
+  if (fits) updateStoredValue(RUNS_KEY, (stored) => [room, ...otherRooms(stored, room)], storage);
   else deleteRun(room, storage);
   return fits;
 }
@@ -107,7 +106,7 @@ export const storedRun = (room, storage = browserStorage) => readStored(RUN_KEY_
  * @returns {string|null} The room in which another page of this browser resumed the run; null if there is none.
  */
 export const successorOf = (room, storage = browserStorage) =>
-  readSuccessors(storage).find(([from]) => from === room)?.[1] ?? null;
+  successorsIn(readStoredValue(SUCCESSORS_KEY, storage)).find(([from]) => from === room)?.[1] ?? null;
 
 /**
  * Records in browser storage that `room` was replaced by the room `to`.
@@ -116,9 +115,9 @@ export const successorOf = (room, storage = browserStorage) =>
  * @param {StorageArea} [storage]
  */
 export function recordSuccessor(room, to, storage = browserStorage) {
-  writeStoredValue(
+  updateStoredValue(
     SUCCESSORS_KEY,
-    [[room, to], ...readSuccessors(storage).filter(([from]) => from !== room)].slice(0, MAX_SUCCESSORS),
+    (stored) => [[room, to], ...successorsIn(stored).filter(([from]) => from !== room)].slice(0, MAX_SUCCESSORS),
     storage,
   );
 }

@@ -2,7 +2,7 @@
 
 import { language } from '../../lib/i18n.js';
 import { readStored, tabStorage, writeStored } from '../../lib/storage.js';
-import { rememberPresented, rememberTaught } from '../../saved/taught_rooms.js';
+import { rememberClaimed, rememberPresented, rememberTaught } from '../../saved/taught_rooms.js';
 import { dateNow } from '../../store/clock.js';
 
 /** Returns whether this tab was presenting a room before a reload. @param {string} room */
@@ -33,6 +33,7 @@ export function createClassRequests(context, press, { onAudienceChanged, bringCl
     onAudienceChanged();
     if (store.lesson() && !classroom().poll) bringClass();
     rememberTaught(String(uiState.room), store.session()?.title ?? '', dateNow(), code);
+    if (classroom().byTeacher) rememberClaimed(String(uiState.room));
     isNewClass = true;
     showDialog('teach');
   }

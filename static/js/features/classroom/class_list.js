@@ -5,8 +5,9 @@ import { describeError, messageOf } from '../../lib/error_text.js';
 import { language, t } from '../../lib/i18n.js';
 import { urlOf } from '../../lib/urls.js';
 import { createReloadStorage } from '../../saved/reload_memory.js';
-import { rememberTaught, taughtRooms } from '../../saved/taught_rooms.js';
+import { rememberClaimed, rememberTaught, taughtRooms } from '../../saved/taught_rooms.js';
 import { formatJoinCode } from './bar.js';
+import { claimClasses, unclaimedClasses } from '../../net/class_claims.js';
 
 /**
  * @typedef {import('../../saved/taught_rooms.js').TaughtRoom & {token?: string, inferred?: boolean}} ListedClass
@@ -87,7 +88,9 @@ function adoptToken({ room, token, title, at, code }) {
   const storage = createReloadStorage('teach');
   if (!token || storage.token(room)) return;
   storage.saveToken(room, token);
-  if (code) rememberTaught(room, title, at, code); // The editor offers only the classes that this browser has recorded.
+  if (!code) return;
+  rememberTaught(room, title, at, code); // The editor offers only the classes that this browser has recorded.
+  rememberClaimed(room);
 }
 
 /**
@@ -154,6 +157,11 @@ export function createClassList(card, list, problem) {
     }
   }
 
+  async function loadKept() {
+    await request('/api/classes.json').then(({ classes }) => (kept = classes), report);
+    draw();
+  }
+
   /** Forgets the classes that the server is sure it no longer has. After any other failure, a class may still exist. */
   async function forgetMissing() {
     const unlisted = mergeWithOwn(kept).filter(({ token }) => !token);
@@ -170,8 +178,8 @@ export function createClassList(card, list, problem) {
   return async () => {
     draw();
     if (list.hasAttribute('data-manages')) {
-      await request('/api/classes.json').then(({ classes }) => (kept = classes), report);
-      draw();
+      await loadKept();
+      if (unclaimedClasses().length > 0) await claimClasses().then(loadKept);
     }
     await forgetMissing();
   };

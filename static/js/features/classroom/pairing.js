@@ -3,6 +3,7 @@
 import { describeError } from '../../lib/error_text.js';
 import { t } from '../../lib/i18n.js';
 import { urlOf } from '../../lib/urls.js';
+import { rememberPaired } from '../../saved/paired_rooms.js';
 
 /** Returns the URL of a room's remote, for a browser that already controls the room. @param {string} room */
 export const remoteUrl = (room) => urlOf(`/room/${encodeURIComponent(room)}?screen=remote`);
@@ -15,6 +16,7 @@ export const remoteUrl = (room) => urlOf(`/room/${encodeURIComponent(room)}?scre
  */
 export async function requestPairing(ask, room) {
   const { key, seconds } = await ask('pair');
+  rememberPaired(room);
   const query = new URLSearchParams({ origin: location.origin });
   // The code goes in the body to keep it out of server logs.
   const { url, svg, error } = await fetch(urlOf(`/room/${encodeURIComponent(room)}/pairing?${query}`), {

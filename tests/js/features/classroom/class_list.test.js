@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
+import { Socket } from 'socket.io-client';
 import { createClassList } from '../../../../static/js/features/classroom/class_list.js';
-import { forgetKeptClasses } from '../../../../static/js/features/classroom/sign_out.js';
+import { lockClasses } from '../../../../static/js/features/classroom/sign_out.js';
 import { t } from '../../../../static/js/lib/i18n.js';
 import { createReloadStorage } from '../../../../static/js/saved/reload_memory.js';
-import { rememberTaught, taughtRooms } from '../../../../static/js/saved/taught_rooms.js';
+import { rememberClaimed, rememberTaught, taughtRooms } from '../../../../static/js/saved/taught_rooms.js';
 import '../../english.js';
 import { useHappyDom } from '../../happy_dom.js';
 import { testWith } from '../../suite.js';
@@ -16,6 +17,7 @@ const test = testWith(() => {
   Object.defineProperty(globalThis, 'localStorage', { value: window.localStorage, configurable: true, writable: true });
   for (const room of ['kept', 'other']) {
     rememberTaught(room, `Own ${room}`, 1, '1234567');
+    rememberClaimed(room);
     memory.saveToken(room, `token of ${room}`);
   }
 });
@@ -43,14 +45,30 @@ test('a class of an earlier version keeps the title that this browser recorded',
   assert.ok((await drawList()).some((row) => row.startsWith('Own kept')));
 });
 
-test('signing out forgets only the kept classes', async (context) => {
+test('signing out forgets a class that was opened from the list, without joining it', async (context) => {
   serve(context, KEPT);
-  await forgetKeptClasses();
-  assert.deepEqual([taughtRooms().length, memory.token('kept'), memory.token('other')], [1, null, 'token of other']);
+  rememberTaught('other');
+  memory.saveToken('kept', KEPT.token);
+  assert.equal(await lockClasses(), true);
+  assert.deepEqual([taughtRooms().length, memory.token('kept'), memory.token('other')], [0, null, 'token of other']);
 });
 
-test('signing out forgets nothing if the server cannot list the classes again', async (context) => {
+test('signing out forgets no class that the server could not lock', async (context) => {
   context.mock.method(globalThis, 'fetch', () => Promise.reject(new TypeError('offline')));
-  await forgetKeptClasses();
-  assert.equal(memory.token('kept'), 'token of kept');
+  context.mock.method(Socket.prototype, 'connect', () => assert.fail('offline'));
+  assert.equal(await lockClasses(), false);
+  assert.deepEqual([taughtRooms().length, memory.token('kept')], [2, 'token of kept']);
+});
+
+test('the classes of a short sign-in leave the storage when it ends', () => {
+  const cookie = `raftviz_short_sign_in_${globalThis.location?.port ?? ''}`;
+  document.cookie = `${cookie}=first`;
+  rememberClaimed('kept');
+  assert.equal(taughtRooms().length, 2);
+  document.cookie = `${cookie}=second`;
+  assert.deepEqual(
+    taughtRooms().map(({ room }) => room),
+    ['other'],
+  );
+  assert.ok(!localStorage.getItem('raftviz:classes').includes('Own kept'));
 });
