@@ -32,7 +32,7 @@ def configure(site: argparse.ArgumentParser) -> None:
     )
     site.add_argument(
         "--solutions", action="store_true",
-        help="include the solutions of your own challenges, which makes them public",
+        help="include the solutions of all challenges and exercises, which makes them public",
     )  # fmt: skip
     site.add_argument(
         "--force", action="store_true", help="replace the site's files even if you have edited them"

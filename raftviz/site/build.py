@@ -57,7 +57,7 @@ def build_site(
     """Write a site to the folder `out`, to be served under the URL path `base`. Raises Error.
 
     `lessons` are a teacher's own files, and `runtime` is as for `write_engine`. `solutions`
-    includes those of the teacher's challenges, and `force` is as for `replace_site`.
+    includes those of all challenges and exercises, and `force` is as for `replace_site`.
 
     For a quick build, lower the number of practice `questions` per kind, and name the `only`
     lessons and challenges to render. The others are still listed. `workers` processes generate the
@@ -76,13 +76,14 @@ def build_site(
         versions = [VERSION] if engine else VERSIONS
         practice = _write_practice(assets, questions, versions, workers, on_progress)
         contents = Contents(
-            site=Site(base=base, engine=engine, notes=notes, questions=practice),
+            site=Site(
+                base=base, engine=engine, notes=notes, solutions=solutions, questions=practice
+            ),
             library=library,
             lessons=[each.id for each in library.outlines() if only is None or each.id in only],
             challenges=[
                 each for each in library.challenges.outlines() if only is None or each in only
             ],
-            solutions=solutions,
             languages=list(ui_catalogs()),
         )
         _write(assets, Renderer(contents).assets(), partial(on_progress, "site.step.assets"))
@@ -91,7 +92,7 @@ def build_site(
         site = replace(contents.site, assets=f"{base}/assets/{version}")
         pages = Renderer(replace(contents, site=site)).pages()
         _write(folder, pages, partial(on_progress, "site.step.pages"))
-        (folder / WHEEL_NAME).write_bytes(build_wheel(notes=notes))
+        (folder / WHEEL_NAME).write_bytes(build_wheel(notes=notes, solutions=solutions))
         (folder / ".nojekyll").touch()  # GitHub Pages then publishes the files as they are.
         sizes = [(folder / name).stat().st_size for name in list_files(folder)]
     return Size(len(sizes), sum(sizes))
@@ -119,7 +120,7 @@ def _write_engine(
             copy_for_site(file, Path(copies, str(number)), notes=notes, solution=solutions)
             for number, file in enumerate(lessons)
         ]
-        write_engine(folder, lessons=published, runtime=runtime, notes=notes)
+        write_engine(folder, lessons=published, runtime=runtime, notes=notes, solutions=solutions)
 
 
 def _write_practice(

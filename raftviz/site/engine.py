@@ -54,17 +54,22 @@ def check_tools(runtime: Path | None = None) -> None:
 
 
 def write_engine(
-    folder: Path, *, lessons: Sequence[Path] = (), runtime: Path | None = None, notes: bool = False
+    folder: Path,
+    *,
+    lessons: Sequence[Path] = (),
+    runtime: Path | None = None,
+    notes: bool = False,
+    solutions: bool = False,
 ) -> None:
     """Write the engine into `folder`. Raise Error if a tool or a download is missing.
 
     `lessons` are the teacher's files, which are bundled as they are. `runtime` is a folder with the
     pinned archives, to use instead of downloading them. `notes` keeps the presenter notes of the
-    built-in lessons.
+    built-in lessons, and `solutions` the solutions of the built-in challenges and exercises.
     """
     pyodide, msgspec = pyodide_files(runtime), msgspec_files(runtime)
     standard = unzip(pyodide[STANDARD_LIBRARY])
-    room, http = room_bundle(msgspec, lessons, notes), http_bundle()
+    room, http = room_bundle(msgspec, lessons, notes, solutions), http_bundle()
     imported = {path: source for path, source in standard.items() if is_precompiled(path)}
     sources = {
         path: text for path, text in (imported | room | http).items() if path.endswith(".py")

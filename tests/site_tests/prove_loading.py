@@ -5,13 +5,15 @@ Node.
 """
 
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
+from raftviz.site.build import build_site
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
 from tests.browser.room import Room
-from tests.site_tests.hosting import HostedSite
+from tests.site_tests.hosting import BASE, HostedSite, host
 
 SHORT_CASE = "test_progress_blocks_no_control_and_can_be_canceled[/sandbox/-laptop]"
 
@@ -74,7 +76,9 @@ def test_failed_download_of_the_client_is_retried(page: Page, built_site: Hosted
     expect(page.locator("[data-engine]")).to_be_hidden(timeout=30_000)
 
 
-def test_best_solution_is_replayed(page: Page, built_site: HostedSite) -> None:
-    page.goto(f"{built_site.url}/challenge/elect-node3/solution")
-    page.wait_for_url(f"{built_site.url}/challenge/elect-node3/*", timeout=5000)
-    expect(page.get_by_role("button", name="Download solution")).to_be_visible(timeout=40_000)
+def test_best_solution_is_replayed(page: Page, tmp_path: Path) -> None:
+    with host(tmp_path) as site:
+        build_site(site.folder, base=BASE, solutions=True, questions=1, only=["elect-node3"])
+        page.goto(f"{site.url}/challenge/elect-node3/solution")
+        page.wait_for_url(f"{site.url}/challenge/elect-node3/*", timeout=5000)
+        expect(page.get_by_role("button", name="Download solution")).to_be_visible(timeout=40_000)

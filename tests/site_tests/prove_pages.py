@@ -39,7 +39,14 @@ def full(folder: Path) -> None:
 
 @pytest.fixture(scope="module")
 def lean(folder: Path) -> None:
-    build_site(folder / "lean", base="/lean", engine=False, questions=QUESTIONS, only={"partition"})
+    build_site(
+        folder / "lean",
+        base="/lean",
+        engine=False,
+        solutions=True,
+        questions=QUESTIONS,
+        only={"partition"},
+    )
 
 
 @pytest.fixture(scope="module")

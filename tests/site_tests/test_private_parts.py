@@ -1,7 +1,8 @@
-"""A site omits the teacher's solutions, and documents that are not the manual."""
+"""A site omits the solutions, and documents that are not the manual."""
 
 import shutil
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
 
@@ -10,7 +11,9 @@ from raftviz.course.manual import Manual
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.reload import LessonFiles
 from raftviz.server.core import sources
-from raftviz.server.http.site import Site
+from raftviz.server.http.site import WHEEL_NAME, Site
+from raftviz.site import build
+from raftviz.site.bundles import room_bundle
 from raftviz.site.lesson_copies import copy_for_site
 from raftviz.site.routes import RENDERED, Contents
 from tests.conventions.files import ROOT
@@ -46,18 +49,17 @@ def homework(tmp_path: Path) -> Path:
 
 def solution_pages(file: Path, solutions: bool) -> list[object]:
     contents = Contents(
-        site=Site(),
+        site=Site(solutions=solutions),
         library=LessonLibrary(files=LessonFiles([str(file)])),
         lessons=[],
         challenges=["elect-node3", "homework"],
         languages=["en"],
-        solutions=solutions,
     )
     return [url.split("/")[2] for url in RENDERED["challenges.replay"](contents)]
 
 
-def test_own_solution_has_a_page_only_on_request(homework: Path, tmp_path: Path) -> None:
-    assert solution_pages(homework, False) == ["elect-node3"]
+def test_solution_has_a_page_only_on_request(homework: Path, tmp_path: Path) -> None:
+    assert solution_pages(homework, False) == []
     assert solution_pages(homework, True) == ["elect-node3", "homework"]
     assert solution_pages(copy_for_site(homework, tmp_path / "copy"), True) == ["elect-node3"]
 
@@ -73,6 +75,33 @@ def test_engine_gets_the_solution_only_on_request(
     assert lessons.load(copy).challenge.best == 1
     whole = copy_for_site(homework, tmp_path / "whole", notes=notes, solution=True)
     assert lessons.load(whole).challenge.solution == lessons.load(homework).challenge.solution
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("solutions", [False, True])
+def test_package_and_engine_have_the_builtin_solutions_only_on_request(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, solutions: bool
+) -> None:
+    engine_files = {}
+
+    def write_engine(folder: Path, *, lessons: list[Path], runtime: None, **private: bool) -> None:
+        folder.mkdir(parents=True)
+        engine_files.update(room_bundle({}, lessons, **private))
+
+    monkeypatch.setattr(build, "write_engine", write_engine)
+    monkeypatch.setattr(build, "check_tools", lambda _: None)
+    monkeypatch.setattr(build, "lecture_engine", lambda _: "")
+    out = tmp_path / "site"
+    build.build_site(out, solutions=solutions, questions=1, only=["two-leaders"])
+
+    assert (out / "challenge/two-leaders/solution").exists() == solutions
+    assert ("?solution=" in (out / "lectures/index.html").read_text("utf-8")) == solutions
+    with ZipFile(out / WHEEL_NAME) as package:
+        for read in (package.read, engine_files.get):
+            challenge = read("raftviz/course/lessons/challenges/two-leaders.yaml")
+            exercise = read("raftviz/course/lessons/exercises/solutions/two-leaders.yaml")
+            assert b"hints:" in challenge
+            assert (b"  solution:" in challenge, b"timeout" in exercise) == (solutions, solutions)
 
 
 def test_lesson_that_ends_in_a_challenge_keeps_its_steps(homework: Path, tmp_path: Path) -> None:

@@ -8,7 +8,7 @@ import { urlOf } from '../lib/urls.js';
 import { rememberEnded, rememberTaught, runningClasses } from '../saved/taught_rooms.js';
 import { PROTOCOL, REQUEST, RequestError } from '../net/protocol.js';
 import { createReloadStorage } from '../saved/reload_memory.js';
-import { createLink } from '../net/socket.js';
+import { withLink } from '../net/brief_link.js';
 import { closeButton } from '../ui/icons.js';
 import { startClass } from './start_class.js';
 
@@ -21,26 +21,19 @@ let isStarting = false;
  * @returns {Promise<number|undefined>} The 0-based step to which a correction has moved the class, if it has.
  */
 async function moveClass(room, draft) {
-  const link = createLink(() => {});
   try {
-    await new Promise((resolve, reject) => {
-      link.onConnect(() => resolve(null));
-      link.onRejected((message) => reject(new Error(message)));
-      link.onUnreachable(() => reject(new Error(t('error.unreached'))));
-      link.start();
+    return await withLink(async (link) => {
+      const token = createReloadStorage('edit').token(room);
+      const welcome = await link.request(REQUEST.open, { protocol: PROTOCOL, room, token });
+      if (welcome.class.ended) {
+        rememberEnded(room);
+        throw new Error(t('edit.class.ended'));
+      }
+      return (await link.request(REQUEST.goto, { draft })).movedTo;
     });
-    const token = createReloadStorage('edit').token(room);
-    const welcome = await link.request(REQUEST.open, { protocol: PROTOCOL, room, token });
-    if (welcome.class.ended) {
-      rememberEnded(room);
-      throw new Error(t('edit.class.ended'));
-    }
-    return (await link.request(REQUEST.goto, { draft })).movedTo;
   } catch (error) {
     if (error instanceof RequestError && error.kind === 'gone') rememberTaught(room);
     throw error;
-  } finally {
-    link.stop();
   }
 }
 

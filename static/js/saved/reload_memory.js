@@ -5,6 +5,7 @@
 
 import { isTypedLesson } from '../lib/typed_lesson.js';
 import { browserStorage, readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js';
+import { updateStoredValue } from './shared_updates.js';
 import { taughtRooms } from './taught_rooms.js';
 
 /** The maximum number of stored tokens, not counting those of classes, which the teacher needs for the report. */
@@ -120,10 +121,12 @@ const isClass = (room) => taughtRooms().some((each) => each.room === room);
 /** @returns {Array<[string, string]>} The stored pairs of a room and its token, most recent first. */
 const readTokens = () => readStoredValue(TOKENS_KEY, browserStorage) ?? [];
 
+/** @param {(tokens: string[][]) => string[][]} change */
+const updateTokens = (change) => updateStoredValue(TOKENS_KEY, (stored) => change(stored ?? []));
+
 /** Removes the tokens of the given rooms. @param {string[]} rooms */
 export function forgetTokens(rooms) {
-  const others = readTokens().filter(([room]) => !rooms.includes(room));
-  writeStoredValue(TOKENS_KEY, others, browserStorage);
+  updateTokens((tokens) => tokens.filter(([room]) => !rooms.includes(room)));
 }
 
 /**
@@ -170,10 +173,11 @@ export function createReloadStorage(page, edition = '', visit = null) {
      * @param {string} token
      */
     saveToken(room, token) {
-      const others = readTokens().filter(([each]) => each !== room);
       const classes = taughtRooms().map((each) => each.room);
-      const kept = [[room, token], ...others].filter(([each], index) => index < MAX_TOKENS || classes.includes(each));
-      writeStoredValue(TOKENS_KEY, kept, browserStorage);
+      updateTokens((tokens) => {
+        const others = tokens.filter(([each]) => each !== room);
+        return [[room, token], ...others].filter(([each], index) => index < MAX_TOKENS || classes.includes(each));
+      });
     },
   };
 }
