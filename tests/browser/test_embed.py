@@ -96,6 +96,24 @@ def test_lesson_can_be_embedded_in_another_site(
     whole.wait_for("model.view.nodes.node1.crashed")
 
 
+def test_embed_stays_at_its_last_step_and_returns_the_clicker(
+    context: Callable[..., BrowserContext], server: Server, host: Host
+) -> None:
+    page = context().new_page()
+    host.show(f"{server.url}/embed?lesson=partition&amp;step=22")
+    page.goto(host.url)
+    page.evaluate("addEventListener('keydown', ({key}) => (document.title = key))")
+    frame = page.frame_locator("iframe")
+    frame.get_by_text("Step 22 of 22").click()
+    page.keyboard.press("PageDown")
+    page.wait_for_function("document.activeElement === document.body")
+    page.keyboard.press("PageDown")
+    expect(page).to_have_title("PageDown")
+    expect(frame.get_by_text("Step 22 of 22")).to_be_visible()
+    frame.get_by_role("button", name="Summary").click()
+    expect(frame.get_by_role("heading", name="Lesson done")).to_be_visible()
+
+
 def test_embed_in_a_file_gets_feedback_from_a_server_that_withholds_answers(
     context: Callable[..., BrowserContext],
     start_server: Callable[..., Server],

@@ -109,6 +109,9 @@ def test_present_follows_the_lecture_after_a_new_title_and_a_reload(
         expect(page.locator(".completion-upcoming")).to_contain_text(following)
         page.keyboard.press("PageDown")
     expect_title(room, "Saturday")
+    dispatch(room, type="lessonStep", index=room.model("lesson.steps.length") - 1)
+    page.keyboard.press("PageDown")
+    expect(page.locator(".completion-end")).to_be_visible()
 
     # A class that starts from the presentation gets the rest of its lessons.
     page.go_back()

@@ -37,7 +37,11 @@ function createPage(welcome, options) {
   const actions = withLessonActions(context, createHandlers(context, { leaveCompare() {} }));
   const classroom = withClassActions(
     { ...context, ...options, showDialog() {}, later: (call) => timers.push(call) },
-    { ...actions.handlers, outcome: ({ step }) => lessonPlayer.show(step, [], store.journal().now(), 0) },
+    {
+      ...actions.handlers,
+      outcome: ({ step }) => lessonPlayer.show(step, [], store.journal().now(), 0),
+      showSlide: ({ page = 0 }) => void (uiState.slide = page),
+    },
   );
   const model = () => createModel(store, player, lessonPlayer, uiState, () => null);
   cursors.take(store.journal());

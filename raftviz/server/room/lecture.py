@@ -15,7 +15,7 @@ until `teach` resumes the class with a new code.
 from bisect import bisect_left
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TypedDict
+from typing import Literal, TypedDict
 
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.wire.requests import PlannedLesson
@@ -26,6 +26,9 @@ MAX_VISITS = 500
 DRAFT_PREFIX = "draft:"
 """Prefix of a draft's id in a lecture, because a draft may reuse the id of a library lesson."""
 
+LectureKind = Literal["own", "course"]
+"""Whether the teacher put a lecture together, or chose one of the course's plans."""
+
 
 class SavedLecture(TypedDict, total=False):
     """A lecture as it is persisted with its class. Its drafts are large, and are stored apart."""
@@ -33,6 +36,7 @@ class SavedLecture(TypedDict, total=False):
     lessons: list[PlannedLesson]
     ends: list[int]
     revision: str | None
+    kind: LectureKind | None
 
 
 @dataclass(slots=True)
@@ -50,6 +54,8 @@ class Lecture:
     """The revision of the current lesson, if it is a draft or a corrected file."""
     drafts: Mapping[str, str] = field(default_factory=dict)
     """The source of each planned draft, by its id. They contain answers, so no page gets them."""
+    kind: LectureKind | None = None
+    """None if no lecture was planned, or if it was stored before format 10."""
 
     @property
     def current(self) -> str | None:
@@ -80,16 +86,23 @@ class Lecture:
             earlier = _index_of(target, listed)
             remaining = [target, *remaining] if earlier is None else listed[earlier:]
         ends = [last_question] * (1 + (skipped or 0))
-        return Lecture([*self.lessons[:done], *remaining], [*self.ends, *ends], drafts=self.drafts)
+        lessons = [*self.lessons[:done], *remaining]
+        return Lecture(lessons, [*self.ends, *ends], drafts=self.drafts, kind=self.kind)
 
     def _can_start(self, lesson_id: str) -> bool:
         """Return whether the server can open a lesson without being sent its source."""
         return lesson_id in self.drafts or not lesson_id.startswith(DRAFT_PREFIX)
 
-    def plan(self, lessons: Sequence[PlannedLesson], drafts: Mapping[str, str]) -> None:
+    def plan(
+        self, lessons: Sequence[PlannedLesson], drafts: Mapping[str, str], is_own: bool = False
+    ) -> None:
         """Replace the lessons from the current one on, and the sources of the drafts."""
         self.lessons = [*self.lessons[: len(self.ends)], *lessons]
         self.drafts = drafts
+        if is_own or drafts:
+            self.kind = "own"
+        else:
+            self.kind = "course" if len(self.lessons) > 1 else None
 
     def revise(self, lesson_id: str, source: str) -> None:
         """Replace the source of a planned draft, so that a return to it shows the correction."""

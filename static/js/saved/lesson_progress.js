@@ -7,6 +7,7 @@
  */
 
 import { isWithheld } from '../queries/lesson/choice_verdict.js';
+import { hasReaderSummary } from '../queries/lesson/lesson_ending.js';
 import { t } from '../lib/i18n.js';
 import { browserStorage, readStoredValue } from '../lib/storage.js';
 import { updateStoredValue } from './shared_updates.js';
@@ -183,7 +184,7 @@ function addProgress(before, { step, ended, answers: shown, review }, lesson) {
     of,
     right,
     asked,
-    done: ended || Boolean(before?.done),
+    done: ended || (step === of - 1 && !hasReaderSummary(lesson)) || Boolean(before?.done),
     seen: seen.sort((one, other) => one - other),
     answers,
     at: before?.at ?? 0,

@@ -94,6 +94,7 @@ export function createFollower(context) {
     // Students look at the projector, and their phones stay free for the cluster.
     if (store.role() === 'presenter' || classroom().projecting) uiState.slide = position.slide ?? null;
     if (position.by) uiState.pictureOnly = Boolean(position.pictureOnly);
+    if (position.by) context.update({ asksForSummary: Boolean(position.asksForSummary) });
     uiState.override = position.override ?? null;
     // A position without `by` comes from the room, which does not know that a step may open a comparison by itself. So
     // only a position from a teacher's page may close one.

@@ -1,6 +1,7 @@
 /** Handles the teacher's actions that start a class, turn the projector on or off, or open a poll or a challenge. */
 
 import { language } from '../../lib/i18n.js';
+import { plannedLessons } from '../../queries/lesson/lesson_plan.js';
 import { readStored, tabStorage, writeStored } from '../../lib/storage.js';
 import { rememberClaimed, rememberPresented, rememberTaught } from '../../saved/taught_rooms.js';
 import { dateNow } from '../../store/clock.js';
@@ -26,7 +27,8 @@ export function createClassRequests(context, press, { onAudienceChanged, bringCl
     lessonPlayer.rejoin(); // A previewed outcome would give the answer away.
     if (context.lessons) {
       const { createClassPlan } = await import('../lecture_check.js');
-      await room.ask('plan', { ...(await createClassPlan(context.lessons)), language: language() }).catch(showError);
+      const plan = { ...(await createClassPlan(context.lessons)), own: plannedLessons()?.isOwn };
+      await room.ask('plan', { ...plan, language: language() }).catch(showError);
     }
     const { code } = await room.ask('teach', { on: true, language: language() });
     update({ taught: true, code });

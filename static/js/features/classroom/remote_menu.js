@@ -2,6 +2,8 @@
 
 import { attr, createButton, hide, html, text } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { hasOnlySlides } from '../../queries/lesson/lesson_ending.js';
+import { offersSummary } from './skipped_pages.js';
 import { closeButton } from '../../ui/icons.js';
 import { formatJoinCode } from './bar.js';
 import { STUDENT_COMMANDS, createPermissions } from './permissions.js';
@@ -22,6 +24,8 @@ export function createRemoteMenu(dispatch) {
   const permissions = createPermissions(dispatch);
   const replay = createItem('remote.step.replay', { type: 'replay' });
   const pictureOnly = createItem('class.projector.picture', { type: 'pictureOnly' });
+  const slide = createItem('slide.title', { type: 'showSlide' });
+  const summary = createItem('lesson.end', { type: 'toEnd' });
   const act = createItem('remote.act', { type: 'allowClass', acts: [...STUDENT_COMMANDS] });
   /** @type {HTMLDialogElement} */
   const root = html('dialog', { class: 'remote-menu overlay', 'aria-labelledby': title.id }, [
@@ -29,7 +33,8 @@ export function createRemoteMenu(dispatch) {
     createItem('remote.join', { type: 'showJoin', on: true }),
     replay,
     pictureOnly,
-    createItem('slide.title', { type: 'showSlide' }),
+    slide,
+    summary,
     createItem('class.goto', { type: 'chooseLesson' }),
     createItem('class.ask', { type: 'composeQuestion' }),
     createItem('remote.challenge.set', { type: 'chooseChallenge' }),
@@ -46,6 +51,8 @@ export function createRemoteMenu(dispatch) {
       hide(replay, !model.lesson);
       hide(pictureOnly, !model.lesson);
       attr(pictureOnly, 'aria-pressed', String(model.pictureOnly));
+      hide(slide, hasOnlySlides(model.lesson, model.event));
+      hide(summary, !offersSummary(model));
       hide(act, acts.length > 0);
       permissions.update(model);
     },

@@ -1,11 +1,19 @@
 /** Chooses the label of a lesson's Next button. */
 
 import { isWithheld } from './choice_verdict.js';
-import { isExcerpt, untilLastStep } from '../../lib/excerpt.js';
+import { untilLastStep } from '../../lib/excerpt.js';
 import { t } from '../../lib/i18n.js';
+import { afterLastStep } from './lecture_place.js';
 import { stepMove } from './step_move.js';
 
 /** @import { Model } from '../../types.js' */
+
+const LAST_LABELS = /** @type {const} */ ({
+  summary: 'lesson.finish',
+  next: 'lesson.continue',
+  end: 'lesson.lecture.finish',
+  none: 'lesson.last',
+});
 
 /**
  * Returns whether Next leads on through a review. At any other step, such as one that the user rereads, it acts as usual.
@@ -15,9 +23,9 @@ export const advancesReview = ({ step, partway, review }) => !partway && review?
 
 /**
  * Returns the translation key for the label of a lesson's Next button. The button finishes a step that is paused
- * partway, and also the last step while it plays. After the last step, it opens the summary, or returns to a deck.
- * @param {Pick<Model, 'lesson'|'step'|'seq'|'aside'> & Partial<Pick<Model, 'partway'|'review'>>} model
- * @returns {'lesson.next'|'lesson.complete'|'lesson.finish'|'lesson.continue'|'lesson.review.next'|'lesson.review.finish'}
+ * partway, and also the last step while it plays. After the last step, it names what follows.
+ * @param {Pick<Model, 'lesson'|'step'|'seq'|'aside'> & Partial<Pick<Model, 'partway'|'review'|'classroom'|'role'>>} model
+ * @returns {'lesson.next'|'lesson.complete'|'lesson.review.next'|'lesson.review.finish'|(typeof LAST_LABELS)[keyof typeof LAST_LABELS]}
  */
 export function nextButton(model) {
   const { lesson, step, seq, aside, partway, review } = model;
@@ -26,7 +34,7 @@ export function nextButton(model) {
   const last = untilLastStep(lesson?.steps ?? []).at(-1);
   if (!last || step < last.index) return 'lesson.next';
   if (seq < last.end && !aside) return 'lesson.complete';
-  return isExcerpt ? 'lesson.continue' : 'lesson.finish';
+  return LAST_LABELS[afterLastStep(model) ?? 'none'];
 }
 
 /**

@@ -74,6 +74,7 @@ export function createLessonButtons(dispatch) {
       toggle(next, 'primary', !asking);
       toggle(next, 'lesson-skip', asking);
       const key = !lesson ? 'lesson.home' : asking ? 'lesson.skip' : nextButton(model);
+      attr(next, 'disabled', key === 'lesson.last' && !model.classroom.projecting);
       text(label, forwardLabel(key, model.move));
       toggle(label, 'names-move', key === 'lesson.next' && Boolean(model.move));
       attr(next, 'data-name', key); // Clicks on a prerendered page are replayed by name, and each changes the move.

@@ -51,35 +51,75 @@ test.slow('a student who turns the slides keeps following the teacher', async ()
   assert.equal(student.uiState.classroom.following, false);
 });
 
-/** Presents a lesson with slides, and presses Next at its last step until it leaves. Lists the screens on the way. */
-async function screensAfterLastStep(lesson, { isTaught, hasNext }) {
+/**
+ * Presents a lesson of a lecture at its last step.
+ * @param {object} lesson
+ * @param {{isTaught: boolean, isOwn: boolean, isLast: boolean, isAlone?: boolean}} lecture
+ */
+async function presentInLecture(lesson, { isTaught, isOwn, isLast, isAlone = false }) {
   const room = await openClassRoom(lesson);
-  const seen = [];
-  const openNextLesson = () => seen.push('next lesson');
-  const projector = await room.join('presenter', { openNextLesson, hasNextLesson: () => hasNext });
+  let hasLeft = false;
+  const projector = await room.join('presenter', { openNextLesson: () => (hasLeft ||= !isLast) });
+  const query = isAlone ? '' : `?lessons=${isLast ? 'gaps,this' : 'this,gaps'}${isOwn ? '&lecture=own' : ''}`;
+  globalThis.location = new URL(`http://localhost/lesson/this${query}`);
+  document.body.dataset.lesson = 'this';
   await projector.act('lessonStep', { index: projector.model().lesson.steps.length - 1 });
   if (isTaught) await projector.act('teach');
   projector.uiState.slideCount = 1;
-  while (!['summary', 'next lesson'].includes(seen.at(-1)) && seen.length < 3) {
-    const upcoming = isTaught && hasNext ? { id: 'gaps', title: 'Gaps' } : null;
-    projector.uiState.classroom = { ...projector.uiState.classroom, projecting: true, upcoming };
-    projector.dispatch('forward');
-    if (projector.outbox.some(({ name }) => name === 'next')) openNextLesson();
-    else await room.settle();
-    if (!seen.includes('next lesson')) seen.push(projector.lessonPlayer.ended() ? 'summary' : 'run');
-  }
-  return seen;
+  const planned = isTaught && !isAlone && { lecture: { isOwn, isLast }, upcoming: isLast ? null : { id: 'gaps' } };
+
+  /** Dispatches each action in turn, and lists the screens that they lead to. */
+  return async function screensAfter(...actions) {
+    const seen = [];
+    for (const action of actions) {
+      projector.uiState.classroom = { ...projector.uiState.classroom, projecting: true, ...planned };
+      projector.dispatch(action);
+      if (projector.outbox.some(({ name }) => name === 'next')) hasLeft = true;
+      else await room.settle();
+      const closing = projector.uiState.classroom.asksForSummary ? 'asked for' : 'closing';
+      const other = projector.uiState.slide === null ? 'last step' : 'run';
+      seen.push(hasLeft ? 'next lesson' : projector.lessonPlayer.ended() ? closing : other);
+    }
+    return seen;
+  };
 }
 
+const [WITH_RUN, ONLY_SLIDES] = [{ slides: 'WITH_RUN' }, { slides: 'ONLY_SLIDES' }];
+
 for (const isTaught of [false, true]) {
-  test.slow(`a lecture skips a lesson's empty closing screens, ${isTaught ? 'in' : 'without'} a class`, async () => {
-    const screens = (lesson, hasNext) => screensAfterLastStep(lesson, { isTaught, hasNext });
-    assert.deepEqual(await screens({ slides: 'WITH_RUN' }, true), ['run', 'next lesson']);
-    assert.deepEqual(await screens({ slides: 'ONLY_SLIDES' }, true), ['next lesson']);
-    assert.deepEqual(await screens({ slides: 'ONLY_SLIDES' }, false), ['summary']);
-    assert.deepEqual(await screens('election', true), ['run', 'summary']);
+  const where = isTaught ? 'in a class' : 'without a class';
+  /** Presses Next once for each expected screen. */
+  async function expectScreens(lesson, lecture, expected) {
+    const screensAfter = await presentInLecture(lesson, { isTaught, isOwn: false, isLast: false, ...lecture });
+    assert.deepEqual(await screensAfter(...expected.map(() => 'forward')), expected);
+  }
+
+  test.slow(`a closing page needs a recap or a task, unless it ends a lecture, ${where}`, async () => {
+    await expectScreens(WITH_RUN, {}, ['run', 'next lesson']);
+    await expectScreens(ONLY_SLIDES, {}, ['next lesson']);
+    await expectScreens(ONLY_SLIDES, { isLast: true }, ['closing']);
+    await expectScreens('election', {}, ['run', 'closing']);
+    await expectScreens(WITH_RUN, { isAlone: true }, ['run', 'run']);
+    await expectScreens(ONLY_SLIDES, { isAlone: true }, ['last step', 'last step']);
+  });
+
+  test.slow(`in an own lecture, the next lesson follows the last step, ${where}`, async () => {
+    await expectScreens('election', { isOwn: true }, ['next lesson']);
+    await expectScreens('election', { isOwn: true, isLast: true }, ['closing']);
+  });
+
+  test.slow(`an own lecture's closing pages are one key away, ${where}`, async () => {
+    const present = (isLast) => presentInLecture('election', { isTaught, isOwn: true, isLast });
+    assert.deepEqual(await (await present(false))('showSlide', 'forward'), ['run', 'next lesson']);
+    assert.deepEqual(await (await present(false))('toEnd', 'forward'), ['asked for', 'next lesson']);
+    assert.deepEqual(await (await present(true))('toEnd', 'forward', 'back'), ['asked for', 'closing', 'last step']);
   });
 }
+
+test.slow('a lesson of only slides has no run to show', async () => {
+  const screensAfter = await presentInLecture(ONLY_SLIDES, { isTaught: false, isOwn: true, isLast: false });
+  assert.deepEqual(await screensAfter('showSlide'), ['last step']);
+});
 
 test('a summary with only takeaways or only experiments is not empty', () => {
   assert.deepEqual([{}, { recap: 'Quorums overlap.' }, { try: 'Crash a node.' }].map(hasEmptySummary), [

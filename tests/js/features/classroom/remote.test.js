@@ -150,9 +150,12 @@ test('a question that is pasted with tabs or control characters is sent as plain
 });
 
 test('after a lesson with only slides, the main button announces the next lesson if the summary is empty', () => {
-  const classroom = { upcoming: { title: 'Gaps' } };
-  const steps = [{ slide: true, start: 1, end: 0 }];
-  const detail = (recap) => mainDetail({ classroom, lesson: { steps, recap }, step: 0 }, { label: 'lesson.finish' });
+  const classroom = { taught: true, upcoming: { title: 'Gaps' } };
+  const steps = [{ index: 0, slide: true, start: 1, end: 0 }];
+  function detail(recap) {
+    const model = { classroom, lesson: { steps, recap }, step: 0, seq: 0 };
+    return mainDetail(model, remoteControls(model)[0]);
+  }
   assert.match(detail(''), /Gaps/);
   assert.equal(detail('Quorums overlap.'), '');
 });

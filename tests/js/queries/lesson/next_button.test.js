@@ -3,6 +3,7 @@ import { forwardLabel, nextButton, upcomingMove } from '../../../../static/js/qu
 import { test } from '../../suite.js';
 
 const LESSON = {
+  recap: 'Quorums overlap.',
   steps: [
     { index: 0, end: 4 },
     { index: 1, end: 9 },
@@ -15,6 +16,7 @@ for (const { when, expected, ...where } of [
   { when: 'while a step is paused', step: 0, seq: 2, partway: true, expected: 'lesson.complete' },
   { when: 'after the last step', step: 1, seq: 9, expected: 'lesson.finish' },
   { when: "during the last step's outcome", step: 1, seq: 5, aside: {}, expected: 'lesson.finish' },
+  { when: 'if no summary follows', step: 1, seq: 9, lesson: { ...LESSON, recap: '' }, expected: 'lesson.last' },
   { when: 'outside the lesson', step: -1, seq: 6, lesson: null, expected: 'lesson.next' },
 ]) {
   test(`the Next button shows ${expected} ${when}`, () => {

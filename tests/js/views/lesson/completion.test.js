@@ -58,6 +58,19 @@ test('a presentation without a class names the lesson that follows, in the cours
   assert.match(await upcoming('?lessons=partition,election'), /lesson\/election/);
 });
 
+test("a lecture's end says so, and an own lecture's shows the recap only on request", async () => {
+  const { model, show } = await finish('partition');
+  function parts(isOwn, isLast, more) {
+    const classroom = { ...model.classroom, projecting: true, taught: true, lecture: { isOwn, isLast }, ...more };
+    show({ answers: {}, classroom });
+    return ['.completion-recap', '.completion-last, .completion-end'].map((selector) => all(selector).length);
+  }
+  assert.deepEqual(parts(false, false), [1, 0]);
+  assert.deepEqual(parts(false, true), [1, 1]);
+  assert.deepEqual(parts(true, true), [0, 1]);
+  assert.deepEqual(parts(true, true, { asksForSummary: true }), [1, 1]);
+});
+
 test('a lesson offers practice in its first kind of question that is not mastered', async () => {
   const { show } = await finish('leader-crash');
   const practice = () => all('.completion-practice a').map((link) => link.getAttribute('href'));
