@@ -1,13 +1,18 @@
 /**
  * Remembers which version of each own lesson and lecture this browser has, so that it can be compared with the server's.
  *
- * The stored value is `{version: 1, browser, changeCount, signOutCount, stamps: {ID: Stamp, …}}`. Only a browser that has been
+ * The stored value is `{version: 2, browser, changeCount, signOutCount, stamps: {ID: Stamp, …}}`. Only a browser that has been
  * signed in has it. An edit does not touch it: the next sync notices that the digest differs.
+ *
+ * Format 1, of version 0.16.0, had no `agreed`, `earlier` or `confirmed`. Its stamps stay so until their first sync.
  */
 
 import { readStoredValue, writeStoredValue } from '../lib/storage.js';
 import { newRecordId } from './my_lessons.js';
+import { STAMPS_KEY as KEY } from './removal_watch.js';
 import { evictRunsUntil } from './stored_runs.js';
+
+/** @import { Head, Version } from './record_server.js' */
 
 /**
  * A version vector: the number of each browser's latest change that a version includes. For example, `{a: 2, b: 1}` descends
@@ -20,8 +25,14 @@ import { evictRunsUntil } from './stored_runs.js';
  * @typedef {object} Stamp
  * @property {Clock} clock
  * @property {string} digest The hash of the version's content, or `DELETED`.
+ * @property {string|null} [agreed] The digest on which this browser and the server last agreed; null if they never have.
+ * @property {string[]} [earlier] The latest digests that were agreed before that, or uploaded. The server may have any of
+ *   them, because a response can get lost, and a backup can be restored.
+ * @property {string} [confirmed] The digest of the text that the server's durable storage held at the last sync.
  * @property {string} [copyOf] The record that another browser edited at the same time, if this is the resulting copy.
- * @property {boolean} [isRemoved] Whether *Sign out* has removed the record from this browser.
+ * @property {boolean} [isFromServer] Whether that copy has the server's text instead of this browser's.
+ * @property {boolean} [isRemoved] Whether the end of a sign-in has removed the record from this browser.
+ * @property {string} [removedText] The hash of the removed lesson's text, by which a tab recognizes a copy of it.
  */
 
 /**
@@ -33,8 +44,10 @@ import { evictRunsUntil } from './stored_runs.js';
  * @property {Record<string, Stamp>} stamps
  */
 
-const KEY = 'raftviz:record-stamps';
-const VERSION = 1;
+const VERSION = 2;
+
+/** The most digests in a stamp's `earlier`. Forgetting one can cause a needless copy, but no loss. */
+const MAX_EARLIER = 20;
 
 /** The digest of a deleted record. */
 export const DELETED = '';
@@ -42,9 +55,12 @@ export const DELETED = '';
 /** @returns {StampBook} */
 export function readStampBook() {
   const stored = readStoredValue(KEY);
-  const isCurrent = stored?.version === VERSION && stored.stamps;
-  return isCurrent ? stored : { version: VERSION, browser: newRecordId(), changeCount: 0, signOutCount: 0, stamps: {} };
+  if ([1, VERSION].includes(stored?.version) && stored.stamps) return { ...stored, version: VERSION };
+  return { version: VERSION, browser: newRecordId(), changeCount: 0, signOutCount: 0, stamps: {} };
 }
+
+/** @returns {string|undefined} This browser's name in clocks, once it has stored stamps. */
+export const readBrowserName = () => readStoredValue(KEY)?.browser;
 
 /**
  * Stores the stamps. A later version's are left alone.
@@ -61,19 +77,58 @@ export const storeStampBook = (book) =>
  * @param {string} digest
  */
 export function stampChange(book, id, digest) {
-  book.changeCount += 1;
-  book.stamps[id] = { clock: { ...book.stamps[id]?.clock, [book.browser]: book.changeCount }, digest };
+  const { clock, agreed, earlier } = book.stamps[id] ?? /** @type {Stamp} */ ({ clock: {}, digest, agreed: null });
+  // A copy of this browser's profile may have counted further under the same name.
+  book.changeCount = Math.max(book.changeCount, clock[book.browser] ?? 0) + 1;
+  book.stamps[id] = { clock: { ...clock, [book.browser]: book.changeCount }, digest, agreed, earlier };
+}
+
+/** Notes that the server may have a text from which the stamped one descends. @param {Stamp} stamp @param {string} digest */
+export function noteEarlier(stamp, digest) {
+  if (digest === DELETED || stamp.earlier?.includes(digest)) return;
+  stamp.earlier = [...(stamp.earlier ?? []), digest].slice(-MAX_EARLIER);
+}
+
+/** Notes that both this browser and the server have had a text. @param {Stamp} stamp @param {string} digest */
+export function noteAgreement(stamp, digest) {
+  if (stamp.agreed && stamp.agreed !== digest) noteEarlier(stamp, stamp.agreed);
+  stamp.agreed = digest;
 }
 
 /**
- * Records that the user has deleted a record. One that is merely missing from its list is downloaded again.
- * @param {string} id
+ * Returns the digests of the server's texts that an upload may replace.
+ * @param {Stamp} stamp
+ * @returns {string[]|undefined} Undefined for a stamp of format 1, for which the clocks alone decide.
  */
-export function stampDeletion(id) {
+export const replaceableDigests = ({ agreed, earlier = [] }) =>
+  agreed === undefined ? undefined : [...earlier, ...(agreed ? [agreed] : [])];
+
+/**
+ * Stamps a record with the server's version, which replaces whatever this browser had.
+ * @param {StampBook} book
+ * @param {Version} version
+ * @param {boolean} isDurable
+ */
+export function stampDownload(book, { id, clock, digest, content }, isDurable) {
+  const old = book.stamps[id];
+  const isSuccessor = old !== undefined && old.digest === old.agreed && includes(clock, old.clock);
+  const history = isSuccessor ? { agreed: old.agreed, earlier: old.earlier } : {};
+  book.stamps[id] = { clock, digest, ...history, confirmed: isDurable ? digestOf(content) : undefined };
+  noteAgreement(book.stamps[id], digest);
+}
+
+/**
+ * Records that the user has deleted a record. One that is merely missing from this browser stays on the server.
+ * @param {string} id
+ * @param {Head} [head] The deleted version, if only the server had it.
+ * @returns {boolean} False if the stamp could not be stored.
+ */
+export function stampDeletion(id, head) {
   const book = readStampBook();
-  if (!book.stamps[id] || book.stamps[id].isRemoved) return;
+  if (head) book.stamps[id] = { clock: head.clock, digest: head.digest, agreed: head.digest };
+  if (!book.stamps[id]) return true;
   stampChange(book, id, DELETED);
-  storeStampBook(book);
+  return storeStampBook(book);
 }
 
 /**

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { t } from '../../../static/js/lib/i18n.js';
 import { deleteMyLesson } from '../../../static/js/saved/deleted_lessons.js';
 import { readLatestDraft } from '../../../static/js/saved/latest_draft.js';
+import { readLocal } from '../../../static/js/saved/local_records.js';
 import {
   addMyLecture,
   changeMyLecture,
@@ -9,12 +11,20 @@ import {
   readMyLectures,
 } from '../../../static/js/saved/my_lectures.js';
 import { addMyLesson, readMyLessons } from '../../../static/js/saved/my_lessons.js';
-import { DELETED, digestOf, findConflictCopies } from '../../../static/js/saved/record_stamps.js';
-import { chooseAction, restoreVersion, syncRecords } from '../../../static/js/saved/record_sync.js';
+import {
+  DELETED,
+  digestOf,
+  findConflictCopies,
+  readStampBook,
+  storeStampBook,
+} from '../../../static/js/saved/record_stamps.js';
+import { chooseAction } from '../../../static/js/saved/record_actions.js';
+import { restoreVersion } from '../../../static/js/saved/record_downloads.js';
+import { syncRecords } from '../../../static/js/saved/record_sync.js';
 import { removeStoredCopies } from '../../../static/js/saved/stored_copies.js';
 import { test } from '../suite.js';
 import { createStorage, listedTexts, openTab, recordOf } from './own_lessons.js';
-import { startServer } from './synced_browsers.js';
+import { downloadAll, startServer } from './synced_browsers.js';
 
 const lesson = (title) => `title: ${title}\n`;
 const version = (digest, clock) => ({ digest, clock });
@@ -35,6 +45,22 @@ test('a record is replaced only by a version that includes it, and an edit outla
     ['deleted there', version('x', first), version(DELETED, theirs), null],
     ['deleted here, edited there', version(DELETED, mine), version('z', theirs), 'download'],
     ['edited here, deleted there', version('y', mine), version(DELETED, theirs), 'upload'],
+  ]) {
+    assert.equal(chooseAction(local, remote), action, name);
+  }
+});
+
+test('whatever the clocks say, only a text that both sides have had is replaced', () => {
+  const [fewer, more] = [{ a: 2 }, { a: 4 }];
+  const stamp = (digest, clock, earlier) => ({ digest, clock, agreed: 'x', earlier });
+  for (const [name, local, remote, action] of [
+    ['edited here', stamp('y', more), version('x', fewer), 'upload'],
+    ['edited there', stamp('x', fewer), version('z', more), 'download'],
+    ['a copied profile with fewer edits', stamp('y', fewer), version('z', more), 'keepBoth'],
+    ['a copied profile with more edits', stamp('y', more), version('z', fewer), 'keepBoth'],
+    ['an upload whose response was lost', stamp('y', more, ['z']), version('z', fewer), 'upload'],
+    ['deleted in a copied profile', stamp(DELETED, more), version('z', fewer), 'download'],
+    ['edited in a copied profile, deleted there', stamp('y', fewer), version(DELETED, more), 'upload'],
   ]) {
     assert.equal(chooseAction(local, remote), action, name);
   }
@@ -85,14 +111,34 @@ test('the copy from a conflict gets an id of its own, which the open editor keep
   assert.deepEqual(listedTexts(), [withId('week-copy', 'Mine too'), content.text]);
 });
 
-test('the stored stamps of format 1 still match their records', () => {
-  const sample = JSON.parse(readFileSync(new URL('../../fixtures/browser_storage/stamps-1.json', import.meta.url)));
-  Object.assign(globalThis, { localStorage: createStorage() });
-  for (const [key, value] of Object.entries(sample)) localStorage.setItem(key, JSON.stringify(value));
-  const records = [...readMyLessons(), ...readMyLectures()];
-  const { stamps } = sample['raftviz:record-stamps'];
-  assert.deepEqual(records.map(digestOf), [stamps.copy.digest, stamps.week.digest, stamps.monday.digest]);
-  assert.deepEqual([...findConflictCopies(records)], ['copy']);
+/** Fills the storage with a sample of one format of the stamps, and returns those. */
+function loadSample(format) {
+  const file = new URL(`../../fixtures/browser_storage/stamps-${format}.json`, import.meta.url);
+  const sample = JSON.parse(readFileSync(file));
+  const entries = Object.entries(sample).map(([key, value]) => [key, JSON.stringify(value)]);
+  Object.assign(globalThis, { localStorage: createStorage(entries) });
+  return sample['raftviz:record-stamps'].stamps;
+}
+
+test('the stored stamps of every format still match their records', () => {
+  for (const format of [1, 2]) {
+    const stamps = loadSample(format);
+    const records = [...readMyLessons(), ...readMyLectures()];
+    assert.deepEqual(records.map(digestOf), [stamps.copy.digest, stamps.week.digest, stamps.monday.digest]);
+    assert.deepEqual([[...findConflictCopies(records)], readStampBook().stamps], [['copy'], stamps]);
+  }
+});
+
+test('stamps of format 1 follow their clocks in the first sync, which records the agreed digests', async (context) => {
+  const { copy, monday } = loadSample(1);
+  const week = { id: 'week', list: 'lessons', ...version('x', { ann: 1, bob: 2 }), content: { text: lesson('Newer') } };
+  const current = [week, { id: 'copy', ...version('y', { ann: 3 }) }, { id: 'monday', ...monday }];
+  const response = { ok: true, status: 'on', current, versions: [week], restorable: [], isStored: true };
+  context.mock.method(globalThis, 'fetch', async () => Response.json(response));
+  await syncRecords();
+  assert.deepEqual([readMyLessons().length, recordOf(lesson('Newer')).id], [2, 'week']);
+  const { version: format, stamps } = JSON.parse(localStorage.getItem('raftviz:record-stamps'));
+  assert.deepEqual([format, stamps.copy.agreed, stamps.monday.agreed], [2, copy.digest, monday.digest]);
 });
 
 /** Starts a server and two browsers, each with an editor tab that shows the same lesson, "A". */
@@ -101,11 +147,11 @@ async function shareLesson(context) {
   const browsers = [server.openBrowser(), server.openBrowser()];
   const id = await browsers[0].use(() => addMyLesson(lesson('A')));
   for (const browser of browsers) {
-    await browser.use(syncRecords);
+    await browser.use(downloadAll);
     browser.tab = openTab();
     browser.tab.open(lesson('A'), 'list', id);
     browser.edit = (title) => browser.use(() => browser.tab.edit(lesson(title)));
-    browser.sync = () => browser.use(syncRecords);
+    browser.sync = () => browser.use(downloadAll);
     browser.titles = () => browser.use(readMyLessons).map(({ title }) => title);
   }
   const restorable = async () => (await server.index()).restorable.map(({ fate, title }) => `${fate} ${title}`);
@@ -122,7 +168,7 @@ test.slow('a browser without edits takes the newer text, and the replaced one ca
   assert.deepEqual([ann.tab.refresh(), ann.tab.text(), ann.titles()], ['newer', lesson('C'), ['C']]);
   assert.deepEqual(await restorable(), ['replaced A']);
   await restoreVersion(result.restorable[0]);
-  assert.deepEqual([(await ann.sync()).restorable, ann.titles()], [[], ['A', 'C']]);
+  assert.deepEqual(ann.titles(), [t('mine.copy.restored', { title: 'A' }), 'C']);
 });
 
 test.slow('two browsers that keep typing in one lesson end with one copy each', async (context) => {
@@ -145,7 +191,7 @@ test.slow('another browser keeps a deleted lesson, and uploads it only after an 
   for (const browser of [ann, bob, ann]) await browser.sync();
   assert.deepEqual([ann.titles(), bob.titles(), await restorable()], [[], ['A'], ['deleted A']]);
   assert.equal(await bob.use(removeStoredCopies), 1);
-  await server.openBrowser().use(syncRecords);
+  await server.openBrowser().use(downloadAll);
   assert.deepEqual(listedTexts(), []);
   bob.edit('B');
   for (const browser of [bob, ann]) await browser.sync();
@@ -214,6 +260,7 @@ test.slow('Sign out uploads, leaves no text in the browser, and deletes nothing 
 test.slow('a sync in another tab does not bring back what Sign out has just removed', async (context) => {
   const { server, ann, bob } = await shareLesson(context);
   bob.edit('B');
+  addMyLecture({ id: 'monday', title: 'Monday', lessons: [] });
   await bob.sync();
   const { intercept } = server;
   server.intercept = async (deliver) => {
@@ -221,9 +268,9 @@ test.slow('a sync in another tab does not bring back what Sign out has just remo
     await ann.use(removeStoredCopies);
     return deliver();
   };
-  await ann.sync();
+  await ann.use(syncRecords);
   await syncRecords(0); // A later sync of a page that was opened before.
-  assert.deepEqual(ann.titles(), []);
+  assert.deepEqual([ann.titles(), readMyLectures()], [[], []]);
 });
 
 test.slow('Sign out keeps what the server refuses, and everything if its storage is damaged', async (context) => {
@@ -247,16 +294,53 @@ test.slow('a browser that is not signed in sends and receives nothing', async (c
   assert.equal((await server.contents()).length, 1);
 });
 
-test.slow('200 lessons arrive in their order, and a sync without changes is one request', async (context) => {
-  const server = startServer(context);
-  const [ann, bob] = [server.openBrowser(), server.openBrowser()];
-  for (let week = 0; week < 200; week += 1) await ann.use(() => addMyLesson(lesson(`Week ${week}`)));
+test.slow('a copied profile keeps both texts, with fewer or with more edits than its original', async (context) => {
+  for (const [originalCount, copyCount] of [
+    [3, 1],
+    [1, 3],
+  ]) {
+    const { server, ann, id } = await shareLesson(context);
+    const copy = server.openBrowser(createStorage(ann.storage.entries()));
+    const tab = copy.use(openTab);
+    tab.open(lesson('A'), 'list', id);
+    for (let count = 1; count <= copyCount; count += 1) {
+      tab.edit(lesson(`Copy ${count}`));
+      storeStampBook(readLocal().book); // As a sync does whose upload fails.
+    }
+    for (let count = 1; count <= originalCount; count += 1) {
+      ann.edit(`Ann ${count}`);
+      await ann.sync();
+    }
+    await copy.use(syncRecords);
+    await ann.sync();
+    assert.deepEqual(ann.titles().sort(), [`Ann ${originalCount}`, `Copy ${copyCount}`]);
+    context.mock.restoreAll();
+  }
+});
+
+test.slow('after a very old backup, the newer text keeps the id, and the backup’s is listed too', async (context) => {
+  const { server, ann, id } = await shareLesson(context);
+  copyFileSync(server.file, `${server.file}.backup`);
+  for (let count = 1; count <= 25; count += 1) {
+    ann.edit(`B${count}`);
+    await ann.sync();
+  }
+  copyFileSync(`${server.file}.backup`, server.file);
+  await ann.sync();
+  await server.openBrowser().use(downloadAll);
+  assert.deepEqual([listedTexts().sort(), recordOf(lesson('B25')).id], [[lesson('A'), lesson('B25')], id]);
+});
+
+test.slow('a last edit that was sent while the page closed does not conflict with a later one', async (context) => {
+  const { server, ann, bob } = await shareLesson(context);
+  const { intercept } = server;
+  server.intercept = (deliver, { method }) => deliver().then((response) => (method ? assert.fail() : response));
+  ann.edit('B');
   await ann.use(syncRecords);
-  const requestsOfSync = async () => {
-    fetch.mock.resetCalls();
-    await bob.use(syncRecords);
-    return fetch.mock.callCount();
-  };
-  assert.deepEqual([await requestsOfSync(), await requestsOfSync()], [5, 1]);
-  assert.deepEqual(bob.use(readMyLessons), ann.use(readMyLessons));
+  server.intercept = intercept;
+  await bob.sync();
+  bob.tab.refresh();
+  bob.edit('C');
+  for (const browser of [bob, ann]) await browser.sync();
+  assert.deepEqual(ann.titles(), ['C']);
 });

@@ -47,7 +47,36 @@ def test_upload_may_exceed_other_requests_but_not_its_own_limit(tmp_path: Path) 
     assert put(190_000)["isStored"]
 
 
+def test_upload_replaces_only_a_text_that_its_browser_has_seen(tmp_path: Path) -> None:
+    client = records_client(SqliteRecordStore(tmp_path))
+
+    def put(text: str | None, count: int, replaces: list[str]) -> bool:
+        body = {**upload(text, a=count), "replaces": replaces}
+        return client.put(VERSIONS, json=body, headers=TEACHER).json["isStored"]
+
+    assert put("A", 1, [])
+    assert put("Original", 2, ["A"])
+    # A copied profile has the same name, so its clock seems to descend from the stored one.
+    assert not put("Copy", 5, ["A"])
+    assert not put(None, 5, ["A"])
+    assert put(None, 5, ["A", "Original"])
+    assert put("Copy", 6, ["A"])
+
+
+def test_index_describes_a_lesson_without_its_text(tmp_path: Path) -> None:
+    client = records_client(SqliteRecordStore(tmp_path))
+    body = {**upload("A"), "minutes": 12}
+    body["content"] |= {"slug": "week-1", "kind": "challenge", "text": "Notes"}
+    assert client.put(VERSIONS, json=body, headers=TEACHER).json["isDurable"]
+    index = client.get(INDEX, headers=TEACHER)
+    (head,) = index.json["current"]
+    assert (head["slug"], head["kind"], head["minutes"]) == ("week-1", "challenge", 12)
+    assert index.json["isDurable"]
+    assert "Notes" not in index.text
+
+
 INVALID = {
+    "negative minutes": {"minutes": -1},
     "not JSON": "{",
     "deep nesting": "[" * 100_000,
     "the key of a restorable version": {"id": "x.A"},

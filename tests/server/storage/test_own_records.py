@@ -175,6 +175,7 @@ def test_damaged_file_confirms_nothing_and_is_left_alone(tmp_path: Path) -> None
 
 def check_sample(records: Records) -> None:
     assert records.texts() == (["B", None], ["replaced A", "deleted C"])
+    assert json.loads(records.store.read_heads()["x"])["kind"] == "lesson"  # Listing added it.
     assert records.save("D", a=2, b=1)
 
 

@@ -3,7 +3,9 @@
 import { returnLabel, startDetour } from '../../queries/screen/detour.js';
 import { createButton, firstClickOnly, html, text } from '../../lib/dom.js';
 import { readLatestDraft } from '../../saved/latest_draft.js';
-import { migrateLessons, readMyLessons } from '../../saved/my_lessons.js';
+import { listMyLessons } from '../../saved/lesson_index.js';
+import { migrateLessons } from '../../saved/my_lessons.js';
+import { fetchMyLesson } from '../../saved/record_downloads.js';
 import { syncRecords } from '../../saved/record_sync.js';
 import { labelLessons } from '../../saved/lesson_titles.js';
 import { messageOf } from '../../lib/error_text.js';
@@ -16,7 +18,14 @@ import { urlOf } from '../../lib/urls.js';
 
 /** @typedef {{id: string, title: string, courseNumber: number|null, minutes: number|null}} LessonCard */
 
-const readDraftLessons = () => readMyLessons().filter(({ kind }) => kind === 'lesson');
+const readDraftLessons = () => listMyLessons().filter(({ kind }) => kind === 'lesson');
+
+/** Returns the target that moves a class to one of the user's lessons. Rejects with a user-facing message. @param {string} id */
+async function fetchDraftTarget(id) {
+  const lesson = await fetchMyLesson(id);
+  if (!lesson) throw new Error(t('mine.missing'));
+  return { draft: lesson.text };
+}
 
 /**
  * Creates the dialog, which lists the detours, the editor's lessons, the class's own and then the whole course.
@@ -48,24 +57,28 @@ export function createLessonPicker({ model, ask, dispatch }) {
   /** @param {unknown} error */
   const showProblem = (error) => text(problem, messageOf(error));
 
-  /** Returns the draft that the class is in, if this browser keeps it. */
+  /** Returns the draft that the class is in, if it is one of the user's lessons. This browser's copy comes first. */
   function currentDraft() {
     const { lesson, draft } = model().session;
-    return draft && lesson ? readDraftLessons().find(({ slug }) => slug === lesson.id) : undefined;
+    const matches = draft && lesson ? readDraftLessons().filter(({ slug }) => slug === lesson.id) : [];
+    return matches.find((each) => each.text !== undefined) ?? matches.at(0);
   }
 
   /**
    * @param {string} name
    * @param {string} detail
-   * @param {{lesson: string}|{draft: string}} target
+   * @param {{lesson: string}|(() => Promise<{draft: string}>)} target
    * @param {boolean} isCurrent
    */
   function item(name, detail, target, isCurrent) {
-    const move = () =>
-      ask('goto', { ...target, language: language() }).then(
-        () => root.close(),
-        (error) => showProblem(t('class.goto.failed', { title: name, problem: messageOf(error) })),
-      );
+    async function move() {
+      try {
+        await ask('goto', { ...(typeof target === 'function' ? await target() : target), language: language() });
+        root.close();
+      } catch (error) {
+        showProblem(t('class.goto.failed', { title: name, problem: messageOf(error) }));
+      }
+    }
     return createButton([html('strong', { text: name }), html('span', { text: detail })], firstClickOnly(move), {
       class: isCurrent ? 'multiline primary' : 'multiline',
       'aria-current': isCurrent && 'true',
@@ -82,10 +95,13 @@ export function createLessonPicker({ model, ask, dispatch }) {
     return item(name, facts.join(' · '), { lesson: id }, !draft && id === lesson?.id);
   }
 
-  /** @param {ReturnType<typeof labelLessons>[number]} labeled */
-  function draftItem({ lesson, title: name, detail }) {
-    const details = [lesson.id === readLatestDraft().id && t('class.goto.draft.open'), detail];
-    return item(name, details.filter(Boolean).join(' · '), { draft: lesson.text }, lesson.id === currentDraft()?.id);
+  /** Creates the items of the user's own lessons. */
+  function draftItems() {
+    const [open, current] = [readLatestDraft().id, currentDraft()?.id];
+    return labelLessons(readDraftLessons()).map(({ lesson: { id }, title: name, detail }) => {
+      const details = [id === open && t('class.goto.draft.open'), detail];
+      return item(name, details.filter(Boolean).join(' · '), () => fetchDraftTarget(id), id === current);
+    });
   }
 
   /** Creates the item of a draft that the room stores, which any device can open. @param {{id: string, title: string}} draft */
@@ -134,7 +150,7 @@ export function createLessonPicker({ model, ask, dispatch }) {
       ...drafts.filter((each) => each.id === id).map(plannedDraftItem),
     ]);
     list.replaceChildren(
-      ...group(t('mine.title'), labelLessons(readDraftLessons()).map(draftItem)),
+      ...group(t('mine.title'), draftItems()),
       ...group(t('class.goto.plan'), planned),
       ...group(t('header.home'), lessons.map(lessonItem)),
     );

@@ -4,7 +4,7 @@
  */
 
 import { t } from '../../../lib/i18n.js';
-import { readMyLessons } from '../../../saved/my_lessons.js';
+import { listMyLessons } from '../../../saved/lesson_index.js';
 import { UNMET_CHECK } from '../draft_check.js';
 import { createClusterRow } from './cluster_form.js';
 import { setLessonTitle, setSummary } from './edits.js';
@@ -86,7 +86,7 @@ export function createStepsView(bar, list, host) {
 
   /** @param {string} source @param {string} typed */
   function retitle(source, typed) {
-    const ownIds = readMyLessons().map(({ slug }) => slug);
+    const ownIds = listMyLessons().map(({ slug }) => slug);
     return setLessonTitle(source, typed, String(list.dataset.builtinIds).split(' '), ownIds);
   }
 
