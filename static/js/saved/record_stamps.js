@@ -29,6 +29,7 @@ import { evictRunsUntil } from './stored_runs.js';
  * @property {string[]} [earlier] The latest digests that were agreed before that, or uploaded. The server may have any of
  *   them, because a response can get lost, and a backup can be restored.
  * @property {string} [confirmed] The digest of the text that the server's durable storage held at the last sync.
+ * @property {string} [deleted] The digest of the text that the user deleted.
  * @property {string} [copyOf] The record that another browser edited at the same time, if this is the resulting copy.
  * @property {boolean} [isFromServer] Whether that copy has the server's text instead of this browser's.
  * @property {boolean} [isRemoved] Whether the end of a sign-in has removed the record from this browser.
@@ -127,7 +128,9 @@ export function stampDeletion(id, head) {
   const book = readStampBook();
   if (head) book.stamps[id] = { clock: head.clock, digest: head.digest, agreed: head.digest };
   if (!book.stamps[id]) return true;
+  const { digest } = book.stamps[id];
   stampChange(book, id, DELETED);
+  book.stamps[id].deleted = digest;
   return storeStampBook(book);
 }
 

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { EditorView } from '@codemirror/view';
 import { Socket } from 'socket.io-client';
 import { rememberTaught } from '../../../static/js/saved/taught_rooms.js';
+import { t } from '../../../static/js/lib/i18n.js';
 import { readExercise } from '../../../static/js/saved/draft.js';
 import { readLatestDraft } from '../../../static/js/saved/latest_draft.js';
 import { readMyLessons } from '../../../static/js/saved/my_lessons.js';
@@ -220,7 +221,8 @@ test('an edit after many Undos leaves the undone work listed, but Redo leaves on
   press('undo');
   page.type('#');
   page.type(' Other');
-  assert.deepEqual(listedTexts(), [`${MONDAY}# Other`, `${MONDAY}#1#2#3`]);
+  const backup = MONDAY.replace('Monday', JSON.stringify(t('mine.copy.undone', { title: 'Monday' })));
+  assert.deepEqual(listedTexts(), [`${MONDAY}# Other`, `${backup}#1#2#3`]);
 });
 
 test('the keys for Undo and Redo work outside the fields, but not in a dialog', async (context) => {

@@ -318,6 +318,18 @@ test.slow('a copied profile keeps both texts, with fewer or with more edits than
   }
 });
 
+test.slow('a tab that missed an edit and then a deletion does not replace that edit on the server', async (context) => {
+  const { server, ann, id } = await shareLesson(context);
+  const stale = ann.use(openTab);
+  stale.open(lesson('A'), 'list', id);
+  ann.edit('B');
+  await ann.sync();
+  deleteMyLesson(id);
+  stale.edit(lesson('C'));
+  await ann.sync();
+  assert.deepEqual((await server.contents()).map(({ title }) => title).sort(), ['B', 'C']);
+});
+
 test.slow('after a very old backup, the newer text keeps the id, and the backup’s is listed too', async (context) => {
   const { server, ann, id } = await shareLesson(context);
   copyFileSync(server.file, `${server.file}.backup`);
