@@ -2,7 +2,7 @@
 
 /**
  * Creates the part that holds the lock. A browser releases it when the page is hidden, so it is renewed on return.
- * @returns {import('../types.js').ViewPart}
+ * @returns {{update: (model: {classroom: {projecting: boolean}}) => void}}
  */
 export function createWakeLock() {
   let isWanted = false;

@@ -60,8 +60,9 @@ export function deckLessons(runs) {
 function createLink({ url, box, run }, places) {
   const place = run && places.get(run);
   if (!place && !SAFE_LINK.test(url)) return null;
+  // `data-sandbox` hides the link in a file without the engine.
   const link = place
-    ? html('a', { href: `#${place}`, 'data-run': place, 'aria-label': run.title })
+    ? html('a', { href: `#${place}`, 'data-run': place, 'data-sandbox': run.sandbox, 'aria-label': run.title })
     : html('a', { href: url, target: '_blank', rel: 'noopener noreferrer', 'aria-label': url.split('#')[0] });
   BOX_SIDES.forEach((side, index) => link.style.setProperty(side, `${box[index]}%`));
   return link;

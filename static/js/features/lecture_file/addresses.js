@@ -1,6 +1,7 @@
 /**
  * An offline file's address ends in an item and a step, as in `#3.6`, followed by `p` while presenting. If the item's page
- * has moved to another URL, that comes last, as in `#sandbox/sandbox?nodes=5`.
+ * has moved to another URL, that comes last, as in `#sandbox/sandbox?nodes=5`. In a deck, `#10` is page 10, and `#10-2`
+ * is the second run after it.
  */
 
 import { findItem, findLesson, sandbox } from './items.js';
@@ -46,5 +47,5 @@ export function addressOf(target) {
   const [file] = location.href.split('#');
   if (!target) return `${file}#`;
   const { item, step, isPresenting, url = '' } = target;
-  return `${file}#${item.place}${step ? `.${step}` : ''}${isPresenting ? 'p' : ''}${url}`;
+  return `${file}#${item.place}${step && !item.isPage ? `.${step}` : ''}${isPresenting ? 'p' : ''}${url}`;
 }

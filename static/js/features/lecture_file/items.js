@@ -5,7 +5,9 @@
  * @property {HTMLElement} element
  * @property {string} place Its name in the file's address.
  * @property {string} title
- * @property {number} steps
+ * @property {number} steps The number of steps that it shows.
+ * @property {number} [first] In a deck, the lesson's step at which it starts, counting from 1.
+ * @property {boolean} isPage Whether it is a page of a deck.
  * @property {string} [lesson] A lesson's id.
  * @property {string} [url] The URL that a sandbox would have on a server.
  */
@@ -14,8 +16,10 @@
 const readItem = (element, index) => ({
   element,
   place: element.dataset.place ?? String(index + 1),
-  title: element.querySelector('strong')?.textContent ?? '',
+  title: element.dataset.title ?? element.querySelector('strong')?.textContent ?? '',
   steps: Number(element.dataset.steps),
+  first: Number(element.dataset.first) || undefined,
+  isPage: element.classList.contains('offline-page'),
   lesson: element.dataset.lesson,
   url: element.dataset.sandbox === undefined ? undefined : `/sandbox?${element.dataset.sandbox}`,
 });
@@ -39,8 +43,11 @@ const isAvailable = ({ element }) => !element.hidden;
 /** @param {string} [place] */
 export const findItem = (place) => allItems.filter(isAvailable).find((each) => each.place === place);
 
+/** The lessons to which another lesson may link. An excerpt from the middle of one numbers its steps differently. */
+export const linkableLessons = items.filter(({ lesson, first = 1 }) => lesson && first === 1);
+
 /** @param {string} id */
-export const findLesson = (id) => items.find((each) => each.lesson === id);
+export const findLesson = (id) => linkableLessons.find((each) => each.lesson === id);
 
 /**
  * Returns the item after or before another, if there is one.
@@ -71,7 +78,8 @@ const pictureOf = (id) => document.querySelector(`img[data-picture="${id}"]`)?.g
 
 /** Returns the rest of an item's page. @param {Item} item */
 async function payloadOf({ element }) {
-  const packed = await unpack(element.lastElementChild);
+  const holder = findItem(element.dataset.same)?.element ?? element; // A deck stores a lesson once for all its excerpts.
+  const packed = await unpack(holder.lastElementChild);
   return packed.replace(/\0(\w+)\0/g, (_, id) => pictureOf(id));
 }
 

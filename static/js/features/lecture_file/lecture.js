@@ -2,15 +2,18 @@
 
 import { newVisit } from '../../lib/lecture_frame.js';
 import { createTheme } from '../../ui/theme.js';
+import { createWakeLock } from '../../ui/wake_lock.js';
 import { addressOf, currentTarget, targetOfLink } from './addresses.js';
 import { createFileEngine } from './engine.js';
 import { createFrames } from './frames.js';
-import { items, neighborOf, sandbox } from './items.js';
+import { findItem, items, linkableLessons, neighborOf, sandbox } from './items.js';
 import { createList } from './list.js';
+import { createPages } from './pages.js';
 import { savedStep } from './places.js';
 
 /** @import { EngineProblem, FrameMessage } from '../../lib/lecture_frame.js' */
 /** @import { Target } from './addresses.js' */
+/** @import { Item } from './items.js' */
 
 /** @param {string} id */
 const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -28,6 +31,17 @@ function currentVisit() {
 /** Returns whether a URL is shown by the sandbox's page, as a bug's run is too. @param {string} [url] */
 const needsSandbox = (url) => /^\/(sandbox|run)\b/.test(url ?? '');
 
+/**
+ * Returns the settings that say which of a lesson's steps to show. An address counts the steps of an excerpt from 1.
+ * @param {Item} item
+ * @param {number} [step]
+ * @returns {Pick<import('../../lib/lecture_frame.js').FrameSettings, 'step'|'excerpt'>}
+ */
+function stepsToShow({ first, steps }, step) {
+  if (!first) return { step: String(step ?? '') };
+  return { step: String(first + Math.min(step || 1, steps) - 1), excerpt: [first, first + steps - 1] };
+}
+
 /** Makes a file's only lesson the address, unless the user has already chosen another or the list. */
 function skipList() {
   if (location.href.includes('#')) return;
@@ -44,38 +58,53 @@ export function startLecture(opensOnList) {
   let shown = null;
   let showsNotes = false;
   const engine = createFileEngine();
+  const wakeLock = createWakeLock();
   const frames = createFrames(byId('lecture'), onMessage);
   const list = createList(byId('lecture'), { visit, present });
+  const pages = createPages({ turn, leave: leavePage, onNotes: (isOpen) => (showsNotes = isOpen) });
 
   /** @param {Target} target @param {boolean} reportsProblem */
   function openFrame({ item, step, isPresenting = false, url: movedTo }, reportsProblem) {
     const problem = engine.problem();
     const url = problem ? undefined : (movedTo ?? item.url);
-    if (isPresenting) engine.warmUp(); // The first what-if must not keep a room waiting.
+    pages.release();
     void frames.open(sandbox && needsSandbox(url) ? sandbox : item, {
       visit: currentVisit(),
-      step: String(step ?? ''),
+      ...stepsToShow(item, step),
       isPresenting,
       showsNotes,
       next: neighborOf(item, 1)?.title,
       url,
       turnsPages: Boolean(item.url) && item !== sandbox,
-      lessons: items.flatMap(({ lesson }) => lesson ?? []),
+      lessons: linkableLessons.flatMap(({ lesson }) => lesson ?? []),
       problem,
       reportsProblem,
     });
   }
 
+  /** @param {Item} item */
+  async function openPage(item) {
+    if (!(await pages.open(item, showsNotes))) return;
+    byId('loading').hidden = true;
+    frames.close();
+  }
+
   function show(reportsProblem = false) {
-    const left = shown?.item;
-    shown = currentTarget();
+    const target = currentTarget();
+    const isListed = target?.item.isPage && !target.isPresenting; // A reader scrolls through a deck's pages.
+    const left = isListed ? target.item : shown?.item;
+    shown = isListed ? null : target;
     byId('loading').hidden = !shown;
+    wakeLock.update({ classroom: { projecting: Boolean(shown?.item.isPage) } }); // A run's frame has its own.
     if (shown) {
       list.hide();
-      openFrame(shown, reportsProblem);
+      if (shown.isPresenting) engine.warmUp(); // The first what-if must not keep a room waiting.
+      if (shown.item.isPage) void openPage(shown.item);
+      else openFrame(shown, reportsProblem);
     } else {
       showsNotes = false;
       frames.close();
+      pages.close();
       exitFullScreen();
       list.show(left);
     }
@@ -87,27 +116,47 @@ export function startLecture(opensOnList) {
     show();
   }
 
-  /** Moves to the next item's start or the previous one's end, without adding to the history. @param {1|-1} direction */
-  function turn(direction) {
-    const item = shown && neighborOf(shown.item, direction);
-    if (!item) return;
-    const step = direction > 0 ? 1 : item.steps;
-    history.replaceState(null, '', addressOf({ item, step, isPresenting: shown?.isPresenting }));
+  /** Shows an address without adding to the history. @param {Target|null} target */
+  function replace(target) {
+    history.replaceState(null, '', addressOf(target));
     show();
   }
 
-  function present() {
+  /** Moves to the next item's start or the previous one's end. @param {1|-1} direction */
+  function turn(direction) {
+    const item = shown && neighborOf(shown.item, direction);
+    if (item) replace({ item, step: direction > 0 ? 1 : item.steps, isPresenting: shown?.isPresenting });
+    else if (shown && !shown.isPresenting) visit(null);
+  }
+
+  /** Returns from a presented page to its place in the list. */
+  function leavePage() {
+    replace(shown && { item: shown.item });
+  }
+
+  /** Opens the run that a page links to. @param {MouseEvent} event */
+  function onClick(event) {
+    const place = event.target instanceof HTMLElement ? event.target.dataset.run : undefined;
+    if (!place || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    const item = findItem(place);
+    if (item) visit({ item, isPresenting: shown?.isPresenting });
+  }
+
+  /** @param {Item} item */
+  function present(item) {
     document.documentElement.requestFullscreen?.().catch(() => {}); // If it is denied, the lesson fills the window.
-    visit({ item: items[0], step: 1, isPresenting: true });
+    visit({ item, step: 1, isPresenting: true });
   }
 
   /** @param {Extract<FrameMessage, {type: 'drawn'}>} message */
   function onDrawn({ step = shown?.step, isPresenting, theme }) {
-    if (!shown) return;
+    if (!shown || shown.item.isPage) return;
     if (shown.isPresenting && !isPresenting) exitFullScreen();
     shown = { ...shown, step, isPresenting };
     document.documentElement.dataset.theme = theme;
     byId('loading').hidden = true;
+    pages.close();
     frames.reveal();
     history.replaceState(history.state, '', addressOf(shown));
   }
@@ -143,6 +192,7 @@ export function startLecture(opensOnList) {
 
   createTheme(() => {});
   addEventListener('popstate', () => show());
+  addEventListener('click', onClick);
   if (!opensOnList) skipList();
   show();
 }

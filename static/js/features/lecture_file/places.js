@@ -1,6 +1,6 @@
 /** Shows in the list how far a student has come, from the progress that each lesson's page saves in the browser. */
 
-import { readProgress } from '../../saved/lesson_progress.js';
+import { readProgress, seenSteps } from '../../saved/lesson_progress.js';
 
 /** @import { Item } from './items.js' */
 
@@ -9,8 +9,14 @@ import { readProgress } from '../../saved/lesson_progress.js';
  * steps belongs to another lesson with the same id.
  * @param {Item} item
  */
-function progressOf({ lesson, steps }) {
+function progressOf({ lesson, steps, first }) {
   const progress = lesson ? readProgress()[lesson] : undefined;
+  if (progress && first) {
+    // A deck's excerpt has no summary, so it is finished once its last step has been seen.
+    const seen = seenSteps(progress).map((index) => index + 2 - first);
+    const step = Math.max(0, ...seen.filter((number) => number <= steps));
+    return { step, done: step === steps };
+  }
   return progress?.of === steps ? progress : undefined;
 }
 
