@@ -11,6 +11,7 @@ from raftviz.cli.progress import showing_progress
 from raftviz.course import challenges, lessons
 from raftviz.course.challenges.authoring import as_written
 from raftviz.course.challenges.catalog import builtin_ids
+from raftviz.course.lessons.diagnostics.warnings import UNFINISHED_QUESTION
 from raftviz.course.lessons.execution import runner
 from raftviz.course.lessons.execution.legacy_rules import (
     bugs_line,
@@ -18,7 +19,6 @@ from raftviz.course.lessons.execution.legacy_rules import (
     fallback_warning,
 )
 from raftviz.course.lessons.loader import with_other_errors
-from raftviz.course.lessons.syntax.warnings import UNFINISHED_QUESTION
 from raftviz.errors import Error, LessonError, Part
 from raftviz.explain.narrate.formatting import property_name
 from raftviz.i18n.console import console_text
