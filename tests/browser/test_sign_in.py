@@ -5,7 +5,7 @@ from contextlib import closing
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.classroom import PHONE, pairing_link, start_class
+from tests.browser.classroom import PHONE, dispatch, pairing_link, start_class
 from tests.browser.room import Room
 from tests.server.network_helpers import start_with_button, token_url
 from tests.server.process import Client
@@ -88,10 +88,14 @@ def test_signing_in_claims_the_classes_and_signing_out_locks_them(context, start
     listed = page.request.get(f"{server.url}/api/classes.json", headers=home).json()["classes"]
     assert [each["room"] for each in listed] == [room]
 
+    dispatch(remote, type="showReport")
+    report = remote.page.get_by_role("dialog", name="Class report")
+    expect(report).to_be_visible()
     page.goto(f"{server.url}/teach")
     page.get_by_role("button", name="Sign out").click()
     expect(page).to_have_url(f"{server.url}/teacher")
     remote.wait_for("model.role === 'viewer'")
+    expect(report).to_be_hidden()
     assert room not in page.evaluate("localStorage['raftviz:classes']")
     page.goto(f"{server.url}/room/{room}?screen=report")
     expect(page.get_by_label("Teacher key")).to_be_visible()
