@@ -36,3 +36,12 @@ declare module 'gifenc' {
   };
   export default gifenc;
 }
+
+declare module 'pdfjs-resources' {
+  /** pdf.js's character maps and symbol fonts, in base64 by file name. The build makes this module. */
+  const files: Record<string, string>;
+  export default files;
+}
+
+declare module 'pdfjs-dist/legacy/build/pdf.worker.mjs';
+declare module 'pdfjs-dist/wasm/*';

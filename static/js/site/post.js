@@ -19,3 +19,19 @@ export async function post(path, source = '') {
   if (!result.ok) throw new Error(describeError({ ...result.error, where: null }), { cause: result.error });
   return result;
 }
+
+/** The wait before a lesson is sent again, once the browser has reached the server's rate limit, ms. */
+const RETRY_DELAY = 1000;
+
+/**
+ * Sends one of many draft lessons. It works like `post`, but waits for the server's rate limit.
+ * @param {string} path
+ * @param {string} [source]
+ * @returns {Promise<any>}
+ */
+export const postPatiently = (path, source) =>
+  post(path, source).catch(async (error) => {
+    if (error.cause?.kind !== 'drafts.fast') throw error;
+    await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY));
+    return postPatiently(path, source);
+  });

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { importLecture } from '../../../../static/js/features/classroom/lecture_import.js';
+import { fromRecord } from '../../../../static/js/features/deck/deck_download.js';
 import { t } from '../../../../static/js/lib/i18n.js';
 import { ownIdOf } from '../../../../static/js/queries/lesson/lesson_plan.js';
 import { MAX_DRAFT_BYTES } from '../../../../static/js/saved/draft.js';
@@ -13,8 +14,10 @@ import { useHappyDom } from '../../happy_dom.js';
 import { createStorage, listedTexts } from '../../saved/own_lessons.js';
 
 const SAMPLE = readFileSync(new URL('../../../fixtures/lecture_file/format-1.html', import.meta.url), 'utf8');
+const DECK_SAMPLE = readFileSync(new URL('../../../fixtures/lecture_file/format-2.html', import.meta.url), 'utf8');
 const SOURCES = /(?<=id="raftviz-lecture">)[^<]*/;
 const LECTURE = JSON.parse(SOURCES.exec(SAMPLE)[0]);
+const DECK = JSON.parse(SOURCES.exec(DECK_SAMPLE)[0]).deck;
 const [BUILTIN, OWN] = LECTURE.lessons;
 
 /** Returns the sample with other values in its lecture. */
@@ -67,6 +70,35 @@ test('the sample of format 1 reopens, however the file was saved', async (contex
     assert.deepEqual(storedLectures(), [['Elections <1>', 'election', OWN.source]]);
     assert.deepEqual([id, addedCount], [readMyLectures()[0].id, 1]);
   }
+});
+
+test('the sample of format 2 restores the runs of its deck', async (context) => {
+  startOver(context);
+  const { deck, names } = await open(DECK_SAMPLE);
+  const { runs, ...rest } = fromRecord(deck, names);
+  assert.deepEqual(rest, { name: 'Elections <1>.pdf', texts: DECK.texts, removedLinks: DECK.removedLinks });
+  assert.deepEqual(
+    runs.map(({ lesson, sandbox, page, first, last, isByHand }) => [lesson ?? sandbox, page, first, last, isByHand]),
+    [
+      ['election', 1, 7, undefined, undefined],
+      [`draft:${readMyLessons()[0].id}`, 2, 1, 1, true],
+      ['nodes=5', 2, 1, undefined, true],
+    ],
+  );
+});
+
+test('a deck without lessons reopens, and makes no lecture', async (context) => {
+  startOver(context);
+  const deck = { ...DECK, runs: DECK.runs.slice(2) };
+  assert.deepEqual((await open(fileWith({ format: 2, deck, lessons: [] }))).deck, deck);
+  assert.deepEqual(everything(), [[], []]);
+});
+
+test("a deck's earlier edition is its lesson in the lecture", async (context) => {
+  startOver(context);
+  const deck = { ...DECK, runs: [{ ...DECK.runs[0], edition: 'election-1' }] };
+  await open(fileWith({ format: 2, deck, lessons: [{ ...BUILTIN, id: 'election-1', builtin: false }] }));
+  assert.deepEqual(storedLectures(), [[LECTURE.title, 'election']]);
 });
 
 test('a built-in lesson that is gone returns from its source, and an own one never by its id', async (context) => {
@@ -136,6 +168,11 @@ test('a file that cannot be reopened gets its own error, and changes nothing', a
     [fileWith({ lessons: [] }), 'damaged'],
     [fileWith({ lessons: [OWN, null] }), 'damaged'],
     [fileWith({ lessons: [ownLesson(7)] }), 'damaged'],
+    ...[7, { ...DECK, texts: null }].map((deck) => [fileWith({ format: 2, deck }), 'damaged']),
+    ...[{ lesson: 2 }, { page: 3 }, { last: 6 }, { links: null }].map((change) => [
+      fileWith({ format: 2, deck: { ...DECK, runs: [{ ...DECK.runs[0], ...change }] } }),
+      'damaged',
+    ]),
     [fileWith({ format: 3, lessons: {} }), 'newer'],
     [asHuge(Buffer.from([0x00, 0xff])), 'foreign'],
     [SAMPLE.replace('id="raftviz-lecture"', 'id="user-raftviz-lecture"'), 'changed'],
