@@ -4,24 +4,29 @@
  * The stored value is `{version: 1, marks: {RECORD_ID: SIGN_IN_ID, …}}`.
  */
 
-import { readStoredValue, writeStoredValue } from '../lib/storage.js';
+import { readStoredValue } from '../lib/storage.js';
+import { updateStoredValue } from './shared_updates.js';
 import { currentShortSignIn } from './short_sign_in.js';
 import { evictRunsUntil } from './stored_runs.js';
 
 const KEY = 'raftviz:sign-in-marks';
 const VERSION = 1;
 
-/** @returns {Record<string, string>} */
-function readMarks() {
-  const stored = readStoredValue(KEY);
-  return (stored?.version === VERSION && stored.marks) || {};
-}
+/** @param {any} stored @returns {string[][]} The pairs of a record's id and its sign-in's. */
+const marksIn = (stored) => Object.entries((stored?.version === VERSION && stored.marks) || {});
 
-/** Stores the marks, and returns whether it did. A later version's are left alone. @param {Record<string, string>} marks */
-function storeMarks(marks) {
+/**
+ * Changes the marks, and returns whether they were stored. A later version's are left alone.
+ * @param {(marks: string[][]) => string[][]} change
+ */
+function updateMarks(change) {
   if (readStoredValue(KEY)?.version > VERSION) return false;
-  const value = Object.keys(marks).length > 0 ? { version: VERSION, marks } : null;
-  return evictRunsUntil(() => writeStoredValue(KEY, value));
+  /** @param {unknown} stored */
+  function changeValue(stored) {
+    const marks = change(marksIn(stored));
+    return marks.length > 0 ? { version: VERSION, marks: Object.fromEntries(marks) } : null;
+  }
+  return evictRunsUntil(() => updateStoredValue(KEY, changeValue));
 }
 
 /**
@@ -35,15 +40,14 @@ export function markAdded(records, readList) {
   if (!signIn) return true;
   const known = new Set(readList().map(({ id }) => id));
   const added = records.filter(({ id }) => !known.has(id)).map(({ id }) => [id, signIn]);
-  return added.length === 0 || storeMarks({ ...readMarks(), ...Object.fromEntries(added) });
+  return added.length === 0 || updateMarks((marks) => [...marks, ...added]);
 }
 
 /** Returns the ids of the marked records whose sign-in has ended. */
 export function findEndedMarks() {
   const signIn = currentShortSignIn();
-  return Object.entries(readMarks()).flatMap(([id, mark]) => (mark === signIn ? [] : [id]));
+  return marksIn(readStoredValue(KEY)).flatMap(([id, mark]) => (mark === signIn ? [] : [id]));
 }
 
 /** @param {Set<string>} ids */
-export const removeMarks = (ids) =>
-  storeMarks(Object.fromEntries(Object.entries(readMarks()).filter(([id]) => !ids.has(id))));
+export const removeMarks = (ids) => updateMarks((marks) => marks.filter(([id]) => !ids.has(id)));

@@ -106,6 +106,20 @@ def test_presenters_token_needs_the_key_but_a_remote_and_a_helper_do_not(stack, 
     phone.request_ok("report")
 
 
+def test_teachers_presented_draft_needs_the_key_even_after_a_restart(stack, tmp_path):
+    settings = {"RAFTVIZ_DATA": str(tmp_path), "RAFTVIZ_TEACHER_KEY": KEY}
+    first = started(stack, Server(port=0, **settings))
+    teacher = connect(stack, first, **TEACHER)
+    students = connect(stack, first).open(draft=starter_lesson())
+    teachers = teacher.open(draft=starter_lesson())
+    teacher.request_ok("pause")  # It waits for the room's update.
+    first.stop()
+    signed_out = connect(stack, started(stack, Server(port=0, **settings)))
+    address = {"protocol": 1, "room": teachers["room"], "token": teachers["token"]}
+    assert signed_out.error("open", address)["kind"] == "class.key"
+    assert rejoin(signed_out, students)["role"] == "presenter"
+
+
 def test_class_without_the_key_is_kept_once_it_is_opened_with_it(stack, tmp_path):
     settings = {"RAFTVIZ_DATA": str(tmp_path), "RAFTVIZ_TEACHER_KEY": KEY}
     first = started(stack, Server(port=0, **settings))
