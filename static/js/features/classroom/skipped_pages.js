@@ -8,7 +8,9 @@ import { hasEmptySummary, hasOnlySlides } from '../../queries/lesson/lesson_endi
 
 /** @param {Model} model */
 const isAtSkippedEnd = (model) =>
-  model.step === untilLastStep(model.lesson?.steps ?? []).at(-1)?.index && skipsClosingPages(model);
+  model.step === untilLastStep(model.lesson?.steps ?? []).at(-1)?.index &&
+  skipsClosingPages(model) &&
+  !model.classroom.joining;
 
 /** Returns whether to offer the lesson's summary. @param {Model} model */
 export const offersSummary = (model) => isAtSkippedEnd(model) && !hasEmptySummary(model.lesson);

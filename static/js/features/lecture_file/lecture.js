@@ -4,6 +4,7 @@ import { newVisit } from '../../lib/lecture_frame.js';
 import { createTheme } from '../../ui/theme.js';
 import { createWakeLock } from '../../ui/wake_lock.js';
 import { addressOf, currentTarget, targetOfLink } from './addresses.js';
+import { showEnd } from './end.js';
 import { createFileEngine } from './engine.js';
 import { createFrames } from './frames.js';
 import { findItem, items, linkableLessons, neighborOf, sandbox } from './items.js';
@@ -42,6 +43,12 @@ function stepsToShow({ first, steps }, step) {
   return { step: String(first + Math.min(step || 1, steps) - 1), excerpt: [first, first + steps - 1] };
 }
 
+/** Returns which kind of lecture the file holds, unless it holds a single lesson. */
+function lectureKind() {
+  if (byId('lecture').hasAttribute('data-own')) return 'own';
+  return items.length > 1 ? 'course' : undefined;
+}
+
 /** Makes a file's only lesson the address, unless the user has already chosen another or the list. */
 function skipList() {
   if (location.href.includes('#')) return;
@@ -74,6 +81,7 @@ export function startLecture(opensOnList) {
       isPresenting,
       showsNotes,
       next: neighborOf(item, 1)?.title,
+      lecture: lectureKind(),
       url,
       turnsPages: Boolean(item.url) && item !== sandbox,
       lessons: linkableLessons.flatMap(({ lesson }) => lesson ?? []),
@@ -127,6 +135,7 @@ export function startLecture(opensOnList) {
     const item = shown && neighborOf(shown.item, direction);
     if (item) replace({ item, step: direction > 0 ? 1 : item.steps, isPresenting: shown?.isPresenting });
     else if (shown && !shown.isPresenting) visit(null);
+    else if (shown && direction > 0) showEnd();
   }
 
   /** Returns from a presented page to its place in the list. */

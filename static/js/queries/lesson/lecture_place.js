@@ -22,7 +22,7 @@ export function lecturePlace(classroom) {
   if (classroom?.taught) return classroom.lecture ?? (classroom.upcoming ? { isOwn: false, isLast: false } : null);
   if (lectureFrame) {
     const { lecture, next } = lectureFrame;
-    return lecture || next !== undefined ? { isOwn: lecture === 'own', isLast: next === undefined } : null;
+    return lecture ? { isOwn: lecture === 'own', isLast: next === undefined } : null;
   }
   const planned = globalThis.location && plannedLessons();
   return planned && (planned.isOwn || planned.plan.length > 1) ? { isOwn: planned.isOwn, isLast: !planned.next } : null;
