@@ -1,11 +1,15 @@
 """The server's copies of a signed-in teacher's lessons and lectures, in two browsers."""
 
+import requests
 from playwright.sync_api import expect
 
 from tests.browser.editor_bar import lesson_menu_item
-from tests.server.own_records import KEY, TEACHER
+from tests.server.own_records import KEY, TEACHER, VERSIONS, upload
+from tests.server.process import DEADLINE
 
 BROKEN = "title: Broken%0Asteps:%0A- elect: node1%0A- title: Second%0A  do: [crash]"
+EXAM = "id: exam\ntitle: Exam\nsummary: A test.\nsteps:\n- {title: One, notes: Confidential}\n"
+HAS_NOTES = "JSON.stringify([localStorage, sessionStorage]).includes('Confidential')"
 
 
 def is_upload(response):
@@ -80,3 +84,50 @@ def test_sign_out_closes_an_open_lesson_and_signing_in_lists_it_again(context, s
     assert "Exam" not in editor.evaluate("JSON.stringify([localStorage, sessionStorage])")
     sign_in()
     expect(page.get_by_role("button", name="Teach Exam")).to_be_visible()
+
+
+def store_exam(server):
+    """Store a lesson with presenter notes, as another browser does."""
+    body = upload("Exam", id="exam")
+    body["content"] |= {"slug": "exam", "text": EXAM}
+    assert requests.put(server.url + VERSIONS, json=body, headers=TEACHER, timeout=DEADLINE).ok
+
+
+def present_exam(page, server):
+    page.goto(f"{server.url}/draft?own=exam")
+    page.wait_for_function("window.raftviz?.model().lesson?.id === 'exam'")
+    assert page.evaluate(HAS_NOTES)
+
+
+def test_sign_out_leaves_no_notes_in_any_tab_also_after_back(context, start_server):
+    server = start_server(RAFTVIZ_TEACHER_KEY=KEY)
+    store_exam(server)
+    browser = context(cold=True)
+    browser.request.post(f"{server.url}/teacher", form={"key": KEY, "stay": "on"})
+    page, presenting, away = (browser.new_page() for _ in range(3))
+    for each in (page, presenting, away):
+        present_exam(each, server)
+    away.goto("about:blank")
+
+    page.goto(f"{server.url}/teacher")
+    page.get_by_role("button", name="Sign out").click()
+    expect(page.get_by_label("Teacher key")).to_be_visible()
+    while "/draft" not in page.url:
+        page.go_back()
+    for each in (page, presenting):
+        expect(each.get_by_text("is not under “My lessons”").first).to_be_visible()
+        assert not each.evaluate(HAS_NOTES)
+    away.goto(f"{server.url}/lesson/election")
+    away.wait_for_function(f"!{HAS_NOTES}")
+
+
+def test_first_page_after_a_short_sign_in_removes_its_lessons(context, start_server):
+    server = start_server(RAFTVIZ_TEACHER_KEY=KEY)
+    store_exam(server)
+    browser = context(cold=True)
+    browser.request.post(f"{server.url}/teacher", form={"key": KEY})
+    page = browser.new_page()
+    present_exam(page, server)
+    browser.clear_cookies()  # As closing the browser does.
+    page.goto(server.url)
+    page.wait_for_function(f"!{HAS_NOTES}")

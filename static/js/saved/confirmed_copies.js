@@ -46,11 +46,11 @@ async function dropOldCopies() {
 
 /**
  * Repeats a write to a full storage, dropping copies of confirmed lessons in between. Those stay listed from the index.
- * @param {() => boolean} write It must read storage again each time.
+ * @param {() => boolean|Promise<boolean>} write It must read storage again each time.
  * @returns {Promise<boolean>} Whether the write succeeded.
  */
 export async function dropCopiesUntil(write) {
-  while (!write()) {
+  while (!(await write())) {
     if (!(await dropOldCopies())) return false;
   }
   return true;
