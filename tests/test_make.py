@@ -262,3 +262,10 @@ def test_server_keeps_running_until_an_invalid_catalog_is_fixed(
 @pytest.mark.parametrize(("arguments", "port"), [([], ""), (["PORT=5001"], "5001")])
 def test_run_passes_only_a_port_that_was_given(arguments: list[str], port: str) -> None:
     assert f"RAFTVIZ_PORT={port} " in plan("run", *arguments)
+
+
+def test_run_gets_node_but_no_npm_packages(tmp_path: Path) -> None:
+    assert "node_modules.sh --only-node" in plan("run")
+    copy_files(tmp_path, "scripts/node_modules.sh")
+    subprocess.run([tmp_path / "scripts/node_modules.sh", "--only-node"], check=True)
+    assert not (tmp_path / "node_modules").exists()

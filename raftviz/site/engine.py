@@ -37,7 +37,7 @@ PRECOMPILED = """
 """The modules and packages of the standard library that the engine imports.
 
 The rest ships as source, which is smaller and quicker to build, and only slower to import.
-A lecture file leaves the rest out.
+A lecture file leaves most of the rest out.
 """
 
 STANDARD_LIBRARY = "python_stdlib.zip"
@@ -70,7 +70,7 @@ def write_engine(
     pyodide, msgspec = pyodide_files(runtime), msgspec_files(runtime)
     standard = unzip(pyodide[STANDARD_LIBRARY])
     room, http = room_bundle(msgspec, lessons, notes, solutions), http_bundle()
-    imported = {path: source for path, source in standard.items() if is_precompiled(path)}
+    imported = {path: source for path, source in standard.items() if belongs_to(path, PRECOMPILED)}
     sources = {
         path: text for path, text in (imported | room | http).items() if path.endswith(".py")
     }
@@ -112,9 +112,9 @@ def empty_lock(pyodide: Files) -> dict[str, object]:
     return {"info": json.loads(pyodide["pyodide-lock.json"])["info"], "packages": {}}
 
 
-def is_precompiled(path: str) -> bool:
-    """Return whether a file of the standard library belongs to a module in `PRECOMPILED`."""
-    return any(path == f"{name}.py" or path.startswith(f"{name}/") for name in PRECOMPILED)
+def belongs_to(path: str, modules: Sequence[str]) -> bool:
+    """Return whether a file of the standard library is part of one of the `modules` or packages."""
+    return any(path == f"{name}.py" or path.startswith(f"{name}/") for name in modules)
 
 
 def with_bytecode(files: Files, bytecode: Files) -> Files:

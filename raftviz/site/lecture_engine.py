@@ -35,8 +35,17 @@ ROOM_YAML = (
 SERVER_PARTS = ("raftviz/server/patches/*", "raftviz/server/routes/*", "raftviz/server/storage/*")
 """The large packages that no room imports."""
 
-RARE_MODULES = ("encodings/ascii", "encodings/latin_1", "encodings/utf_8_sig")
-"""The standard modules that a room may import, besides those in `PRECOMPILED`."""
+RARE_MODULES = (
+    "ctypes",
+    "encodings/ascii",
+    "encodings/latin_1",
+    "encodings/utf_8_sig",
+    "fractions",
+    "multiprocessing",
+    "queue",
+    "statistics",
+)
+"""The standard modules that only some rooms import, such as one that searches for a failure."""
 
 OnStep = Callable[[str], None]
 """A callback that takes the step that a build begins: "download", "compile" or "pack"."""
@@ -102,7 +111,7 @@ def _build(runtime: Path | None, on_step: OnStep) -> str:
 
 def _standard_modules(pyodide: Files) -> Iterator[tuple[str, bytes]]:
     for path, source in unzip(pyodide[engine.STANDARD_LIBRARY]).items():
-        if engine.is_precompiled(path) or path.removesuffix(".py") in RARE_MODULES:
+        if engine.belongs_to(path, [*engine.PRECOMPILED, *RARE_MODULES]):
             yield path, source
 
 

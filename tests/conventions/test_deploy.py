@@ -55,6 +55,13 @@ def test_systemd_unit_serves_the_documented_proxy() -> None:
     assert f"proxy_pass http://{host}:{port};" in (ROOT / "docs/operations.md").read_text("utf-8")
 
 
+def test_service_and_image_have_a_cache_for_the_engine() -> None:
+    unit = (DEPLOY / "raftviz.service").read_text("utf-8").splitlines()
+    assert {"CacheDirectory=raftviz", "Environment=XDG_CACHE_HOME=/var/cache"} <= set(unit)
+    # The build must see the variable, and still be root.
+    assert re.search(r"XDG_CACHE_HOME=.*raftviz export.*\nUSER ", DOCKERFILE, re.DOTALL)
+
+
 def test_image_copies_exactly_what_the_server_needs() -> None:
     allowed = re.findall(r"^!(.+)$", (DEPLOY / "Dockerfile.dockerignore").read_text("utf-8"), re.M)
     copied = [source for line in instructions("COPY") for source in line.split()[:-1]]

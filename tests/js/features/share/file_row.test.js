@@ -35,7 +35,9 @@ test('the file has the lesson on display, without its notes', async (context) =>
   ]) {
     openShare(model);
     const request = await new Promise((resolve) => {
-      context.mock.method(globalThis, 'fetch', (url, { body }) => never(resolve([url, body])));
+      context.mock.method(globalThis, 'fetch', async (url, { body }) =>
+        url.startsWith('/api/lecture/engine') ? Response.json({ ok: true }) : never(resolve([url, body])),
+      );
       document.activeElement.click();
     });
     assert.deepEqual(request, [path, source]);

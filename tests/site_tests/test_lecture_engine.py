@@ -1,0 +1,205 @@
+"""The engine of a lecture file: that it is enough for a room, and what it must not contain."""
+
+import ast
+import base64
+import json
+import re
+import zlib
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from run_pyodide import evaluate
+
+from raftviz.course import lessons
+from raftviz.server.single_user import Host
+from raftviz.site import tools
+from raftviz.site.bundles import ROOM_LIBRARIES
+from raftviz.site.lecture_engine import lecture_engine as build_engine
+from raftviz.site.lecture_engine import room_files
+from tests.conventions.files import PACKAGE, ROOT
+from tests.live_file import bundle_files, engine_bundles, iter_decompressed, write_live_file
+from tests.site_tests.hosting import HostedSite
+
+LESSONS = PACKAGE / "course/lessons"
+
+LOADED_BY_NAME = ("protocols", "simulation", "explore/plans")
+"""The packages whose modules a protocol's description names, instead of importing them."""
+
+
+@pytest.mark.essential
+def test_room_files_have_no_lessons_challenges_or_exercises() -> None:
+    names = {Path(path).name.partition(".")[0] for path in room_files({}) if path.endswith(".yaml")}
+    assert names == {"course", "glossary", "raft", "paxos", "multipaxos", "zab"}
+
+
+@pytest.fixture(scope="module")
+def engine_folder(lecture_engine: str, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return the engine's files in a site's layout, from which Node can start it."""
+    folder = tmp_path_factory.mktemp("engine")
+    runtime, room = engine_bundles(lecture_engine)
+    files = bundle_files(runtime) | {"room.bin": room, "package.json": b'{"type": "module"}'}
+    sizes = {name: len(content) for name, content in files.items()}
+    index = {"files": sizes, "room": "room.bin", "http": "", "lock": json.loads(files["lock.json"])}
+    for name, content in (files | {"engine.json": json.dumps(index).encode()}).items():
+        (folder / name).write_bytes(content)
+    return folder
+
+
+def imports_in(node: ast.AST) -> Iterator[ast.Import | ast.ImportFrom]:
+    """Yield the import statements that can run, including those in functions."""
+    for child in ast.iter_child_nodes(node):
+        if isinstance(child, ast.Import | ast.ImportFrom):
+            yield child
+        elif not (isinstance(child, ast.If) and ast.unparse(child.test) == "TYPE_CHECKING"):
+            yield from imports_in(child)
+
+
+def files_of(statement: ast.Import | ast.ImportFrom) -> Iterator[Path]:
+    """Yield raftviz's files that an import runs, including the packages on its way."""
+    package = f"{statement.module}." if isinstance(statement, ast.ImportFrom) else ""
+    for alias in statement.names:
+        path = ROOT
+        for part in f"{package}{alias.name}".split("."):
+            path /= part
+            if path.is_relative_to(PACKAGE):
+                yield from filter(Path.is_file, (path / "__init__.py", path.with_suffix(".py")))
+
+
+def room_imports() -> list[str]:
+    """Return every import statement that the host can reach without an HTTP request."""
+    pending = [PACKAGE / "server/single_user.py"]
+    pending += [file for name in LOADED_BY_NAME for file in (PACKAGE / name).rglob("*.py")]
+    # The server's package only names its entry points, which it imports on first use.
+    seen = {PACKAGE / "server/forwarded.py", PACKAGE / "server/__init__.py"}
+    statements = set()
+    while pending:
+        if (file := pending.pop()) in seen:
+            continue
+        seen.add(file)
+        module = file.relative_to(ROOT).with_suffix("").as_posix().removesuffix("/__init__")
+        statements.add(f"import {module.replace('/', '.')}")
+        for statement in imports_in(ast.parse(file.read_bytes())):
+            statements.add(ast.unparse(statement))
+            pending += files_of(statement)
+    return sorted(each for each in statements if "raftviz.server.forwarded" not in each)
+
+
+def failing_imports(statements: list[str]) -> list[str]:
+    failures = []
+    for statement in statements:
+        try:
+            exec(statement, {})
+        except ImportError as error:
+            failures.append(f"{statement}: {error}")
+    return failures
+
+
+@pytest.mark.integration
+def test_trimmed_engine_covers_every_import_of_the_room_code(engine_folder: Path) -> None:
+    """If this fails, add the standard module to `RARE_MODULES`, or keep the package in `room_files`."""
+    statements = [*room_imports(), "import tomllib"]
+    assert "import raftviz.server.room.variants" in statements
+    *failures, control = evaluate(engine_folder, f"failing_imports({statements})", failing_imports)
+    assert failures == [] and "tomllib" in control
+
+
+def use_file_host(source: str) -> list[object]:
+    """Experiment in a lesson and reopen the run, and then open a bug's run in the sandbox."""
+
+    def send(host: Host, name: str, **message: object) -> dict:
+        response = json.loads(host.handle(name, json.dumps(message)))
+        assert response["ok"], response
+        return response
+
+    host = Host(lambda _: None, json.dumps({"lesson": source}))
+    send(host, "open", protocol=1, lesson="election")
+    send(host, "do", command={"crash": "node1"})
+    saved = send(host, "save")["session"]
+    reopened = send(host, "open", protocol=1, session=saved)
+    sandbox = Host(lambda _: None, '{"lesson": null}')
+    bug_run = json.loads(sandbox.bug_runs("zab"))["share-epoch"]
+    send(sandbox, "open", protocol=1, session=bug_run["session"])
+    return [saved, reopened["session"]["lesson"]["id"], bug_run, sandbox.bug_runs("../course")]
+
+
+@pytest.mark.integration
+def test_engine_runs_a_lesson_and_a_sandbox_as_python_does(engine_folder: Path) -> None:
+    source = lessons.find(
+        "election"
+    ).tree.text  # It has an earlier edition, which the engine lacks.
+    imports = "from raftviz.server.single_user import Host"
+    found = evaluate(engine_folder, f"use_file_host({source!r})", imports, use_file_host)
+    assert found == use_file_host(source)
+
+
+def first_phrases(texts: list[str]) -> set[bytes]:
+    """Return a phrase of each text that no markup, line break or escape would alter."""
+    found = (re.search(r"[A-Za-z ]{30,40}|[\u4e00-\u9fff]{13,18}", text) for text in texts)
+    return {each[0].strip().encode() for each in found if each}
+
+
+def secrets() -> dict[str, set[bytes]]:
+    """Return samples of what students must not get, from all built-in lessons and homework."""
+    library = lessons.library()
+    public = "".join(
+        re.sub(r"(?m)^    notes:.*\n(?:\n*     .*\n)*", "", file.read_text("utf-8"))
+        for file in (*LESSONS.glob("library/*.yaml"), *LESSONS.glob("*.yaml"))
+    )
+    public = " ".join(public.split()).encode()
+    notes = [
+        "\n".join(step.notes for step in each.steps)
+        for lesson in library
+        for each in (lesson, *lesson.texts.values())
+    ]
+    challenges = [file.read_bytes() for file in LESSONS.glob("challenges/*.yaml")]
+    answers = (LESSONS / "exercises/answers.yaml").read_text("utf-8").splitlines()
+    return {
+        "notes": {each for each in first_phrases(notes) if each not in public},
+        "challenges": {
+            found[0] for text in challenges if (found := re.search(rb"  solution:\n.*\n", text))
+        },
+        "solutions": {file.read_bytes() for file in LESSONS.glob("exercises/solutions/*")},
+        "answers": {each for each in first_phrases(answers) if each not in public},
+    }
+
+
+def find_secrets(file: Path, wanted: dict[str, set[bytes]]) -> set[tuple[str, bytes]]:
+    content = b"\n".join(iter_decompressed(file.read_bytes()))
+    assert b"raftviz/course/lessons/course.yaml" in content, "the search must reach the engine"
+    return {(kind, each) for kind, samples in wanted.items() for each in samples if each in content}
+
+
+@pytest.mark.integration
+def test_no_part_of_a_students_copy_has_notes_or_solutions(
+    lecture_engine: str, tmp_path: Path
+) -> None:
+    wanted = secrets()
+    assert all(len(samples) >= 3 for samples in wanted.values())
+    arguments = ("election", "partition", "--lang", "zh")
+    students = write_live_file(tmp_path / "students.html", lecture_engine, *arguments)
+    assert find_secrets(students, wanted) == set()
+    teacher = write_live_file(tmp_path / "teacher.html", lecture_engine, *arguments, "--notes")
+    assert find_secrets(teacher, {"notes": wanted["notes"]})
+
+
+@pytest.mark.integration
+def test_engine_carries_the_licenses_of_its_parts(lecture_engine: str) -> None:
+    (packed,) = re.findall(r'id="engine-licenses">([^<]*)<', lecture_engine)
+    notices = zlib.decompress(base64.b64decode(packed)).decode()
+    for part in ("Mozilla Public License", "Pyodide", "Python", "msgspec", *ROOM_LIBRARIES):
+        assert part in notices
+
+
+@pytest.mark.integration
+def test_cached_engine_needs_no_program(
+    lecture_engine: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(tools, "run", lambda command, **_: pytest.fail(f"{command} was started"))
+    assert build_engine(on_step=pytest.fail) == lecture_engine
+
+
+@pytest.mark.integration
+def test_site_offers_the_same_engine(built_site: HostedSite, lecture_engine: str) -> None:
+    (file,) = built_site.folder.glob("assets/*/engine/lecture.txt")
+    assert file.read_bytes() == lecture_engine.encode()
