@@ -9,7 +9,16 @@ import tempfile
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
-from bench.comparison import browser, classroom, commands, lab, processes, rooms, website
+from bench.comparison import (
+    browser,
+    classroom,
+    commands,
+    lab,
+    lecture_file,
+    processes,
+    rooms,
+    website,
+)
 from bench.comparison.results import Result, markdown_table
 from bench.comparison.versions import Pair, Version, unpack
 from bench.server import ROOT
@@ -23,6 +32,7 @@ PARTS: dict[str, Callable[[Pair], Iterator[Result]]] = {
     "lessons": commands.list_lessons,
     "record": commands.record,
     "export": commands.export,
+    "lecture": lecture_file.lecture_file,
     "start": processes.server_start,
     "reopen": rooms.reopen,
     "class": classroom.playing_class,

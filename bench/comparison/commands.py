@@ -21,11 +21,17 @@ TIMED_COMMAND = (
 )
 
 
+WITHOUT_ENGINE = "import os; os.environ['RAFTVIZ_ENGINE'] = 'no'; "
+"""Does what `export --no-engine` does, in a way that older versions accept. `lecture` covers the engine."""
+
+
 def _compare_command(pair: Pair, metric: Metric, *arguments: str) -> Iterator[Result]:
     """Compare the CPU seconds of `raftviz` with these arguments."""
 
     def sample(version: Version) -> list[float]:
-        return [float(version.python("-c", TIMED_COMMAND, *arguments).splitlines()[-1])]
+        return [
+            float(version.python("-c", WITHOUT_ENGINE + TIMED_COMMAND, *arguments).splitlines()[-1])
+        ]
 
     return pair.compare_cpu([metric], sample, rounds=3)
 

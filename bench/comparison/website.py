@@ -12,7 +12,7 @@ from playwright.sync_api import Browser, CDPSession, Page
 
 from bench.comparison.results import SAME_CPU_TIME, SAME_ELAPSED_TIME, Metric, Result
 from bench.comparison.versions import Pair, Version
-from bench.page import open_page, running_browser, wait_until
+from bench.page import cpu_ms, open_page, running_browser, wait_until
 from bench.static_site import LESSON, PAGES, serving_folder
 from raftviz.site import tools
 
@@ -170,25 +170,19 @@ def _time_experiment(browser: Browser, site: str) -> list[float]:
     session = browser.new_browser_cdp_session()
     page = open_page(browser, site + PAGES["lesson"])
     with closing(page.context):
-        opened = _cpu_ms(session)
+        opened = cpu_ms(session)
         page.get_by_role("button", name="Next step").click()
         wait_until(page, "raftviz.model().step === 1 && !raftviz.model().playing")
         _wait_until_idle(page, session)
-        read = _cpu_ms(session)
+        read = cpu_ms(session)
         wait = page.get_by_role("button", name="Try it", exact=True).evaluate(TIME_EXPERIMENT)
-        return [wait, _cpu_ms(session) - read, read - opened]
-
-
-def _cpu_ms(session: CDPSession) -> float:
-    """Return the CPU time that the browser's running processes have used."""
-    processes = session.send("SystemInfo.getProcessInfo")["processInfo"]
-    return 1000 * float(sum(each["cpuTime"] for each in processes))
+        return [wait, cpu_ms(session) - read, read - opened]
 
 
 def _wait_until_idle(page: Page, session: CDPSession) -> None:
     for _ in range(MAX_READING_SECONDS):
-        before = _cpu_ms(session)
+        before = cpu_ms(session)
         page.wait_for_timeout(1000)
-        if _cpu_ms(session) - before <= IDLE_CPU_MS:
+        if cpu_ms(session) - before <= IDLE_CPU_MS:
             return
     raise TimeoutError(f"the browser was still busy after {MAX_READING_SECONDS} s")

@@ -36,7 +36,6 @@ SERVER_PARTS = ("raftviz/server/patches/*", "raftviz/server/routes/*", "raftviz/
 """The large packages that no room imports."""
 
 RARE_MODULES = (
-    "ctypes",
     "encodings/ascii",
     "encodings/latin_1",
     "encodings/utf_8_sig",

@@ -26,6 +26,8 @@ LESSONS = PACKAGE / "course/lessons"
 LOADED_BY_NAME = ("protocols", "simulation", "explore/plans")
 """The packages whose modules a protocol's description names, instead of importing them."""
 
+NEVER_IN_A_BROWSER = ("TYPE_CHECKING", "sys.platform == 'win32'")
+
 
 @pytest.mark.essential
 def test_room_files_have_no_lessons_challenges_or_exercises() -> None:
@@ -51,7 +53,7 @@ def imports_in(node: ast.AST) -> Iterator[ast.Import | ast.ImportFrom]:
     for child in ast.iter_child_nodes(node):
         if isinstance(child, ast.Import | ast.ImportFrom):
             yield child
-        elif not (isinstance(child, ast.If) and ast.unparse(child.test) == "TYPE_CHECKING"):
+        elif not (isinstance(child, ast.If) and ast.unparse(child.test) in NEVER_IN_A_BROWSER):
             yield from imports_in(child)
 
 
