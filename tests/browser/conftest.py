@@ -1,8 +1,10 @@
 """Fixtures for browser tests: a real server, a real browser, and pages that show a room."""
 
+import contextlib
 import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -14,9 +16,11 @@ from playwright.sync_api import (
 )
 
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
+from tests.browser.firefox import Firefox
 from tests.browser.pool import PAGE_OPTIONS, REUSABLE, PooledContext, create_context
 from tests.browser.proxy import Proxy
 from tests.browser.room import Room
+from tests.browser.webkit import WebKit
 from tests.server.log_report import pytest_runtest_makereport, pytest_runtest_setup  # noqa: F401
 from tests.server.process import Server
 
@@ -46,6 +50,17 @@ def context_pool() -> defaultdict[frozenset[Any], list[PooledContext]]:
 def console_errors() -> list[str]:
     """Return the errors and warnings that the current test's pages have logged."""
     return []
+
+
+@pytest.fixture(params=["firefox", "webkit"])
+def window(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Firefox | WebKit]:
+    """Yield a window of each browser that Playwright does not drive."""
+    is_firefox = request.param == "firefox"
+    opened = Firefox(request.getfixturevalue("firefox")) if is_firefox else WebKit(tmp_path / "log")
+    with contextlib.closing(opened):
+        if isinstance(opened, WebKit):
+            opened.start()
+        yield opened
 
 
 @pytest.fixture

@@ -1,12 +1,11 @@
 """A lecture's offline file in Chromium, Firefox and WebKit, on its own and inside a frame.
 
-Run this after you change `pages/offline_file.js`, or how a lesson is presented. WebKit needs
+Run this after you change `features/lecture_file`, or how a lesson is presented. WebKit needs
 Debian's `webkit2gtk-driver` and `xvfb`.
 """
 
-import contextlib
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from html import escape
 from pathlib import Path
 
@@ -54,16 +53,6 @@ SETTLED_LESSON = """async (file) => {
   return { id: lesson.id, ended, error };
 }"""
 """Script that describes the lesson on screen, or returns null while the file changes lessons."""
-
-
-@pytest.fixture(params=["firefox", "webkit"])
-def window(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Firefox | WebKit]:
-    is_firefox = request.param == "firefox"
-    opened = Firefox(request.getfixturevalue("firefox")) if is_firefox else WebKit(tmp_path / "log")
-    with contextlib.closing(opened):
-        if isinstance(opened, WebKit):
-            opened.start()
-        yield opened
 
 
 def click(window: Firefox | WebKit) -> None:

@@ -78,7 +78,7 @@ async function openRooms() {
   return { lesson, experiment, sandbox: await request({ join: 'presenter' }) };
 }
 
-function openPage(rooms, { isLesson, isEnded, isBranched, session }, { role, classroom, isExported = false }) {
+function openPage(rooms, { isLesson, isEnded, isBranched, session }, { role, classroom, ...file }) {
   const welcome = structuredClone(isBranched ? rooms.experiment : isLesson ? rooms.lesson : rooms.sandbox);
   const store = createStore();
   store.opened({ ...welcome, role, session: { ...welcome.session, ...session } });
@@ -86,7 +86,7 @@ function openPage(rooms, { isLesson, isEnded, isBranched, session }, { role, cla
   const lessonPlayer = createLessonPlayer(player, store.lesson, () => true);
   if (store.lesson()) lessonPlayer.go(isEnded ? store.lesson().steps.length - 1 : 0);
   else player.seekSeq(store.journal().last());
-  const uiState = { ...createUiState(), connection: 'open', room: 'room', everything: true, isExported };
+  const uiState = { ...createUiState(), connection: 'open', room: 'room', everything: true, ...file };
   uiState.classroom = { ...emptyClassroom(), ...classroom };
   const model = () => ({ ...createModel(store, player, lessonPlayer, uiState, () => null), ended: Boolean(isEnded) });
 
@@ -200,4 +200,21 @@ test.slow('each kind of page offers each seat its recorded controls', async (con
   const table = `${[...heading, ...lines].join('\n')}\n`;
   if (process.env.UPDATE === 'yes') writeFileSync(TABLE, table);
   assert.equal(table, readFileSync(TABLE, 'utf8'));
+});
+
+test.slow("a lecture file with the engine offers an owner's controls, except for other pages", async (context) => {
+  const { CustomEvent } = globalThis;
+  context.after(() => Object.assign(globalThis, { CustomEvent }));
+  await loadAlgorithm('raft');
+  const rooms = await openRooms();
+  for (const page of [PAGES.sandbox, PAGES.experiment]) {
+    const owner = await listOffers(openPage(rooms, page, SEATS.owner));
+    await closeWindows();
+    const solo = await listOffers(openPage(rooms, page, { role: 'presenter', isLiveFile: true }));
+    const links = all('a[href^="/"]').filter((each) => !each.closest('[hidden], [popover]'));
+    assert.deepEqual(links.map(nameOf), []);
+    await closeWindows();
+    const isTool = (name) => /^(bar|node|more tools|branches|panel-why|tabs)\b/.test(name);
+    assert.deepEqual(solo.filter(isTool), owner.filter(isTool));
+  }
 });

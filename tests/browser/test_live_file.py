@@ -1,0 +1,91 @@
+"""A lecture file that has the engine. `prove_live_file.py` has the other browsers and frames."""
+
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import BrowserContext, expect
+
+from tests.browser.live_page import open_item, shown_room
+from tests.live_file import write_live_file
+
+pytestmark = pytest.mark.integration
+
+TASK = "Crash node2"
+
+LESSON = f"""
+id: short
+title: Short
+summary: ""
+recap: Two of three nodes are enough.
+try: |
+  - Ask [another page](/possible).
+  - {TASK}.
+steps:
+  - title: Three followers
+  - title: An election
+    do: [timeout: node1, settle: true]
+  - title: The end
+"""
+
+
+@pytest.fixture(scope="module")
+def file(lecture_engine: str, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    folder = tmp_path_factory.mktemp("live")
+    (folder / "short.yaml").write_text(LESSON, "utf-8")
+    return write_live_file(folder / "short.html", lecture_engine, str(folder / "short.yaml"))
+
+
+def test_student_experiments_before_python_has_started_and_keeps_the_place(
+    context: Callable[..., BrowserContext], file: Path
+) -> None:
+    page = context(offline=True, cold=True).new_page()
+    # Such a device starts Python only at the first action.
+    page.add_init_script("Object.defineProperty(navigator, 'deviceMemory', { value: 1 })")
+    page.goto(file.as_uri())
+    room = shown_room(page)
+    room.next_step()
+    room.wait_until_idle()
+    assert not page.workers
+    room.node("node1", "leader").click()
+    room.menu().get_by_role("button", name="Crash", exact=True).click()
+    expect(room.page.locator("[data-engine=loading]")).to_be_visible()
+    expect(room.node("node1", "crashed")).to_be_visible()
+    room.press("Back to lesson")
+    expect(room.node("node1", "leader")).to_be_visible()
+
+    room.evaluate("raftviz.dispatch({type: 'why', question: {kind: 'all', at: 3}})")
+    room.wait_for("model.waits?.found.length")
+    room.press("More options")
+    expect(room.button("Presenter notes")).to_have_count(0)
+    room.page.get_by_role("button", name="All lessons").dispatch_event("click")
+    page.get_by_role("link", name="Resume at step 2").click()
+    room = shown_room(page)
+    room.expect_step(2)
+    room.next_step()
+    room.press("Summary")
+    expect(room.page.locator(".completion .end-part li")).to_have_text([f"{TASK}."])
+    room.button("All lessons").click()
+    expect(page.get_by_role("link", name="Short").locator(".mark-correct")).to_be_visible()
+
+
+def test_file_is_a_recording_where_workers_are_forbidden(
+    context: Callable[..., BrowserContext], file: Path, tmp_path: Path
+) -> None:
+    policy = """<meta http-equiv="Content-Security-Policy" content="worker-src 'none'">"""
+    strict = tmp_path / "strict.html"
+    strict.write_text(file.read_text("utf-8").replace("<head>", f"<head>{policy}", 1), "utf-8")
+    page = context(offline=True, cold=True, may_log="worker-src").new_page()
+    page.goto(strict.as_uri())
+    expect(page.locator("[data-problem=browser]")).not_to_have_attribute("hidden", "")
+    expect(page.frame_locator("iframe:only-of-type").locator(".warning-bar:visible")).to_be_visible()
+
+    room = open_item(page, "1.3")
+    room.press("Summary")
+    summary = room.page.locator(".completion")
+    expect(summary).to_contain_text("Two of three nodes")
+    expect(summary).not_to_contain_text(TASK)
+    assert not room.evaluate("raftviz.model().may('crash')")
+    room.button("All lessons").click()
+    expect(page.locator("[data-problem=browser]")).to_be_visible()
+    expect(page.locator("#sandbox")).to_be_hidden()
