@@ -24,7 +24,6 @@ from tests.live_file import write_live_file
 
 SHORT_CASE = "test_closing_tasks_can_be_done[same-partition]"
 
-COURSE = lessons.ids()
 
 EVENTS = """(count) => Array.from({ length: count }, (_, at) => raftviz.store.journal().event(at + 1))
   .map((event) => [event?.kind, event?.node ?? null])"""
@@ -92,7 +91,7 @@ def _do_in_lesson(room: Room, run: Run, tasks: list[Task]) -> None:
             _do(room, task, run.simulation.fork(run.steps[task.step].end_seq))
 
 
-@pytest.mark.parametrize("name", COURSE)
+@pytest.mark.parametrize("name", lessons.ORDER)
 def test_closing_tasks_can_be_done(course: Page, name: str) -> None:
     run = lessons.run(lessons.find(name))
     tasks = tasks_of(run)

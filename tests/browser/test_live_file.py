@@ -78,7 +78,9 @@ def test_file_is_a_recording_where_workers_are_forbidden(
     page = context(offline=True, cold=True, may_log="worker-src").new_page()
     page.goto(strict.as_uri())
     expect(page.locator("[data-problem=browser]")).not_to_have_attribute("hidden", "")
-    expect(page.frame_locator("iframe:only-of-type").locator(".warning-bar:visible")).to_be_visible()
+    expect(
+        page.frame_locator("iframe:only-of-type").locator(".warning-bar:visible")
+    ).to_be_visible()
 
     room = open_item(page, "1.3")
     room.press("Summary")

@@ -3,6 +3,7 @@
 import { html, text } from '../../lib/dom.js';
 import { speedText } from '../../queries/words/format.js';
 import { t } from '../../lib/i18n.js';
+import { offers } from '../../queries/screen/offers.js';
 import { webmMimeType } from './video_recorder.js';
 import { VIDEO_RATES } from './video_speed.js';
 
@@ -179,7 +180,7 @@ export function createOptions(changed) {
         radio.disabled = radio.value === 'step' && !hasStep;
         if (radio.value === 'slide' && radio.parentElement) radio.parentElement.hidden = !offersSlide;
         if (radio.value === 'lesson' && radio.parentElement)
-          radio.parentElement.hidden = Boolean(model.session.program);
+          radio.parentElement.hidden = Boolean(model.session.program) || !offers(model, 'server');
         if (choiceOf(radio) === 'take' && radio.parentElement)
           radio.parentElement.hidden = radio.value === (model.lesson ? 'action' : 'step');
         radio.checked = chosen[choiceOf(radio)] === radio.value;
