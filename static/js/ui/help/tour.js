@@ -1,7 +1,6 @@
 /** A short tour of the page, started from the help dialog. Loaded on first use. */
 
 import { attr, createButton, html, style, text } from '../../lib/dom.js';
-import { isOfflinePage } from '../../lib/fetching.js';
 import { t } from '../../lib/i18n.js';
 
 /** @typedef {{x: number, y: number, width: number, height: number}} Box A rectangle, px. */
@@ -52,7 +51,7 @@ function firstVisible(selectors) {
 /**
  * Creates the guided tour of the page for new visitors.
  * @param {{cardPosition: (target: Box, card: Size, viewport: Size) => {x: number, y: number}}} geometry
- * @returns {{show: (kind: string) => void}} `kind` is "lesson", or anything else for a page with tools.
+ * @returns {{show: (kind: string, canShare?: boolean) => void}} `kind` is "lesson", or anything else for a page with tools.
  */
 export function createTour({ cardPosition }) {
   const spot = html('div', { class: 'tour-spot', 'aria-hidden': 'true' });
@@ -128,10 +127,10 @@ export function createTour({ cardPosition }) {
   });
 
   return {
-    show(kind) {
+    show(kind, canShare = true) {
       if (dialog.open) return;
       stops = kind === 'lesson' ? STOPS : STOPS.map((stop) => (stop.name === 'lesson' ? TOOLS : stop));
-      if (isOfflinePage()) stops = stops.filter(({ name }) => name !== 'share');
+      if (!canShare) stops = stops.filter(({ name }) => name !== 'share');
       dialog.showModal();
       go(0);
       next.focus();
