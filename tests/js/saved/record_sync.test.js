@@ -19,8 +19,8 @@ import {
   storeStampBook,
 } from '../../../static/js/saved/record_stamps.js';
 import { chooseAction } from '../../../static/js/saved/record_actions.js';
-import { restoreVersion } from '../../../static/js/saved/record_downloads.js';
 import { syncRecords } from '../../../static/js/saved/record_sync.js';
+import { restoreVersion } from '../../../static/js/saved/restored_versions.js';
 import { removeStoredCopies } from '../../../static/js/saved/stored_copies.js';
 import { test } from '../suite.js';
 import { createStorage, listedTexts, openTab, recordOf } from './own_lessons.js';
