@@ -11,6 +11,7 @@ from bench import (
     bursts,
     classroom,
     comparison,
+    deck,
     growth,
     histories,
     lab,
@@ -39,6 +40,7 @@ PARTS: dict[str, Callable[[], Iterator[Measurement | Growth]]] = {
     "rules": rule_changes.measure,
     "lab": lab.measure,
     "browser": browser.measure,
+    "deck": deck.measure,
     "practice": practice.measure,
     "site": static_site.measure,
 }

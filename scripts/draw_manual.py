@@ -14,6 +14,7 @@ from readme_animation import DEMO_SIZE, encode_gif, play_split_brain
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from manual_classroom import draw_class
+from manual_deck import draw_deck
 from manual_regions import label_regions
 from manual_screenshots import DOCS, open_page, save_picture
 
@@ -28,7 +29,7 @@ LESSON_PICTURES = {
 }
 """Each picture's lesson step, and a CSS selector to wait for."""
 
-PICTURES = (*LESSON_PICTURES, "animation", "slide", "screen", "tutorial", "class", "steps")
+PICTURES = (*LESSON_PICTURES, "animation", "slide", "screen", "tutorial", "class", "deck", "steps")
 
 SIZE: ViewportSize = {"width": 1366, "height": 768}
 SLIDE_SIZE: ViewportSize = {"width": 1280, "height": 720}
@@ -122,6 +123,8 @@ def draw(browser: Browser, url: str, name: str) -> None:
             label_regions(page)
     elif name == "class":
         draw_class(browser, url)
+    elif name == "deck":
+        draw_deck(browser, url)
     elif name == "tutorial":
         with open_page(browser, f"{url}/sandbox?seed=1", DEMO_SIZE) as page:
             follow_tutorial(page)

@@ -1,0 +1,93 @@
+"""A small PDF writer, for the tests of decks and for the manual's picture."""
+
+import base64
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+RED_JPEG_2000 = base64.b64decode(
+    "/0//UQAvAAAAAAAIAAAACAAAAAAAAAAAAAAACAAAAAgAAAAAAAAAAAADBwEBBwEBBwEB/1IADAAAAAEAAAQEAAH/"
+    "XAAEQED/ZAAFAAF4/5AACgAAAAAAJgAB/5PPtBQUAFyvh9+AKBFQVKNv34AoEVBUo2//2Q=="
+)
+"""A red square of 8 by 8 pixels."""
+
+ENCRYPTION = (
+    f"/Encrypt <</Filter/Standard/V 1/R 2/P -4/O <{'ab' * 32}>/U <{'cd' * 32}>>>/ID[<00><00>]"
+)
+"""A trailer's entries for a password that is not the empty one."""
+
+# Neither font is embedded, so the second one needs pdf.js's character maps.
+_FONTS = (
+    "/Font <</Latin <</Type/Font/Subtype/Type1/BaseFont/Helvetica>>"
+    "/Chinese <</Type/Font/Subtype/Type0/BaseFont/STSong-Light/Encoding/UniGB-UCS2-H"
+    "/DescendantFonts [<</Type/Font/Subtype/CIDFontType0/BaseFont/STSong-Light"
+    "/CIDSystemInfo <</Registry (Adobe)/Ordering (GB1)/Supplement 4>>"
+    "/FontDescriptor <</Type/FontDescriptor/FontName/STSong-Light/Flags 6>> >>]>> >>"
+)
+
+
+@dataclass(frozen=True)
+class Slide:
+    """A page of 960 by 540 points. The first line of `text` is its title."""
+
+    text: str
+    links: Sequence[str] = ()
+    picture: bytes = b""
+    """JPEG 2000 data, which fills the lower right quarter."""
+
+
+def _draw(slide: Slide, number: int) -> str:
+    def write(line: str, size: int, x: int, y: int) -> str:
+        font, encoding = ("Latin", "ascii") if line.isascii() else ("Chinese", "utf-16-be")
+        return f"BT /{font} {size} Tf {x} {y} Td <{line.encode(encoding).hex()}> Tj ET"
+
+    title, *lines = slide.text.split("\n")
+    return "\n".join(
+        [
+            "0.12 0.2 0.4 rg 0 430 960 110 re f 1 g",
+            write(title, 56, 50, 465),
+            "0 g",
+            *(write(line, 36, 50, 350 - 60 * row) for row, line in enumerate(lines)),
+            write(str(number), 18, 900, 20),
+            "q 480 0 0 270 480 0 cm /Picture Do Q" if slide.picture else "",
+        ]
+    )
+
+
+def make_pdf(slides: Sequence[Slide], trailer: str = "") -> bytes:
+    """Return a PDF with a page for each slide. Slides with the same picture share it."""
+    objects = [b"<</Type/Catalog/Pages 2 0 R>>", b""]
+
+    def add(content: bytes) -> str:
+        objects.append(content)
+        return f"{len(objects)} 0 R"
+
+    def add_stream(entries: str, data: bytes) -> str:
+        return add(f"<<{entries}/Length {len(data)}>>stream\n".encode() + data + b"\nendstream")
+
+    image = (
+        "/Subtype/Image/Width 8/Height 8/ColorSpace/DeviceRGB/BitsPerComponent 8/Filter/JPXDecode"
+    )
+    pictures = {each.picture: add_stream(image, each.picture) for each in slides if each.picture}
+    pages = []
+    for number, slide in enumerate(slides, 1):
+        links = "".join(
+            f"<</Subtype/Link/Rect [{50 + 200 * at} 40 {230 + 200 * at} 90]"
+            f"/A <</S/URI/URI <{url.encode().hex()}>>> >>"
+            for at, url in enumerate(slide.links)
+        )
+        picture = f"/XObject <</Picture {pictures[slide.picture]}>>" if slide.picture else ""
+        content = add_stream("", _draw(slide, number).encode())
+        page = (
+            f"<</Type/Page/Parent 2 0 R/MediaBox [0 0 960 540]/Contents {content}"
+            f"/Resources <<{_FONTS}{picture}>>/Annots [{links}]>>"
+        )
+        pages.append(add(page.encode()))
+    objects[1] = f"<</Type/Pages/Count {len(pages)}/Kids [{' '.join(pages)}]>>".encode()
+
+    body, table = b"%PDF-1.5\n", "0000000000 65535 f \n"
+    for number, each in enumerate(objects, 1):
+        table += f"{len(body):010} 00000 n \n"
+        body += f"{number} 0 obj\n".encode() + each + b"\nendobj\n"
+    size = len(objects) + 1
+    end = f"xref\n0 {size}\n{table}trailer <</Size {size}/Root 1 0 R{trailer}>>\n"
+    return body + f"{end}startxref\n{len(body)}\n%%EOF\n".encode()
