@@ -69,7 +69,9 @@ def lecture_engine(runtime: Path | None = None, on_step: OnStep = lambda step: N
 def explain_missing_engine(error: Error) -> Error:
     """Return the warning for a file that is only a recording, because its engine failed to build."""
     cause = "network" if error.kind.startswith("engine.download.") else "tools"
-    return Error(kind=f"lecture.engine.{cause}", why=Part(error.kind, **error.params))
+    # A failed download's output has several lines, which would bury the rest of the warning.
+    kind = "lecture.engine.command" if error.kind == "engine.download.failed" else error.kind
+    return Error(kind=f"lecture.engine.{cause}", why=Part(kind, **error.params))
 
 
 def room_files(msgspec: Files) -> Files:

@@ -10,7 +10,6 @@ import tarfile
 import tempfile
 import zipfile
 from collections.abc import Callable
-from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -56,7 +55,7 @@ PYODIDE = Download(
     program="npm",
     find_program=tools.npm,
     arguments=f"pack --ignore-scripts pyodide@{PYODIDE_VERSION}",
-    probe="ping",
+    probe=f"view pyodide@{PYODIDE_VERSION} version",
     options="--fetch-retries=0 --no-update-notifier",
 )
 MSGSPEC = Download(
@@ -117,10 +116,8 @@ def _download(download: Download) -> bytes:
     with tempfile.TemporaryDirectory() as folder:
         try:
             if download.probe:
-                # A mirror may reject the probe, and still have the archive.
-                with suppress(tools.ToolError):
-                    probe = [*program, *download.probe.split(), *options]
-                    tools.run(probe, folder=Path(folder), seconds=PROBE_SECONDS)
+                probe = [*program, *download.probe.split(), *options]
+                tools.run(probe, folder=Path(folder), seconds=PROBE_SECONDS)
             tools.run([*program, *download.arguments.split(), *options], folder=Path(folder))
         except TimeoutError:
             raise Error(kind="engine.download.silent", program=download.program) from None
