@@ -24,7 +24,7 @@ import { restoreVersion } from '../../../static/js/saved/restored_versions.js';
 import { removeStoredCopies } from '../../../static/js/saved/stored_copies.js';
 import { test } from '../suite.js';
 import { createStorage, listedTexts, openTab, recordOf } from './own_lessons.js';
-import { downloadAll, startServer } from './synced_browsers.js';
+import { downloadAll, mockServer, startServer } from './synced_browsers.js';
 
 const lesson = (title) => `title: ${title}\n`;
 const version = (digest, clock) => ({ digest, clock });
@@ -318,16 +318,18 @@ test.slow('a copied profile keeps both texts, with fewer or with more edits than
   }
 });
 
-test.slow('a tab that missed an edit and then a deletion does not replace that edit on the server', async (context) => {
-  const { server, ann, id } = await shareLesson(context);
-  const stale = ann.use(openTab);
-  stale.open(lesson('A'), 'list', id);
-  ann.edit('B');
-  await ann.sync();
+test('a tab that missed an edit and then a deletion continues in a copy', async (context) => {
+  Object.assign(globalThis, { localStorage: createStorage() });
+  const id = await addMyLesson(lesson('A'));
+  const [stale, editing] = [openTab(), openTab()];
+  for (const tab of [stale, editing]) tab.open(lesson('A'), 'list', id);
+  editing.edit(lesson('B'));
+  mockServer(context);
+  await syncRecords();
   deleteMyLesson(id);
   stale.edit(lesson('C'));
-  await ann.sync();
-  assert.deepEqual((await server.contents()).map(({ title }) => title).sort(), ['B', 'C']);
+  // Under the same id, its upload would replace B, which could then not be restored.
+  assert.notEqual(recordOf(lesson('C')).id, id);
 });
 
 test.slow('after a very old backup, the newer text keeps the id, and the backup’s is listed too', async (context) => {

@@ -9,9 +9,11 @@ import { MAX_LESSONS, MAX_SOURCE_BYTES } from '../../../../static/js/saved/lectu
 import { labelLessons } from '../../../../static/js/saved/lesson_titles.js';
 import { readMyLectures } from '../../../../static/js/saved/my_lectures.js';
 import { addMyLesson, findMyLesson, readMyLessons, storeMyLessons } from '../../../../static/js/saved/my_lessons.js';
+import { syncRecords } from '../../../../static/js/saved/record_sync.js';
 import { testWithFiles as test } from '../../file_reader.js';
 import { useHappyDom } from '../../happy_dom.js';
 import { createStorage, listedTexts } from '../../saved/own_lessons.js';
+import { mockServer } from '../../saved/synced_browsers.js';
 
 const SAMPLE = readFileSync(new URL('../../../fixtures/lecture_file/format-1.html', import.meta.url), 'utf8');
 const DECK_SAMPLE = readFileSync(new URL('../../../fixtures/lecture_file/format-2.html', import.meta.url), 'utf8');
@@ -70,6 +72,17 @@ test('the sample of format 1 reopens, however the file was saved', async (contex
     assert.deepEqual(storedLectures(), [['Elections <1>', 'election', OWN.source]]);
     assert.deepEqual([id, addedCount], [readMyLectures()[0].id, 1]);
   }
+});
+
+test('a lesson that only the server has is not added a second time', async (context) => {
+  startOver(context).mock.restore();
+  const id = await addMyLesson(OWN.source);
+  mockServer(context);
+  Object.assign(globalThis, { localStorage: createStorage() });
+  await syncRecords();
+  assert.deepEqual(readMyLessons(), []);
+  assert.equal((await open(SAMPLE)).addedCount, 0);
+  assert.deepEqual(readMyLectures()[0].lessons, ['election', `draft:${id}`]);
 });
 
 test('the sample of format 2 restores the runs of its deck', async (context) => {
