@@ -1,10 +1,6 @@
-/** Makes links, forms and a clicker work in an offline file's frame, which cannot load another page by itself. */
+/** Makes links and forms work in an offline file's frame, which cannot load another page by itself. */
 
-import { tellLecture } from '../lib/lecture_frame.js';
 import { openUrl } from '../lib/page_url.js';
-
-/** @type {Record<string, 'next'|'previous'|undefined>} */
-const CLICKER_KEYS = { PageDown: 'next', PageUp: 'previous' };
 
 /** @param {MouseEvent} event */
 function followLink(event) {
@@ -32,18 +28,8 @@ function submitForm(event) {
   else if (form.method === 'dialog') form.closest('dialog')?.close();
 }
 
-/** Leaves a sandbox for the file's next or previous item, because its run has no end. @param {KeyboardEvent} event */
-function turnPage(event) {
-  const type = CLICKER_KEYS[event.key];
-  if (!type || event.repeat || document.documentElement.dataset.screen !== 'projector') return;
-  event.preventDefault();
-  event.stopImmediatePropagation();
-  tellLecture({ type });
-}
-
-/** Sends everything that would leave the page to its file. @param {import('../lib/lecture_frame.js').FrameSettings} settings */
-export function routeThroughFile({ turnsPages }) {
+/** Sends everything that would leave the page to its file. */
+export function routeThroughFile() {
   addEventListener('click', followLink);
   addEventListener('click', submitForm);
-  if (turnsPages) addEventListener('keydown', turnPage, { capture: true });
 }

@@ -16,6 +16,9 @@ import { createLectureLesson } from './lecture_lesson.js';
 /** @import { LessonTexts } from '../store/lesson_texts.js' */
 /** @import { Dispatch, ViewPart } from '../types.js' */
 
+/** How long a new page has the processor to itself before Python starts, ms. */
+const START_DELAY = 500;
+
 /**
  * Creates the view that starts Python in the background once the lesson is drawn, so that the first action is quick.
  * @param {() => void} start
@@ -28,7 +31,7 @@ function createBackgroundStart(start) {
       if (isRequested || !room || (hasLittleMemory() && !classroom.projecting)) return;
       isRequested = true;
       if (classroom.projecting) start();
-      else whenIdle(start);
+      else setTimeout(() => whenIdle(start), START_DELAY);
     },
   };
 }
@@ -76,7 +79,7 @@ function applySettings(page) {
  */
 export async function openFilePage(page) {
   applySettings(page);
-  if (lectureFrame) routeThroughFile(lectureFrame);
+  if (lectureFrame) routeThroughFile();
   const { engine, recorded } = isLiveFile() ? await connectToFile() : {};
   const recordingLink = engine ? null : createOfflineLink();
   const opened = recordingLink ? await recordingLink.request(REQUEST.open, {}) : recorded?.open;
