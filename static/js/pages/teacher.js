@@ -1,7 +1,7 @@
 /** The sign-in page. Signing in claims this browser's classes, and signing out locks them. */
 
 import { claimClasses, unclaimedClasses } from '../net/class_claims.js';
-import { setUpSignOut } from '../features/classroom/sign_out.js';
+import { setUpSignOut } from '../controllers/sign_out.js';
 import { urlOf } from '../lib/urls.js';
 
 /**

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { beforeEach, test } from 'node:test';
+import { testWith } from '../suite.js';
 
 const KEY = 'raftviz:test';
 const MODULE = '../../../static/js/saved/shared_updates.js';
@@ -8,7 +8,15 @@ const MODULE = '../../../static/js/saved/shared_updates.js';
 let log;
 let tabCount = 0;
 
-beforeEach(() => void (log = []));
+const test = testWith(() => void (log = []));
+
+/** Restores the globals that a tab replaces, after the test. */
+function keepGlobals(context) {
+  for (const name of ['localStorage', 'addEventListener']) {
+    const original = Object.getOwnPropertyDescriptor(globalThis, name);
+    context.after(() => (original ? Object.defineProperty(globalThis, name, original) : delete globalThis[name]));
+  }
+}
 
 /** Opens a tab with its own copy of the module, and a cache of the storage that lags until `catchUp`. */
 async function openTab() {
@@ -59,14 +67,16 @@ function settle(tabs) {
   }
 }
 
-test('tabs that write at the same time lose no change', async () => {
+test('tabs that write at the same time lose no change', async (context) => {
+  keepGlobals(context);
   const tabs = [await openTab(), await openTab(), await openTab()];
   for (const name of ['first', 'second']) tabs.forEach((tab, index) => tab.update(mark(`${name} of ${index}`)));
   settle(tabs);
   for (const tab of tabs) assert.equal(Object.keys(tab.read()).length, 6);
 });
 
-test('a tab that has seen a change can undo it', async () => {
+test('a tab that has seen a change can undo it', async (context) => {
+  keepGlobals(context);
   const [first, second] = [await openTab(), await openTab()];
   first.update(mark('done'));
   second.catchUp();

@@ -7,7 +7,6 @@ import { urlOf } from '../../lib/urls.js';
 import { createReloadStorage } from '../../saved/reload_memory.js';
 import { rememberClaimed, rememberTaught, taughtRooms } from '../../saved/taught_rooms.js';
 import { formatJoinCode } from './bar.js';
-import { claimClasses, unclaimedClasses } from '../../net/class_claims.js';
 
 /**
  * @typedef {import('../../saved/taught_rooms.js').TaughtRoom & {token?: string, inferred?: boolean}} ListedClass
@@ -157,11 +156,6 @@ export function createClassList(card, list, problem) {
     }
   }
 
-  async function loadKept() {
-    await request('/api/classes.json').then(({ classes }) => (kept = classes), report);
-    draw();
-  }
-
   /** Forgets the classes that the server is sure it no longer has. After any other failure, a class may still exist. */
   async function forgetMissing() {
     const unlisted = mergeWithOwn(kept).filter(({ token }) => !token);
@@ -178,8 +172,8 @@ export function createClassList(card, list, problem) {
   return async () => {
     draw();
     if (list.hasAttribute('data-manages')) {
-      await loadKept();
-      if (unclaimedClasses().length > 0) await claimClasses().then(loadKept);
+      await request('/api/classes.json').then(({ classes }) => (kept = classes), report);
+      draw();
     }
     await forgetMissing();
   };

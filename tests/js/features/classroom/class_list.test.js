@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { Socket } from 'socket.io-client';
 import { createClassList } from '../../../../static/js/features/classroom/class_list.js';
-import { lockClasses } from '../../../../static/js/features/classroom/sign_out.js';
+import { lockClasses } from '../../../../static/js/controllers/sign_out.js';
 import { t } from '../../../../static/js/lib/i18n.js';
 import { createReloadStorage } from '../../../../static/js/saved/reload_memory.js';
 import { rememberClaimed, rememberTaught, taughtRooms } from '../../../../static/js/saved/taught_rooms.js';
