@@ -14,8 +14,11 @@ export const sampleOf = (cases, sample) => (process.env.SUITE === 'proof' ? case
  * Returns a `test` that calls `setUp` first. A top-level `beforeEach` would also apply to every later file, because all
  * files run in one process.
  */
-export const testWith = (setUp) => (name, body) =>
-  test(name, (context) => {
-    setUp();
-    return body(context);
-  });
+export function testWith(setUp) {
+  const wrap = (define) => (name, body) =>
+    define(name, (context) => {
+      setUp();
+      return body(context);
+    });
+  return Object.assign(wrap(test), { slow: wrap(test.slow) });
+}

@@ -28,7 +28,7 @@ def test_pages_that_need_the_engine_are_unavailable_without_it() -> None:
     for path in ("/edit", "/possible"):
         assert 'id="unavailable"' in render(path, "no-engine")
         assert 'id="unavailable"' not in render(path)
-    for name in ("bank", "download", "reopen"):
+    for name in ("bank", "deck", "download", "reopen"):
         assert f'id="{name}"' in render("/teach")
         assert f'id="{name}"' not in render("/teach", "no-engine")
 

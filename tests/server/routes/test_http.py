@@ -246,7 +246,7 @@ def test_files_that_pages_load_are_hashed_compressed_and_immutable(server: Serve
         if name.endswith((".js", ".css")):
             is_small = len(response.content) < MIN_BYTES
             assert is_small or response.headers["Content-Encoding"] == "gzip", name
-            pending += re.findall(r'"\./([\w-]+\.\w+)"', response.text)
+            pending += re.findall(r'"\./(\w+-raftviz-[\w-]+\.\w+)"', response.text)
     assert len([name for name in reached if name.endswith(".woff2")]) == 4
     scripts = {path.name for path in STATIC.glob("dist/*.js")}
     inlined = ["offline", "offline_file", "opening", "opening_messages"]

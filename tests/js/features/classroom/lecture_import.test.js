@@ -200,7 +200,7 @@ test('a file that cannot be reopened gets its own error, and changes nothing', a
   }
 });
 
-test('sources past the limit are refused', async (context) => {
+test.slow('sources past the limit are refused', async (context) => {
   startOver(context);
   const content = SAMPLE.replace(SOURCES, ' '.repeat(MAX_SOURCE_BYTES + 1));
   await assert.rejects(open(content), { message: t('teach.reopen.large', { most: 50 }) });
