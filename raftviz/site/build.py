@@ -71,7 +71,6 @@ def build_site(
             on_progress("site.step.engine", 0)
             check_tools(runtime)
             _write_engine(assets / "engine", lessons, runtime, notes, solutions)
-            (assets / "engine" / "lecture.txt").write_bytes(lecture_engine(runtime).encode())
         # Links to an earlier version's questions need files only if no engine can generate them.
         versions = [VERSION] if engine else VERSIONS
         practice = _write_practice(assets, questions, versions, workers, on_progress)
@@ -121,6 +120,7 @@ def _write_engine(
             for number, file in enumerate(lessons)
         ]
         write_engine(folder, lessons=published, runtime=runtime, notes=notes, solutions=solutions)
+    (folder / "lecture.txt").write_bytes(lecture_engine(runtime).encode())
 
 
 def _write_practice(

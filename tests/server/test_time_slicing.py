@@ -15,6 +15,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.server.core.auth import token_hash
 from raftviz.server.core.limits import Limits
+from raftviz.server.http import engine_build
 from raftviz.server.http.site import WHEEL_NAME
 from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_own_records import SqliteRecordStore
@@ -122,6 +123,8 @@ ROUTES = {
     "lecture_file.wrapper": "/api/lecture/wrapper?title=Raft",
     "lecture_file.lesson": "/api/lecture/lessons/long?notes=1",
     "lecture_file.draft": "/api/lecture/draft",
+    "lecture_engine.status": "/api/lecture/engine",
+    "lecture_engine.download": "/api/lecture/engine.txt",
     "publish.answer": "/api/lessons/long/answers/1/0",
     "classes.join": "/join?code={code}",
     "classes.qr_code": "/room/{room}/qr.svg",
@@ -153,6 +156,7 @@ BODIES = {
     "lecture_file.wrapper": {},
     "lecture_file.lesson": {},
     "lecture_file.draft": {"data": LESSON, "content_type": "application/yaml"},
+    "lecture_engine.status": {},
     "publish.answer": {},
     "own_records.save": {"json": {**upload("long"), "content": OWN_LESSON}},
     "network.change": {"json": {"open": False}},
@@ -162,7 +166,8 @@ BODIES = {
 
 
 @pytest.fixture
-def metered(tmp_path: Any) -> Iterator[MeteredServer]:
+def metered(tmp_path: Any, monkeypatch: pytest.MonkeyPatch) -> Iterator[MeteredServer]:
+    monkeypatch.setattr(engine_build, "read_engine", lambda _: "engine")
     lesson = tmp_path / "long.yaml"
     lesson.write_text(LESSON)
     disk = RoomStore(close_later(Database(tmp_path / "rooms.db", 10**9)), LIMITS)
@@ -173,6 +178,7 @@ def metered(tmp_path: Any) -> Iterator[MeteredServer]:
         disk=disk,
         metrics_readers=readers,
         teacher_key=KEY,
+        offers_engine=True,
         record_store=SqliteRecordStore(tmp_path),
     )
     yield server
