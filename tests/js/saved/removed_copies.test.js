@@ -101,6 +101,17 @@ test('after Sign out, each tab clears its drafts of removed lessons, also those 
   }
 });
 
+test('after signing in again, a file with a removed lesson’s text stays open, and is not listed twice', async (context) => {
+  openBrowser(context);
+  await addMyLesson(lesson('A'));
+  mockServer(context);
+  await removeStoredCopies();
+  await syncRecords();
+  const tab = openTab();
+  tab.open(lesson('A'), 'import');
+  assert.deepEqual([tab.refresh(), tab.reload().text(), titles()], [null, lesson('A'), []]);
+});
+
 test.slow('the end of a short sign-in removes its downloads, which the next sign-in finds again', async (context) => {
   const signIn = openBrowser(context);
   const server = startServer(context);
