@@ -74,6 +74,7 @@ def _start(room: Room, index: int, task: Task) -> None:
     branch = room.model("branch")
     if task.has_start_button:
         room.evaluate(f"raftviz.dispatch({{type: 'task', index: {index}}})")
+        room.settle()
         room.page.locator("#lesson .task-start").dispatch_event("click")
     else:
         room.evaluate(f"raftviz.dispatch({{type: 'task', index: {index}, step: {task.step}}})")
