@@ -353,6 +353,14 @@ def test_other_lines_show_no_leader(line):
     assert leaders_in(*started(6), line) == []
 
 
+def test_step_down_for_lack_of_a_quorum_shows_the_leader():
+    lines = [
+        "a stepped down to follower since quorum is not active",
+        "a became follower at term 6",
+    ]
+    assert leaders_in(*lines) == [(6, "id-a", False)]
+
+
 def test_election_gives_the_time_of_a_leader_even_after_its_heartbeat():
     lines = [*started(6), compared("MsgHeartbeat", 7), "a elected leader b at term 7"]
     assert leaders_in(*lines) == [(7, "id-b", True)]

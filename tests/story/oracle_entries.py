@@ -317,6 +317,12 @@ def logs_match(c):
         yield step.holders(entry) == set(nodes), f"only {step.holders(entry)} have {entry}"
 
 
+@checks("repaired")
+def repaired(c):
+    yield c.step.node(c.node)["leader"] == c.leader, "it follows another node"
+    yield log(c.step.after, c.node) == log(c.step.after, c.leader), "their logs differ"
+
+
 @checks("commit.burst", "commit.burst.ok")
 def burst(c):
     step = c.step
@@ -442,7 +448,7 @@ def unknown_commits(step: Step, node: str) -> list[Entry]:
     return [each for each in open_entries(step, node) if each["index"] in done]
 
 
-@checks(*LOSSES, "loss", "loss.several")
+@checks(*LOSSES, "loss", "loss.several", "loss.on", "loss.on.several")
 def lost(c):
     entries = named(c.recall("entries"), c.step.lost_outright) or told_removals(c)
     yield entries, "the step removes no such entries"
@@ -511,7 +517,14 @@ def resend(c):
         yield {c.node, peer} in ends, f"no message to or from {peer} was dropped since then"
 
 
-@checks("resent")
+@checks("resent.back")
+def resent_after_return(c):
+    for peer in c.peers:
+        drops = c.step.so_far("message_dropped", to=peer, from_=c.node)
+        yield any(each.data["why"] in ("crash", "cut") for each in drops), f"{peer} was not away"
+
+
+@checks("resent", "resent.back")
 def resent(c):
     pool = decided(c.step, c.node)
     # A retry behind a gap can have the same name as the one that closes the gap.

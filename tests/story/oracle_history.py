@@ -146,6 +146,14 @@ def other_late_messages(c):
         yield all(each["entries"][-1] == first["entries"][-1] for each in others), "they differ"
 
 
+@checks("arrived")
+def arrived(c):
+    yield c.previous[0].name == "sent_before_crash.entries", "no entry is late"
+    for node in c.nodes:
+        is_compacted = c.step.node(node)["snapshot"]
+        yield is_compacted or named(c.entries, log(c.step.after, node)), f"{node} lacks it"
+
+
 @checks("queued")
 def queued(c):
     step = c.step

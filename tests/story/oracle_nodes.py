@@ -498,6 +498,14 @@ def restart(c):
             yield log(step.after, c.node) == log(old, c.node), "its log changed"
 
 
+@checks("reapply")
+def reapply(c):
+    states = [c.step.node(each.node) for each in c.step.find("restarted")]
+    yield states, "no node restarts"
+    for state in states:
+        yield state["lastApplied"] < state["log"][-1]["index"], "it has nothing to apply"
+
+
 @checks("restart.empty")
 def restart_empty(c):
     yield c.step.find("restarted", c.node), "it does not restart"

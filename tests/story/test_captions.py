@@ -14,9 +14,13 @@ from raftviz.course.lessons.execution.captions import (
     Captioner,
     automatic_caption,
     caption_sentences,
+    find_caption_headline,
 )
+from raftviz.course.lessons.execution.outcomes.phrases import clauses_of
 from raftviz.course.lessons.execution.shorthand_texts import title
 from raftviz.course.lessons.format import template
+from raftviz.explain.story.brevity import MAX_HEADLINE_WORDS, count_words, short_forms
+from raftviz.i18n.narration import catalog
 from raftviz.server.http.catalogs import narration_json
 from tests.lessons import shorthand_examples
 from tests.story.caption_stories import PROTOCOLS, membership_story, random_story
@@ -43,11 +47,28 @@ def test_long_caption_marks_its_details_but_never_an_outcome(path):
             continue
         assert not step.say and len(result.say.split()) > MAX_WORDS
         # A handout or a slide ignores the marks, and gets the whole text in its order.
-        assert re.sub("</?span[^>]*>", "", result.say_html) == template.html(result.say)
+        plain = re.sub('</?span[^>]*>| data-headline="[^"]*"', "", result.say_html)
+        assert plain == template.html(result.say)
         outcomes = "violated|replace|commits|wins|propose"
         if "violated" in result.say:
             outcomes += "|append|promises? ballot"
         assert not re.search(rf"\b({outcomes})s?\b", " ".join(details))
+
+
+@pytest.mark.slow
+@each_example
+def test_long_caption_has_a_headline_that_keeps_its_outcomes(path):
+    run = lessons.run(lessons.load(path))
+    captioner = Captioner(run.simulation, "en")
+    for step, result in zip(run.lesson.steps, run.steps, strict=True):
+        told = [] if step.say else captioner.sentences(step, result)
+        kept = find_caption_headline(told)
+        assert bool(kept) == ("data-headline" in result.say_html)
+        clauses = [clause for each in told for clause in clauses_of(each)]
+        shown = [clause for each in kept for clause in clauses_of(each)] or clauses
+        outcomes = [each for each in clauses if catalog()[each.key].get("is_outcome")]
+        assert all(any(form in shown for form in (e, *short_forms(e))) for e in outcomes)
+        assert count_words(shown) <= MAX_HEADLINE_WORDS or len(shown) <= max(len(outcomes), 1)
 
 
 @pytest.mark.slow

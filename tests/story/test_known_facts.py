@@ -3,9 +3,10 @@
 import pytest
 
 from raftviz import Simulation
+from raftviz.course import lessons
 from tests.story.oracle import check_story
 from tests.story.oracle_facts import record
-from tests.story.runs import PROTOCOLS, after, claims, elected, write
+from tests.story.runs import PROTOCOLS, after, claims, elected, sentences, write
 
 
 def followers(sim: Simulation) -> list[str]:
@@ -27,6 +28,79 @@ def test_late_entry_names_every_receiver(protocol):
     told = claims(*after(sim, {"crash": "leader"}, 100))
     first = told["sent_before_crash.entries"]["receiver"]
     assert sorted([first, *told["in_flight.copies"]["nodes"]]) == others
+
+
+def test_late_entry_also_names_the_nodes_that_already_have_it():
+    def play():
+        sim = elected()
+        early, *_ = followers(sim)
+        sim.do({"network": {"latency": [20, 20]}})
+        write(sim, "y", 2, 0)
+        after(sim, {"deliver": {"to": early}}, {"crash": "leader"}, 100)
+        return sim
+
+    told = checked(play)
+    first = told["sent_before_crash.entries"]["receiver"]
+    assert len({first, *told["in_flight.copies"]["nodes"], *told["arrived"]["nodes"]}) == 4
+
+
+@pytest.mark.parametrize("protocol", ["raft", "multipaxos"])
+def test_commit_after_a_restart_names_the_returning_node_and_no_dropped_message(protocol):
+    sim = elected(protocol)
+    *down, _ = followers(sim)
+    after(sim, *({"crash": node} for node in down))
+    write(sim, "z", 3, 100)
+    told = claims(*after(sim, {"restart": down[0]}, 140))
+    assert told["resent.back"]["peers"] == down[:1] and "resent" not in told
+
+
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_applying_again_is_explained_at_the_first_restart_with_a_committed_write(protocol):
+    sim = elected(protocol)
+    node = followers(sim)[0]
+    reboot = ({"crash": node}, {"restart": node}, 300)
+    assert "reapply" not in claims(*after(sim, *reboot))
+    write(sim, "x", 1)
+    assert any(each.startswith("reapply") for each in claims(*after(sim, *reboot)))
+    assert not any(each.startswith("reapply") for each in claims(*after(sim, *reboot)))
+
+
+def test_snapshot_that_arrives_too_late_is_told():
+    def play():
+        sim = Simulation(3)
+        after(sim, {"timeout": "node1"}, 100, {"isolate": "node3"})
+        write(sim, "x", 1)
+        after(sim, {"snapshot": "node1"}, {"heal": True}, {"heartbeat": "node1"})
+        after(sim, {"duplicate": "all"}, {"settle": True})
+        return sim
+
+    assert checked(play)["message_delivered.InstallSnapshot.outdated"]["node"] == "node3"
+
+
+def test_loss_names_its_node_and_the_repair_that_caused_it():
+    story = lessons.run(lessons.load("log-repair")).simulation.story()
+    moment = next(each for each in story if each.loss and each.nodes == ("f",))
+    assert moment.loss.params["nodes"] == ["f"]
+    assert claims(moment)["repaired"] == {"node": "f", "leader": "L"}
+
+
+def test_only_one_acceptor_completes_the_majority_for_a_second_value():
+    sim = Simulation(3, 1, "paxos", {"bugs": ["own-value-first"]}, timers="auto")
+    write(sim, "x", 1, 0, to="node1")
+    after(sim, {"deliver": "Prepare"}, {"deliver": "Prepare"}, {"deliver": "Accept"})
+    sim.do({"drop": "all"})
+    write(sim, "x", 2, 100, to="node2", client="ann")
+    told = (each for moment in sim.story() for each in sentences(moment.sentence))
+    keys = [each.params["message"].key for each in told if "message" in each.params]
+    agreement = [key for key in keys if key.startswith("broken.paxos.agreement")]
+    assert agreement == ["broken.paxos.agreement", "broken.paxos.agreement.again"]
+
+
+def test_now_says_that_a_node_is_down_rather_than_cut_off():
+    sim = elected()
+    node = followers(sim)[0]
+    after(sim, {"isolate": node}, {"crash": node})
+    assert sim.summary().said[1].cause == "down"
 
 
 def test_late_entry_does_not_hide_a_second_one():

@@ -17,15 +17,23 @@ def describe_faults(situation: GlobalState, center: NodeId | None = None) -> Ite
     A partition is described as seen from `center`, if that is given.
     """
     cuts = list(_describe_cuts(situation, center)) if situation.cuts else []
-    yield from cuts[:1]
+    first = 1 if cuts and not _is_moot(situation, cuts[0]) else 0
+    yield from cuts[:first]
     for why in ("down", "paused", "disk"):
         if nodes := [node for node, reasons in situation.stalled.items() if reasons[0] == why]:
             yield peers_phrase(why, nodes, "")
-    yield from cuts[1:]
+    yield from cuts[first:]
     if situation.lossy:
         yield phrase("waits.cluster.loss")
     if situation.slow:
         yield phrase("waits.cluster.slow")
+
+
+def _is_moot(situation: GlobalState, cut: WaitPhrase) -> bool:
+    """Return whether a phrase cuts off only nodes that are down, which is their greater fault."""
+    params: Any = cut.params
+    is_cut_off = cut.key in ("waits.cluster.cut.off.one", "waits.cluster.cut.off.many")
+    return is_cut_off and all("down" in situation.stalled.get(n, ()) for n in params["peers"])
 
 
 def mentions(said: Sequence[WaitPhrase], fault: WaitPhrase) -> bool:

@@ -143,6 +143,16 @@ def _tell_series(scene: Scene, beat: Beat, found: list[Gain]) -> None:
     tells_replacement = any(each.said and isinstance(each.topic, Removal) for each in scene.found)
     if (beat.said or tells_replacement) and _logs_match(scene):
         beat.said += (scene.say("received.all"),)
+    elif found[-1].is_repair and any(each.loss for each in scene.found):
+        beat.said += _tell_repair(scene, found[-1].node)
+
+
+def _tell_repair(scene: Scene, node: str) -> tuple[Sentence, ...]:
+    """Tell that a follower's log is now the same as its leader's, if it is."""
+    leader = scene.nodes[node]["leader"]
+    if not leader or scene.nodes[node]["log"] != scene.nodes[leader]["log"]:
+        return ()
+    return (scene.say("repaired", node=node, leader=leader),)
 
 
 def _tell_queued(scene: Scene, node: str) -> tuple[Sentence, ...]:

@@ -9,6 +9,7 @@ from raftviz.explain.story.moment import Beat
 from raftviz.explain.story.notable import narrate
 from raftviz.explain.story.scene import Scene
 from raftviz.explain.story.series import MAX_TELLINGS
+from raftviz.explain.story.topics import Fact
 from raftviz.i18n.narration import Sentence, chained
 
 _CAUSES = (ev.DISK_RESTORED, ev.CLUSTER_FORCED)
@@ -60,6 +61,20 @@ def restarted(scene: Scene, event: Event, _: ev.NoData) -> Beat:
     elif scene.is_faithful and latest_stop(event).origin == "own" and node not in scene.leaders:
         beat.said = (scene.say("restart", node=node),)
     return beat
+
+
+def reapplication(scene: Scene) -> Beat | None:
+    """Remark, once in a run, why a restarted node may apply its committed entries again."""
+    restart = next((each for each in scene.step if each.kind == ev.RESTARTED), None)
+    if not restart or scene.has(*_CAUSES) or not scene.is_safe:
+        return None
+    node, committed = str(restart.node), scene.committed(restart.seq)
+    unapplied = scene.entries_after(node, scene.nodes[node]["lastApplied"])
+    writes = (each for each in unapplied if "noop" not in each and "configuration" not in each)
+    if not any(committed.is_copy(each["index"], each["term"]) for each in writes):
+        return None
+    said, topic = scene.say("reapply"), Fact("reapply", since=())
+    return Beat("event", restart.seq, (node,), (said,), topic, is_remark=True)
 
 
 def link_changed(scene: Scene, event: Event, _: ev.LinkChanged) -> Beat | None:

@@ -1,8 +1,9 @@
 """The beats of messages that take effect after their sender has crashed or their link was cut."""
 
+from collections.abc import Sequence
 from typing import Literal
 
-from raftviz.engine.core.events import Event
+from raftviz.engine.core.events import Event, InFlightMessage
 from raftviz.engine.interface import event_data as ev
 from raftviz.explain.narrate.context import Lookup, preceding_events, triggering_input
 from raftviz.explain.story.moment import Beat
@@ -37,6 +38,18 @@ def find_fault_since_sent(arrival: Event, lookup: Lookup) -> Literal["crash", "c
     return None
 
 
+def find_snapshot_arrivals(step: Sequence[Event]) -> list[Event]:
+    """Return a step's deliveries of Raft snapshots. One that comes too late has no other event."""
+    # Reading `data` would serialize every heartbeat.
+    return [
+        each
+        for each in step
+        if each.kind == ev.MESSAGE_DELIVERED
+        and isinstance(each.payload, InFlightMessage)
+        and each.payload.message.TYPE == "InstallSnapshot"
+    ]
+
+
 def late_messages(scene: Scene) -> list[Beat]:
     """Tell that a message was sent before a fault, if its arrival has a told or visible effect."""
     if not scene.has(ev.MESSAGE_DELIVERED):
@@ -61,6 +74,7 @@ def late_messages(scene: Scene) -> list[Beat]:
             beat.said = (_tell(scene, arrival, fault, is_told),)
             if not earlier:
                 beat.said += _tell_others(scene, arrival, fault)
+                beat.said += _tell_holders(scene, arrival, beat.said)
         if is_told or not is_known:
             beats.append(beat)
     return beats
@@ -95,6 +109,18 @@ def _tell_others(scene: Scene, arrival: Event, fault: str) -> tuple[Sentence, ..
     return (
         scene.say("in_flight.copies" if are_copies else "in_flight", sender=sender, nodes=nodes),
     )
+
+
+def _tell_holders(scene: Scene, arrival: Event, said: tuple[Sentence, ...]) -> tuple[Sentence, ...]:
+    """Complete the list of the nodes that get a crashed sender's entries, if `said` begins one."""
+    if said[0].key != scene.key("sent_before_crash.entries"):
+        return ()
+    named = [arrival.data["from"], arrival.data["to"]]
+    named += (node for each in said[1:] for node in _as_list(each.params["nodes"]))
+    entries = _stored_entries(scene, arrival)
+    others = (node for node in scene.nodes if node not in named)
+    nodes = [node for node in others if all(scene.has_entry(node, each) for each in entries)]
+    return (scene.say("arrived", nodes=nodes, entries=scene.labels(entries)),) if nodes else ()
 
 
 def _stored_entries(scene: Scene, arrival: Event) -> list[ev.Entry]:

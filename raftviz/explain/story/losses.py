@@ -74,7 +74,7 @@ def _delayed_losses(scene: Scene) -> Iterator[Beat]:
     if lost:
         node = last.data["from"] if last.kind in _MESSAGE_ENDS else last.node
         beat = Beat("lost", last.seq, (node,) if node else ())
-        yield _with_verdict(scene, beat, lost)
+        yield _with_verdict(scene, beat, lost, losers=[])
 
 
 def _find_ending(scene: Scene, entry: ev.Entry) -> Event | None:
@@ -168,7 +168,7 @@ def _loss(
         beat.said = (*cause, act, kept) if holders else (*cause, act)
         return beat
     beat.nodes, beat.said = tuple(nodes), (*cause, act)
-    return _with_verdict(scene, beat, entries)
+    return _with_verdict(scene, beat, entries, nodes)
 
 
 def _latest_removals(scene: Scene, nodes: list[str]) -> list[int]:
@@ -201,11 +201,14 @@ def _fellow_losers(scene: Scene, removal: Removal, losers: list[str]) -> list[st
     ]
 
 
-def _with_verdict(scene: Scene, beat: Beat, entries: list[ev.Entry]) -> Beat:
-    """Add to a beat which writes are lost, and which survive as another attempt."""
+def _with_verdict(scene: Scene, beat: Beat, entries: list[ev.Entry], losers: list[str]) -> Beat:
+    """Add to a beat which writes are lost, and which survive as another attempt.
+
+    `losers` are the nodes that had the entries last. There are none if only a message had them.
+    """
     spare = [entry for entry in entries if is_spare(scene, entry)]
     if lost := [entry for entry in entries if entry not in spare]:
-        beat.loss, verdict = _tell_loss(scene, lost)
+        beat.loss, verdict = _tell_loss(scene, lost, losers)
         if (spare or not beat.said) and "entries" not in verdict.params:
             beat.said += (beat.loss,)  # "The lost entries" needs something to refer to.
         beat.said += (verdict,)
@@ -215,8 +218,10 @@ def _with_verdict(scene: Scene, beat: Beat, entries: list[ev.Entry]) -> Beat:
     return beat
 
 
-def _tell_loss(scene: Scene, entries: list[ev.Entry]) -> tuple[Sentence, Sentence]:
-    """Tell that some entries are lost, and whether they had been committed."""
+def _tell_loss(
+    scene: Scene, entries: list[ev.Entry], losers: list[str]
+) -> tuple[Sentence, Sentence]:
+    """Tell whose entries are lost, and whether they had been committed."""
     committed = scene.committed(scene.step[-1].seq)
     copies = [committed.is_copy(entry["index"], entry["term"]) for entry in entries]
     claim = "lost" if scene.is_safe and not any(copies) else "lost.plain"
@@ -224,7 +229,8 @@ def _tell_loss(scene: Scene, entries: list[ev.Entry]) -> tuple[Sentence, Sentenc
         claim = "lost.committed"
     number = "" if len(entries) == 1 else ".several"
     names = _subjects(scene, entries)
-    return scene.say("loss" + number, entries=names), scene.say(claim + number, entries=names)
+    loss = scene.say(("loss.on" if losers else "loss") + number, entries=names, nodes=losers)
+    return loss, scene.say(claim + number, entries=names)
 
 
 def _subjects(scene: Scene, entries: list[ev.Entry]) -> list[Value]:

@@ -43,6 +43,7 @@ class NodeView(TypedDict):
     log: list[ev.Entry]
     snapshot: ev.Position | None
     commitIndex: int
+    lastApplied: int
     crashed: bool
     paused: bool
     stalled: bool

@@ -12,6 +12,7 @@ from raftviz.engine.event_log import EventLog
 from raftviz.engine.interface import event_data as ev
 from raftviz.explain.story.beats import find_beats, to_moment
 from raftviz.explain.story.decree import has_quiet_beat
+from raftviz.explain.story.late_messages import find_snapshot_arrivals
 from raftviz.explain.story.losses import ended_entries
 from raftviz.explain.story.moment import Beat, StoryMoment
 from raftviz.explain.story.notable import is_action
@@ -113,7 +114,7 @@ class Teller:
             return has_quiet_beat(step)
         if not self._protocol.has_story:
             return bool(self._protocol.event_kinds) and step[0].kind == ev.TIMER_FIRED
-        if self._follows_drop and find_timed_sends(step):
+        if (self._follows_drop and find_timed_sends(step)) or find_snapshot_arrivals(step):
             return True
         return step[0].seq <= self._watch_until and bool(ended_entries(step))
 

@@ -185,29 +185,32 @@ def _tell_resend(scene: Scene, node: str, entries: list[ev.Entry]) -> Iterator[S
     if "noop" in entry or Resend(entry) in scene.topics(Resend, ()):
         return
     told = {each.node for each in scene.topics(Gain) if each.is_last and entry in each.entries}
-    resent = (_find_resent(scene, node, entry) & _counted(scene, node, entries)) - told
+    drops = _find_resent(scene, node, entry)
+    resent = (drops.keys() & _counted(scene, node, entries)) - told
     if resent:
         is_batch = 1 < len(entries) <= MAX_NAMED_ENTRIES and all(
-            resent <= _find_resent(scene, node, each) for each in entries[:-1]
+            resent <= _find_resent(scene, node, each).keys() for each in entries[:-1]
         )
         names = scene.labels(entries) if is_batch else scene.label(entry)
-        yield scene.say("resent", node=node, entry=names)
+        back = [each for each in scene.nodes if each in resent and drops[each] in ("crash", "cut")]
+        yield scene.say("resent.back" if back else "resent", node=node, entry=names, peers=back)
 
 
-def _find_resent(scene: Scene, node: str, entry: ev.Entry) -> set[str]:
-    """Return the nodes to which a leader sent an entry again, and whose first message was dropped."""
-    dropped: set[int] = set()
+def _find_resent(scene: Scene, node: str, entry: ev.Entry) -> dict[str, str]:
+    """Return the nodes to which a leader sent an entry again, and why the first one was dropped."""
+    dropped: dict[int, str] = {}
     sent: dict[str, list[int]] = defaultdict(list)
     for event in preceding_events(scene.step[0], scene.lookup):
         if event.kind == ev.MESSAGE_DROPPED:
-            dropped.add(event.data["message"])
+            dropped[event.data["message"]] = event.data["why"]
         elif event.node != node:
             continue
         elif event.kind == ev.MESSAGE_SENT and entry in event.data.get("entries", ()):
             sent[event.data["to"]].append(event.data["message"])
         elif event.kind in STORES and event.data["entry"] == entry:
             break
-    return {peer for peer, ids in sent.items() if len(ids) > 1 and min(ids) in dropped}
+    firsts = {peer: min(ids) for peer, ids in sent.items() if len(ids) > 1}
+    return {peer: dropped[first] for peer, first in firsts.items() if first in dropped}
 
 
 def _covers_replies(scene: Scene, node: str, entries: list[ev.Entry]) -> bool:

@@ -151,8 +151,8 @@ class History(BaseHistory):
                 last = ballot
         return last
 
-    def has_quorum(self, saved: Unsaved, node_id: str) -> bool:
-        """Return whether a value has a quorum in its ballot once `node_id` persists `saved`."""
+    def has_quorum(self, saved: Unsaved, node_id: str | None) -> bool:
+        """Return whether a value has a quorum in its ballot, once any `node_id` persists `saved`."""
         by = 0
         for other in self.roles.acceptors:
             by += other == node_id or (saved, other) in self.backed

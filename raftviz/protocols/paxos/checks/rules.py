@@ -184,6 +184,9 @@ def one_value_is_chosen(history: History, event: Event, data: ev.Disk) -> Violat
             continue
         params = {"index": saved.slot, "ballot": saved.ballot, "older": first.ballot}
         key = history.roles.phrase_key("broken.paxos.agreement")
+        # A later acceptance is reported too, because stored runs count these events.
+        if history.has_quorum(saved, None):
+            key = "broken.paxos.agreement.again"
         return violation_of(AGREEMENT, event, first.seq, key, **params)
     return None
 

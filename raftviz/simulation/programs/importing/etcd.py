@@ -5,6 +5,7 @@ import math
 from bisect import bisect_left, bisect_right
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 from raftviz.engine.core.settings import NAME
@@ -87,6 +88,11 @@ def _leaders(sentences: Sequence[Record], names: Mapping[str, NodeId]) -> list[L
     for line in lines:
         if line.kind in _LEADER_SIGNS:
             term, node = int(line.value["term"]), names[line.value.get("leader", line.node)]
+            leaders.setdefault((term, node), Leader(term, node, "", line.origin))
+    # A leader that lacks a quorum logs its term only in the next line, as it becomes a follower.
+    for line, following in pairwise(sentences):
+        if line.value.get("resigned") and (following.node, following.kind) == (line.node, "became"):
+            term, node = int(following.value["term"]), names[line.node]
             leaders.setdefault((term, node), Leader(term, node, "", line.origin))
     return sorted(leaders.values())
 

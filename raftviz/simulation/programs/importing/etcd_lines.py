@@ -51,7 +51,8 @@ _SENTENCES = {
                  rf"with \w+ term from {_LEADER} \[term: {_TERM}\]",
         "prompted": rf"\[term {_TERM}(?: state \w+)?\] (?:received|ignored) MsgTimeoutNow from {_LEADER}",
         "transferred": rf"\[term {_TERM}\] starts to transfer leadership",
-        "remarked": r"is starting a new election|stepped down to follower|(?:\[quorum:\d+\] )?has received \d+ Msg|"
+        "remarked": r"is starting a new election|(?P<resigned>stepped down to follower)|"
+                    r"(?:\[quorum:\d+\] )?has received \d+ Msg|"
                     r"\[term:? \d+\] (?:received|starts to transfer)",
     }.items()
 }  # fmt: skip

@@ -1,6 +1,9 @@
-/** Folds the details of a long automatic caption, which the server marks with `data-detail`. */
+/**
+ * Folds the details of a long automatic caption, which the server marks with `data-detail`. A projector folds the whole
+ * caption behind its `data-headline`.
+ */
 
-import { attr, createButton } from '../../lib/dom.js';
+import { attr, createButton, html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { isPresenting } from '../../queries/screen/presenting.js';
 
@@ -15,12 +18,27 @@ import { isPresenting } from '../../queries/screen/presenting.js';
 export function createDetails(root, onToggle) {
   const button = createButton(t('lesson.details'), toggle, { class: 'plain lesson-details' });
   const isFolded = () => root.contains(button) && button.getAttribute('aria-expanded') === 'false';
+  const headline = html('p');
   let takesClicker = false;
+  let isProjecting = false;
 
   /** @param {boolean} isOpen */
   function show(isOpen) {
     attr(button, 'aria-expanded', String(isOpen));
     for (const detail of root.querySelectorAll('span[data-detail]')) attr(detail, 'hidden', !isOpen);
+    const whole = root.querySelector('[data-headline]');
+    const showsHeadline = isProjecting && !isOpen;
+    headline.remove();
+    if (!whole) return;
+    attr(whole, 'hidden', showsHeadline);
+    headline.textContent = whole.getAttribute('data-headline');
+    if (showsHeadline) whole.before(headline);
+  }
+
+  function fold() {
+    button.remove();
+    if (root.querySelector(isProjecting ? '[data-detail], [data-headline]' : '[data-detail]')) root.append(button);
+    show(false);
   }
 
   function toggle() {
@@ -38,13 +56,13 @@ export function createDetails(root, onToggle) {
   document.addEventListener('keydown', onKeyDown, { capture: true });
 
   return {
-    fold() {
-      if (!root.querySelector('[data-detail]')) return;
-      root.append(button);
-      show(false);
-    },
+    fold,
     update(model) {
       takesClicker = isPresenting(model) && !model.playing && !model.ended;
+      if (isProjecting === Boolean(model.classroom?.projecting)) return;
+      isProjecting = !isProjecting;
+      fold();
+      onToggle();
     },
   };
 }

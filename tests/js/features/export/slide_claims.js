@@ -154,10 +154,15 @@ const CLAIMS = {
   message_sent: [
     ['refusal', /^(denies|rejects)/, isRefusal],
     ['ask', /^(\w+)(?: t?(\d+))?$/, isCampaign],
+    ['plain', /^ignores snapshot$/, ({ data, turn }) => data.type === 'InstallSnapshot' && !turn.some(isInstallation)],
   ],
   message_delivered: [['dot', /^$/, ({ note }) => /^(delayed|duplicated) /.test(note)]],
   message_dropped: [['lost', /^$/, always]],
 };
+
+function isInstallation({ kind }) {
+  return kind === 'snapshot_installed';
+}
 
 /** Lists the events of a cell: those of its node, up to the next message or the end of the step. */
 function turnOf(journal, { seq, node }, seen) {

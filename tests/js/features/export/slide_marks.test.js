@@ -114,3 +114,11 @@ test.slow('a slide gives no times while timers are fired by hand', async () => {
   assert.equal(hasTimes(await openBareRoom({ lesson: 'partition' })), false);
   assert.equal(hasTimes(await openLedRoom()), true);
 });
+
+test('a snapshot that arrives too late is marked as ignored', async () => {
+  const room = await openLedRoom();
+  await room.run({ isolate: 'node3' }, WRITE, { advance: 40 }, { snapshot: 'node1' }, { heal: true });
+  await room.run({ heartbeat: 'node1' }, { duplicate: 'all' }, { advance: 100 });
+  assert.ok(textsOf(room, 'plain').includes('ignores snapshot'));
+  assertTrue(deckOf(room), 'a late snapshot');
+});

@@ -47,3 +47,14 @@ test('outside the lesson pane, the details are plain text', () => {
   richText(root, CAPTION);
   assert.equal(root.innerHTML, '<p>S2 backs up. S2 commits A.</p>');
 });
+
+test('only a projector folds a whole caption behind its headline', () => {
+  const markup = '<p data-headline="S2 commits &lt;b&gt;.">With a majority, S2 commits it.</p>';
+  const shown = (root) => [...root.querySelectorAll('p:not([hidden])')].map((each) => each.textContent);
+  const laptop = open(markup).root;
+  assert.deepEqual([shown(laptop), laptop.querySelector('button')], [['With a majority, S2 commits it.'], null]);
+  const { root } = open(markup, { projecting: true });
+  assert.deepEqual(shown(root), ['S2 commits <b>.']);
+  root.querySelector('button').click();
+  assert.deepEqual(shown(root), shown(laptop));
+});

@@ -196,7 +196,7 @@ test('a projector shows the headline of a long moment, and its arrow offers the 
 test.slow('on a projector, Now speaks only of a second leader, or when nothing can commit', async () => {
   const { room, root, show, follower } = await openCaption();
   const projected = () => {
-    show({ classroom: { ...room.model().classroom, projecting: true } });
+    show({ moments: [], classroom: { ...room.model().classroom, projecting: true } });
     return root.querySelector('.caption-now button > span').lastChild.textContent;
   };
   await room.run({ crash: follower }, SECOND);
@@ -206,6 +206,27 @@ test.slow('on a projector, Now speaks only of a second leader, or when nothing c
   assert.ok([leader, room.model().situation.leader].every((each) => projected().includes(each)));
   await room.run({ crash: room.model().situation.leader }, SECOND);
   assert.equal(projected(), textOf(room.model().situation.headline));
+});
+
+for (const protocol of ['raft', 'multi-paxos', 'zab']) {
+  test.slow(`${protocol}: a projector has no label for Last, and Now does not repeat its headline`, async () => {
+    const { room, root, show } = await openCaption(protocol);
+    const nowOn = (projecting) => show({ classroom: { ...room.model().classroom, projecting } }).now;
+    const { nodes, situation } = room.model();
+    await room.run(...nodes.filter((id) => id !== situation.leader).map((crash) => ({ crash })));
+    assert.ok(nowOn(false) && root.querySelector('.caption-last .caption-label').textContent);
+    assert.equal(nowOn(true), '');
+    assert.equal(root.querySelector('.caption-last .caption-label').textContent, '');
+  });
+}
+
+test.slow('a projector names a second leader once', async () => {
+  const { room, show } = await openCaption();
+  await room.run({ isolate: room.model().situation.leader }, SECOND);
+  const { classroom, situation } = room.model();
+  const shown = show({ classroom: { ...classroom, projecting: true } });
+  assert.ok(shown.last.includes(situation.stale[0]));
+  assert.equal(shown.now, '');
 });
 
 test('the menu has the legend and all of a long Last, which starts with its loss', async () => {
