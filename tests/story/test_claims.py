@@ -84,7 +84,8 @@ def test_crash_is_told_with_its_facts() -> None:
 def test_lost_entry_is_told_once_with_a_short_form(protocol: str) -> None:
     story = partition(protocol).story()
     (lost,) = (moment for moment in story if moment.loss)
-    assert (lost.kind, lost.loss.params, len(lost.nodes)) == ("lost", {"entries": ["y=2"]}, 2)
+    assert (lost.kind, len(lost.nodes)) == ("lost", 2)
+    assert lost.loss.params == {"entries": ["y=2"], "nodes": [*lost.nodes]}
     assert kinds(story).count("step_down") == 1
     assert not any(moment.loss for moment in crash(protocol).story())
 
@@ -102,7 +103,7 @@ def test_snapshot_that_replaces_an_entry_loses_it() -> None:
     write(sim, "y", 2, 1000, to=cut_off_leader(sim))
     write(sim, "z", 3)
     story = after(sim, {"snapshot": "leader"}, {"heal": True}, 500)
-    assert [moment.loss.params for moment in story if moment.loss] == [{"entries": ["y=2"]}]
+    assert [moment.loss.params["entries"] for moment in story if moment.loss] == [["y=2"]]
     assert {"snapshot", "snapshot.installed"} <= claims(*story).keys()
 
 
