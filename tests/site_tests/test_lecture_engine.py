@@ -12,6 +12,7 @@ import pytest
 from run_pyodide import evaluate
 
 from raftviz.course import lessons
+from raftviz.server.http import offline_engine
 from raftviz.server.single_user import Host
 from raftviz.site import tools
 from raftviz.site.bundles import ROOM_LIBRARIES
@@ -29,6 +30,7 @@ LOADED_BY_NAME = ("protocols", "simulation", "explore/plans")
 NEVER_IN_A_BROWSER = ("TYPE_CHECKING", "sys.platform == 'win32'")
 
 
+@pytest.mark.slow
 @pytest.mark.essential
 def test_room_files_have_no_lessons_challenges_or_exercises() -> None:
     names = {Path(path).name.partition(".")[0] for path in room_files({}) if path.endswith(".yaml")}
@@ -205,3 +207,15 @@ def test_cached_engine_needs_no_program(
 def test_site_offers_the_same_engine(built_site: HostedSite, lecture_engine: str) -> None:
     (file,) = built_site.folder.glob("assets/*/engine/lecture.txt")
     assert file.read_bytes() == lecture_engine.encode()
+
+
+def test_change_of_the_source_retires_a_cached_engine(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(offline_engine, "_PACKAGE_PARENT", tmp_path)
+    (tmp_path / "raftviz").mkdir()
+    keys = []
+    for source in ("old", "old", "new"):
+        (tmp_path / "raftviz/errors.py").write_text(source)
+        keys.append(offline_engine.engine_key())
+    assert keys[0] == keys[1] != keys[2]
