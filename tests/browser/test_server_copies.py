@@ -95,7 +95,7 @@ def store_exam(server):
 
 def present_exam(page, server):
     page.goto(f"{server.url}/draft?own=exam")
-    page.wait_for_function("window.raftviz?.model().lesson?.id === 'exam'")
+    page.wait_for_function("() => window.raftviz?.model().lesson?.id === 'exam'")
     assert page.evaluate(HAS_NOTES)
 
 
@@ -118,7 +118,7 @@ def test_sign_out_leaves_no_notes_in_any_tab_also_after_back(context, start_serv
         expect(each.get_by_text("is not under “My lessons”").first).to_be_visible()
         assert not each.evaluate(HAS_NOTES)
     away.goto(f"{server.url}/lesson/election")
-    away.wait_for_function(f"!{HAS_NOTES}")
+    away.wait_for_function(f"() => !{HAS_NOTES}")
 
 
 def test_first_page_after_a_short_sign_in_removes_its_lessons(context, start_server):
@@ -130,4 +130,4 @@ def test_first_page_after_a_short_sign_in_removes_its_lessons(context, start_ser
     present_exam(page, server)
     browser.clear_cookies()  # As closing the browser does.
     page.goto(server.url)
-    page.wait_for_function(f"!{HAS_NOTES}")
+    page.wait_for_function(f"() => !{HAS_NOTES}")
