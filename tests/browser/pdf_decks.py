@@ -1,4 +1,4 @@
-"""A small PDF writer, for the tests of decks and for the manual's picture."""
+"""A small PDF writer and page scripts, for the tests, the benchmark and the picture of a deck."""
 
 import base64
 from collections.abc import Sequence
@@ -14,6 +14,21 @@ ENCRYPTION = (
     f"/Encrypt <</Filter/Standard/V 1/R 2/P -4/O <{'ab' * 32}>/U <{'cd' * 32}>>>/ID[<00><00>]"
 )
 """A trailer's entries for a password that is not the empty one."""
+
+DROP = """(data) => {
+  const dataTransfer = new DataTransfer();
+  dataTransfer.items.add(new File([Uint8Array.from(atob(data), (each) => each.charCodeAt(0))], 'week.pdf'));
+  document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+}"""
+"""Script that drops a file, given in Base64, on the page."""
+
+CORNER_COLOR = """async (image) => {
+  await image.decode();
+  const context = new OffscreenCanvas(4, 4).getContext('2d');
+  context.drawImage(image, 0, 0, 4, 4);
+  return [...context.getImageData(2, 2, 1, 1).data].slice(0, 3).map((channel) => Math.round(channel / 255));
+}"""
+"""Script that returns the color in an image's lower right quarter, with each channel as 0 or 1."""
 
 # Neither font is embedded, so the second one needs pdf.js's character maps.
 _FONTS = (

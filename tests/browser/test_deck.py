@@ -7,7 +7,7 @@ from pathlib import Path
 
 from playwright.sync_api import BrowserContext, Page, expect
 
-from tests.browser.pdf_decks import ENCRYPTION, RED_JPEG_2000, Slide, make_pdf
+from tests.browser.pdf_decks import CORNER_COLOR, DROP, ENCRYPTION, RED_JPEG_2000, Slide, make_pdf
 from tests.server.process import Server
 
 SLIDES = [
@@ -16,20 +16,7 @@ SLIDES = [
     Slide("Questions"),
 ]
 
-DROP = """(data) => {
-  const dataTransfer = new DataTransfer();
-  dataTransfer.items.add(new File([Uint8Array.from(atob(data), (each) => each.charCodeAt(0))], 'week.pdf'));
-  document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
-}"""
-
 WARNS_BEFORE_LEAVING = "() => !dispatchEvent(new Event('beforeunload', { cancelable: true }))"
-
-CORNER_COLOR = """async (image) => {
-  await image.decode();
-  const context = new OffscreenCanvas(4, 4).getContext('2d');
-  context.drawImage(image, 0, 0, 4, 4);
-  return [...context.getImageData(2, 2, 1, 1).data].slice(0, 3).map((channel) => Math.round(channel / 255));
-}"""
 
 
 def open_teach_page(browser: BrowserContext, server: Server) -> Page:
