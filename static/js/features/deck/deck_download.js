@@ -18,13 +18,13 @@ export const titleOfDeck = ({ name }) => name.replace(/\.pdf$/i, '') || name;
  * @returns {Promise<DeckRun>}
  */
 async function toFileRun(placement) {
-  const { title, page, first, last, sandbox, lesson, edition } = placement;
+  const { title, page, first, last, sandbox, lesson } = placement;
   const position = { title, page: Number(page) };
   if (sandbox !== undefined) return { ...position, sandbox };
   const source = await sourceOf(placement).catch((error) => {
     throw new Error(t('offline.failed', { title, error: messageOf(error) }));
   });
-  return { ...position, first, last, ...(source === undefined ? { id: edition ?? lesson } : { source }) };
+  return { ...position, first, last, ...(source === undefined ? { id: lesson } : { source }) };
 }
 
 /**
@@ -35,7 +35,7 @@ async function toFileRun(placement) {
  */
 function toRecord({ name, texts, runs, removedLinks }, fileRuns) {
   const lessons = /** @type {Partial<DeckRun>[]} */ (deckLessons(fileRuns));
-  const recorded = runs.map(({ title, first, last, links, isByHand, sandbox, edition }, index) => {
+  const recorded = runs.map(({ title, first, last, links, isByHand, sandbox }, index) => {
     const { id, source, page } = fileRuns[index];
     const lesson = lessons.findIndex((each) => each.id === id && each.source === source);
     return {
@@ -45,7 +45,7 @@ function toRecord({ name, texts, runs, removedLinks }, fileRuns) {
       last,
       links,
       isByHand,
-      ...(sandbox === undefined ? { lesson, edition } : { sandbox }),
+      ...(sandbox === undefined ? { lesson } : { sandbox }),
     };
   });
   return { name, texts, runs: recorded, removedLinks };
@@ -58,8 +58,8 @@ function toRecord({ name, texts, runs, removedLinks }, fileRuns) {
  * @returns {Layout}
  */
 export function fromRecord({ name, texts, runs, removedLinks }, lessons) {
-  const placements = runs.map(({ lesson, edition, sandbox, title, page, first, last, links, isByHand }) => {
-    const content = sandbox === undefined ? { lesson: lessons[Number(lesson)], edition } : { sandbox };
+  const placements = runs.map(({ lesson, sandbox, title, page, first, last, links, isByHand }) => {
+    const content = sandbox === undefined ? { lesson: lessons[Number(lesson)] } : { sandbox };
     return { ...content, title, page, first, last, links, isByHand };
   });
   return { name, texts, runs: placements, removedLinks };

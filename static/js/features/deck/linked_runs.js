@@ -11,7 +11,7 @@ import { readLessonToRun } from '../publish/lesson_link.js';
 import { parseRunFragment, unpack } from '../share/packing.js';
 import { addressesOn, parseAddress } from './addresses.js';
 import { isSameContent } from './placements.js';
-import { fetchOutline, recordLesson, sourceOf } from './run_content.js';
+import { fetchEditionSteps, fetchOutline, recordLesson, sourceOf } from './run_content.js';
 
 /** @import { Target } from './addresses.js' */
 /** @import { Placement } from './placements.js' */
@@ -56,13 +56,12 @@ const unpackRun = (packed) => unpack(packed ?? '').catch(() => Promise.reject(ne
  * @param {Course} course
  * @returns {Promise<Content>}
  */
-async function contentOf({ kind, id = '', url: { hash, search, searchParams } }, { isOffered, editions }) {
+async function contentOf({ kind, id = '', url: { hash, search } }, { isOffered }) {
   if (kind === 'room') throw new Error(t('deck.link.room'));
   if (kind === 'sandbox') return { sandbox: search.slice(1) };
   if (kind === 'lesson') {
     if (!isOffered(id)) throw new Error(t('deck.link.unknown', { id: id.slice(0, 60) }));
-    const edition = linkedEdition({ lesson: id, event: searchParams.get('event') ?? '', editions }, searchParams);
-    return edition ? { lesson: id, edition } : { lesson: id };
+    return { lesson: id };
   }
   if (!hash) throw new Error(t('deck.link.cut'));
   if (kind === 'run') return { source: await recordLesson({ session: await unpackRun(parseRunFragment(hash)) }) };
@@ -70,6 +69,20 @@ async function contentOf({ kind, id = '', url: { hash, search, searchParams } },
   const packed = isTypedLesson(hash) ? null : new URLSearchParams(hash.slice(1)).get('s');
   if (packed !== null) return { source: await recordLesson({ session: await unpackRun(packed), draft }) };
   return (await findOriginal(draft)) ?? { source: draft };
+}
+
+/**
+ * Returns the step that an address names, or 0. An event counts in the link's edition of the lesson. Every edition has
+ * the same step numbers, so the run can be the current one, which is the only one that the file's engine can repeat.
+ * @param {Target} target
+ * @param {Outline['steps']} steps
+ * @param {Course} course
+ */
+async function stepOf({ id, url: { searchParams } }, steps, { editions }) {
+  const [step, event] = ['step', 'event'].map((name) => Number.parseInt(searchParams.get(name) ?? '') || 0);
+  if (step || !event) return step;
+  const edition = linkedEdition({ lesson: id, event: String(event), editions }, searchParams);
+  return (edition ? await fetchEditionSteps(edition) : steps).findIndex(({ end }) => event <= end) + 1;
 }
 
 /**
@@ -85,9 +98,9 @@ export async function readAddress(address, course) {
   const outline = await fetchOutline(content);
   const { steps, title } = outline;
   if (steps.length === 0) return { content, outline, step: 1 };
-  const [step, event] = ['step', 'event'].map((name) => Number.parseInt(target.url.searchParams.get(name) ?? ''));
+  const step = await stepOf(target, steps, course);
   if (step > steps.length) throw new Error(t('deck.link.step', { title, step, count: steps.length }));
-  return { content, outline, step: Math.max(1, step || steps.findIndex(({ end }) => event <= end) + 1) };
+  return { content, outline, step: Math.max(1, step) };
 }
 
 /**

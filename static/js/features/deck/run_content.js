@@ -22,7 +22,6 @@ import { actionSpan } from '../export/action_span.js';
  * What a run shows. It has one of `lesson`, `source` and `sandbox`.
  * @typedef {object} Content
  * @property {string} [lesson] As in a lecture: the id of a course's lesson, or `draft:` and that of an own one.
- * @property {string} [edition] The id of that lesson's earlier edition, if a link asks for one.
  * @property {string} [source] The YAML of a lesson that a link contains.
  * @property {string} [sandbox] The query of a sandbox's URL.
  */
@@ -94,14 +93,25 @@ export async function sourceOf({ lesson = '', source }) {
 }
 
 /** Returns the session of a course's lesson, in the page's language. @param {Content} content */
-async function fetchSession({ lesson = '', edition }) {
+async function fetchSession({ lesson = '' }) {
   const textsUrl = urlOf(`/api/lessons/${encodeURIComponent(lesson)}.${language()}.json`);
   const [run, texts] = await Promise.all([
-    fetchOptionalJson(lessonRunUrl(edition ?? lesson)),
+    fetchOptionalJson(lessonRunUrl(lesson)),
     language() === 'en' ? null : fetchOptionalJson(textsUrl),
   ]);
   if (!run) throw new Error(t('error.unreached'));
   return withTranslation(run.session, texts);
+}
+
+/**
+ * Returns the steps of a lesson's earlier edition.
+ * @param {string} edition Its id.
+ * @returns {Promise<Outline['steps']>} Rejects with a user-facing message.
+ */
+export async function fetchEditionSteps(edition) {
+  const run = await fetchOptionalJson(lessonRunUrl(edition));
+  if (!run) throw new Error(t('error.unreached'));
+  return run.session.lesson.steps;
 }
 
 /**

@@ -107,13 +107,6 @@ test('a deck without lessons reopens, and makes no lecture', async (context) => 
   assert.deepEqual(everything(), [[], []]);
 });
 
-test("a deck's earlier edition is its lesson in the lecture", async (context) => {
-  startOver(context);
-  const deck = { ...DECK, runs: [{ ...DECK.runs[0], edition: 'election-1' }] };
-  await open(fileWith({ format: 2, deck, lessons: [{ ...BUILTIN, id: 'election-1', builtin: false }] }));
-  assert.deepEqual(storedLectures(), [[LECTURE.title, 'election']]);
-});
-
 test('a built-in lesson that is gone returns from its source, and an own one never by its id', async (context) => {
   startOver(context);
   await open(SAMPLE, [OWN.id]);

@@ -10,12 +10,13 @@ import { test } from '../../suite.js';
 const HOST = 'https://raft.example';
 const COURSE = { isOffered: (id) => ['election', 'partition'].includes(id), editions: 'election-1' };
 
-/** Starts a server on which every lesson has 12 steps of 10 events, and publishing removes the notes. */
+/** Starts a server on which every lesson has 12 steps of 10 events, or 5 in an earlier edition, and publishing removes the notes. */
 function startServer(context) {
   useHappyDom();
   Object.assign(globalThis, { localStorage: createStorage() });
-  const steps = Array.from({ length: 12 }, (_, index) => ({ title: 'Step', end: 10 * (index + 1) }));
-  return context.mock.method(globalThis, 'fetch', async (_url, { body = '' } = {}) => {
+  return context.mock.method(globalThis, 'fetch', async (url, { body = '' } = {}) => {
+    const events = url.includes('election-1') ? 5 : 10;
+    const steps = Array.from({ length: 12 }, (_, index) => ({ title: 'Step', end: events * (index + 1) }));
     const source = `${body.replace(/notes: .*\n/, '')}# raftviz-version: 1\n`;
     return Response.json({ ok: true, source, session: { title: 'Title', lesson: { steps } } });
   });
@@ -38,12 +39,12 @@ test('a run goes from its link to the next link into its lesson', async (context
     ['/lesson/election?event=25'],
   );
   assert.deepEqual(
-    runs.map(({ lesson, edition, page, first, last }) => [edition ?? lesson, page, first, last]),
+    runs.map(({ lesson, page, first, last }) => [lesson, page, first, last]),
     [
       ['election', 2, 1, 6],
       ['election', 3, 7, undefined],
       ['partition', 4, 9, 11],
-      ['election-1', 5, 3, undefined],
+      ['election', 5, 5, undefined],
     ],
   );
   assert.deepEqual(problems, []);
