@@ -10,12 +10,8 @@ from raftviz.course.lessons.translations import translate_run
 from raftviz.server.export import lesson_item
 from raftviz.server.http.offline_file import render_wrapper
 from tests.lessons.cached_runs import played
+from tests.lessons.slide_lessons import PICTURE
 from tests.server.offline_files import baked, only_page
-
-PICTURE = (
-    "data:image/png;base64,iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk"
-    "YPhfDwAChwGA60e6kgAAAABJRU5ErkJggg=="
-)
 
 LESSON = f"""
 id: own

@@ -105,11 +105,8 @@ const createSandbox = ({ sandbox, title }, place) =>
   ]);
 
 /** Parses a lesson's item. None of its scripts run. @param {string} markup */
-function parseItem(markup) {
-  const template = document.createElement('template');
-  template.innerHTML = markup;
-  return /** @type {HTMLElement} */ (template.content.firstElementChild);
-}
+const parseItem = (markup) =>
+  /** @type {HTMLElement} */ (new window.DOMParser().parseFromString(markup, 'text/html').body.firstElementChild);
 
 /**
  * Returns a copy of a lesson's item that shows only a run's steps. Throws if the lesson does not have them.
