@@ -46,6 +46,8 @@ RARE_MODULES = (
 )
 """The standard modules that only some rooms import, such as one that searches for a failure."""
 
+_DOWNLOAD_ERRORS = ("engine.download.differs", "engine.download.failed", "engine.download.silent")
+
 OnStep = Callable[[str], None]
 """A callback that takes the step that a build begins: "download", "compile" or "pack"."""
 
@@ -68,7 +70,7 @@ def lecture_engine(runtime: Path | None = None, on_step: OnStep = lambda step: N
 
 def explain_missing_engine(error: Error) -> Error:
     """Return the warning for a file that is only a recording, because its engine failed to build."""
-    cause = "network" if error.kind.startswith("engine.download.") else "tools"
+    cause = "network" if error.kind in _DOWNLOAD_ERRORS else "tools"
     # A failed download's output has several lines, which would bury the rest of the warning.
     kind = "lecture.engine.command" if error.kind == "engine.download.failed" else error.kind
     return Error(kind=f"lecture.engine.{cause}", why=Part(kind, **error.params))

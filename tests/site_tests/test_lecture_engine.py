@@ -30,7 +30,6 @@ LOADED_BY_NAME = ("protocols", "simulation", "explore/plans")
 NEVER_IN_A_BROWSER = ("TYPE_CHECKING", "sys.platform == 'win32'")
 
 
-@pytest.mark.slow
 @pytest.mark.essential
 def test_room_files_have_no_lessons_challenges_or_exercises() -> None:
     names = {Path(path).name.partition(".")[0] for path in room_files({}) if path.endswith(".yaml")}

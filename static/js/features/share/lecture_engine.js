@@ -16,7 +16,9 @@ const POLL_INTERVAL = 500;
 async function awaitBuild(onStep) {
   let status = await post('/api/lecture/engine?retry=1');
   while (status.step) {
-    onStep(t(`offline.engine.step.${status.step}`));
+    /** @type {'download'|'compile'|'pack'} */
+    const step = status.step;
+    onStep(t(`offline.engine.step.${step}`));
     await new Promise((resume) => setTimeout(resume, POLL_INTERVAL));
     status = await post('/api/lecture/engine');
   }
