@@ -13,7 +13,7 @@ from tests.server.process import Server
 SHORT_CASE = "test_pages_pictures_and_addresses_are_read[firefox]"
 
 SLIDES = [
-    Slide("选举\n演示 raft.example/lesson/election", picture=RED_JPEG_2000),
+    Slide("选举\n演示 a.test/lesson/election", picture=RED_JPEG_2000),
     Slide("Broken", picture=b"not a picture"),
 ]
 

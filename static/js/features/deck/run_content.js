@@ -6,6 +6,7 @@ import { isSite, lessonRunUrl, urlOf } from '../../lib/urls.js';
 import { createRoom } from '../../net/room.js';
 import { createLink } from '../../net/socket.js';
 import { createWorkerLink } from '../../net/worker_link.js';
+import { protocolOf, sandboxTitle } from '../../queries/cluster/protocol.js';
 import { timersRun } from '../../queries/cluster/timers.js';
 import { ownIdOf } from '../../queries/lesson/lesson_plan.js';
 import { fetchMyLesson } from '../../saved/record_downloads.js';
@@ -63,6 +64,12 @@ async function inRoom(fresh, use) {
   }
 }
 
+/** Returns the title of an open room. The server names a sandbox only in English. @param {Store} store */
+function titleOfRoom(store) {
+  const session = /** @type {Session} */ (store.session());
+  return session.lesson ? session.title : sandboxTitle(session.nodes.length, protocolOf(session));
+}
+
 /**
  * Turns a saved run into a lesson with a step for each moment, as *Export* does.
  * @param {{session: Record<string, any>, draft?: string}} saved
@@ -75,7 +82,7 @@ export const recordLesson = (saved) =>
     // With automatic timers, a run sends heartbeats until the user stops it.
     const hasIdleEnd = !store.lesson() && timersRun({ session, view: journal.head() });
     const seq = hasIdleEnd ? journal.seqAt(actionSpan(journal, last, journal.pOf(last)).p1) : undefined;
-    const request = { branch: store.active(), seq, title: session?.title, lang: language(), stops: 'moments' };
+    const request = { branch: store.active(), seq, title: titleOfRoom(store), lang: language(), stops: 'moments' };
     return (await room.ask('record', request)).lesson;
   });
 
@@ -121,8 +128,7 @@ export async function fetchEditionSteps(edition) {
  */
 export async function fetchOutline(content) {
   if (content.sandbox !== undefined) {
-    const session = await inRoom({ sandbox: { query: content.sandbox } }, (store) => store.session());
-    return { title: String(session?.title), steps: [] };
+    return { title: await inRoom({ sandbox: { query: content.sandbox } }, titleOfRoom), steps: [] };
   }
   const source = await sourceOf(content);
   /** @type {Session} */
