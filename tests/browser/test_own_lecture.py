@@ -166,7 +166,7 @@ def test_lesson_that_cannot_be_taught_is_reported_first(context: Contexts, start
         expect(problem).to_contain_text("“Broken” has an error")
 
     lesson_menu_item(page, "Broken", "Delete").click()
-    expect(page.locator("#own-lecture li").last).to_contain_text("Missing lesson")
+    expect(page.locator("#own-lecture li").last).to_contain_text("Broken (deleted)")
     page.get_by_role("button", name="Start a class").click()
     expect(problem).to_contain_text("Lesson 8 of this lecture was deleted")
     expect(page.get_by_role("region", name="Your classes")).to_be_hidden()
@@ -174,7 +174,7 @@ def test_lesson_that_cannot_be_taught_is_reported_first(context: Contexts, start
     expect(page.get_by_role("radio", name="One lecture")).to_be_checked()
     for undo in ("#lecture-undo", "#mine button:text('Undo')"):
         page.locator(undo).click()
-    expect(page.locator("#own-lecture li").last).to_contain_text("Broken")
+    expect(page.locator("#own-lecture li").last.locator("strong")).to_have_text("Broken")
     expect(problem).to_be_empty()
 
 
