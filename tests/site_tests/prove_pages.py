@@ -243,9 +243,7 @@ def test_own_lecture_is_presented(page: Page) -> None:
     page.locator("#present").click()
     expect(page.get_by_role("heading", name="node1 is elected")).to_be_visible(timeout=60_000)
     page.wait_for_function("() => window.raftviz?.model().lesson && !raftviz.model().playing")
-    page.keyboard.press("PageDown")
-    expect(page.get_by_role("dialog", name="Run on one slide")).to_be_visible()
-    page.keyboard.press("PageDown")  # The lesson has no recap, so its summary is skipped.
+    page.keyboard.press("PageDown")  # An own lecture has no closing pages.
     expect(page.locator("body")).to_have_attribute("data-lesson", "partition")
 
 

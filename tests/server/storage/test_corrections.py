@@ -15,11 +15,12 @@ from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.reload import LessonFiles
 from raftviz.server.core.limits import Limits
+from raftviz.server.room.attendance import Attendance
 from raftviz.server.room.report import class_report
 from raftviz.server.room.start import lecture_id
 from raftviz.server.room.switching import StartLesson
 from raftviz.server.sockets.lesson_match import has_correction, library_for, step_notes
-from raftviz.server.wire.requests import Press, Reply, Teach
+from raftviz.server.wire.requests import Plan, Press, Reply, Teach
 from tests.server.sockets.classes import ELECT, LEADER, NODES, asking, source
 from tests.server.storage.detours import LIBRARY, restart, send
 from tests.server.storage_helpers import StoredRooms, detour
@@ -170,3 +171,12 @@ def test_visit_of_format_9_resumes_after_a_step_is_added(earlier_class):
     stored, room = earlier_class
     move(stored, room, draft(ELECT, LEADER, SLIDE))
     assert place(room) == (1, {1: {"Ann": 0}})
+
+
+def test_own_lecture_stays_own_after_a_correction_and_a_restart(voting):
+    stored, room = voting
+    planned = ({"id": "draft:mine", "title": "Mine"}, {"id": "election", "title": "Election"})
+    send(stored, room, Plan((), planned=planned, sources=(("draft:mine", source(*STEPS)),)))
+    move(stored, room, draft(*STEPS, SLIDE))
+    state = restart(stored).load(room.id).classroom.to_json(False, Attendance())
+    assert state["lecture"] == {"isOwn": True, "isLast": False}
