@@ -22,7 +22,7 @@ from tests.story.transcript import TRANSCRIPTS
 from tests.story.transcript import play as play_transcript
 
 OUTCOME_KEYS = re.compile(
-    r"client_reply|client_gave_up|^invariant_violated|^2pc\.decided|^primary_backup\.store_copied"
+    r"client_reply|client_gave_up|^invariant_violated|^2pc\.decided|^primary_backup\.store_copied\."
     r"|^story\.moment\.(commit(?!\.covers)|unknown|duplicate|redirect|blocked|read\.stale"
     r"|append\.(minority|alone|relayed)|decree\.(blocked|chosen(?!\.earlier)|counted))"
 )
@@ -55,7 +55,7 @@ def _check(moment: StoryMoment) -> None:
 def _play_without_log(protocol: str, seed: int) -> Simulation:
     sim = Simulation(3, seed, protocol, timers="auto")
     victim = sim.node_ids[seed % 3]
-    write(sim, "x", 1, 10 * seed)
+    write(sim, "x", 1, 10 * (seed % 8))  # The fault comes at any stage of the write.
     after(sim, {"isolate": victim}, 1500, {"crash": victim}, {"heal": True}, 500)
     after(sim, {"restart": victim}, 1000)
     return sim
