@@ -1,6 +1,7 @@
 """Reading a PDF deck in Firefox and WebKit. `test_deck.py` covers Chromium.
 
-Run this after you upgrade pdf.js. WebKit needs Debian's `webkit2gtk-driver` and `xvfb`.
+Run this after you change the version of pdf.js.
+WebKit needs Debian's `webkit2gtk-driver` and `xvfb`.
 """
 
 import base64
