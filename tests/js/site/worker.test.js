@@ -4,7 +4,7 @@ import { flush } from '../fake_dom.js';
 import { test } from '../suite.js';
 
 const SOURCE = readFileSync(new URL('../../../static/js/site/worker.js', import.meta.url), 'utf8');
-const FAKE_BOOT = 'export const boot = async () => globalThis.python, loadHttp = null;';
+const FAKE_BOOT = 'export const boot = async () => globalThis.python, bootEmbedded = null, loadHttp = null;';
 
 const moduleUrl = (source) => `data:text/javascript;base64,${Buffer.from(source).toString('base64')}`;
 
@@ -19,7 +19,7 @@ test('the worker prepares a lesson before it is ready, and keeps the broadcasts 
   });
   const globals = {
     python: { pyimport: () => ({ Host }) },
-    postMessage: (report) => log.push(report),
+    self: { postMessage: (report) => log.push(report) },
     onmessage: null,
   };
   Object.assign(globalThis, globals);
@@ -27,8 +27,8 @@ test('the worker prepares a lesson before it is ready, and keeps the broadcasts 
   await import(moduleUrl(SOURCE.replace('./boot.js', moduleUrl(FAKE_BOOT))));
 
   const openRequest = { protocol: 1, lesson: 'partition' };
-  globalThis.onmessage({ data: { start: { folder: '/engine/', settings: {}, openRequest } } });
-  globalThis.onmessage({ data: { id: 1, call: { kind: 'ping' } } });
+  globalThis.onmessage({ data: { start: { folder: '/engine/', settings: {}, openRequest } }, ports: [] });
+  globalThis.onmessage({ data: { id: 1, call: { kind: 'ping' } }, ports: [] });
   await flush();
   assert.deepEqual(log, [['open', openRequest], { ready: true }, { pushes: [], answer: { id: 1, json: 'null' } }]);
 });

@@ -31,7 +31,9 @@ test('a lesson’s Download says which format it saves', async () => {
 test('a failed download names the lesson by its title', async (context) => {
   const id = await startOver();
   const refusal = { ok: false, error: { code: 'lesson', message: 'No' } };
-  context.mock.method(globalThis, 'fetch', async () => Response.json(refusal));
+  context.mock.method(globalThis, 'fetch', async (url) =>
+    Response.json(url.startsWith('/api/lecture/engine') ? { ok: true, ready: false } : refusal),
+  );
   for (const [lesson, title] of [
     [`draft:${id}`, 'Friday'],
     ['election', 'Leader election'],
