@@ -193,7 +193,14 @@ def _tell_resend(scene: Scene, node: str, entries: list[ev.Entry]) -> Iterator[S
         )
         names = scene.labels(entries) if is_batch else scene.label(entry)
         back = [each for each in scene.nodes if each in resent and drops[each] in ("crash", "cut")]
-        yield scene.say("resent.back" if back else "resent", node=node, entry=names, peers=back)
+        # If four followers return and two make the quorum, naming those would imply that only they did.
+        unnamed = drops.keys() - told - {*back}
+        is_partial = any(
+            not scene.nodes[each]["crashed"] and not scene.is_cut(node, each)
+            for each in unnamed & scene.nodes.keys()
+        )
+        claim = "resent.back" if back and not is_partial else "resent"
+        yield scene.say(claim, node=node, entry=names, peers=back)
 
 
 def _find_resent(scene: Scene, node: str, entry: ev.Entry) -> dict[str, str]:
