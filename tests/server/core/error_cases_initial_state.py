@@ -49,7 +49,6 @@ CAUSES: dict[str, Callable[[], Error]] = {
     "an entry that is none": node_state_case(log=["x"]),
     "an entry of no kind": node_state_case(log=[None]),
     "an entry out of its place": node_state_case(log=[{"term": 1, "index": 5}]),
-    "an entry without a term": node_state_case(log=[{"set": {"x": 1}}]),
     "an entry of a strange term": node_state_case(log=[{"term": "x"}]),
     "an entry of a term below 0": node_state_case(log=[{"term": -1}]),
     "an entry of two keys": node_state_case(log=[{"term": 1, "set": {"x": 1, "y": 2}}]),

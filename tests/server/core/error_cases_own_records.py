@@ -28,7 +28,13 @@ CAUSES: dict[str, Callable[[], Error | Mapping[str, Any]]] = {
     "an invalid own lesson": upload_case({}),
     "a large own lesson": upload_case(upload("A" * 1000), own_record_bytes=1000),
     "an own lesson too many": upload_case(upload("A"), own_records=0),
-    "a deletion too many": upload_case(upload("A"), upload(None, a=2), restorable_versions=0),
+    "a deletion too many": upload_case(
+        upload("A"),
+        upload(None, a=2),
+        upload("B", id="y"),
+        upload(None, id="y", a=2),
+        restorable_versions=1,
+    ),
     "a damaged file of lessons": upload_case(upload("A"), stored="This is not a database."),
     "a later format of lessons": lambda: newer_format_error(FORMAT + 1),
 }

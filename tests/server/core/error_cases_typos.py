@@ -65,7 +65,7 @@ CAUSES: dict[str, Callable[[], Error | Mapping[str, Any]]] = {
     "a text that begins with a brace": typo_case("title: One", "title: {node1.term} is its term"),
     "a text that goes on after its quotes": typo_case("summary: Mine.", "summary: 'It's mine.'"),
     "a text that ends in a comment": typo_case("Mine.", "Mine #1"),
-    "a table in a text": typo_case("title: One", 'title: One\n    say: "a | b\\n---|---"'),
+    "a table in a text": typo_case("title: One", 'title: One\n    say: "a | b ---|---"'),
     "a number that is a text": typo_case(
         "timeout: node1", "write: {key: x, value: 007, to: node1}"
     ),

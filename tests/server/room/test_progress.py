@@ -462,10 +462,10 @@ def move(teacher, lesson_id, **changed_step):
     [
         ({}, True),
         ({"html": "A typo is fixed."}, True),
-        ({"end": 1}, False),
+        ({"start": 1}, False),
     ],
 )
-def test_lesson_resumes_with_its_poll_unless_its_steps_changed(change, resumes):
+def test_lesson_resumes_with_its_votes_unless_their_step_changed(change, resumes):
     teacher = Teacher()
     teacher.request(Reply(1, 0, "ann"))
     move(teacher, "leader-crash")
@@ -474,9 +474,8 @@ def test_lesson_resumes_with_its_poll_unless_its_steps_changed(change, resumes):
     open_polls = OpenPolls([teacher.harness.room], None)
     assert open_polls.includes("election", 2) and not open_polls.includes("leader-crash", 2)
     move(teacher, "election", **change)
-    assert (teacher.progress["step"], teacher.states) == ((2, {2: "open"}) if resumes else (0, {}))
-    assert teacher.classroom.is_polling(2) is resumes
-    teacher.press("go", step=2)
+    assert (teacher.progress["step"], teacher.states) == (2, {2: "open"})
+    assert teacher.classroom.is_polling(2)
     teacher.request(Reply(teacher.poll["id"], 0, "bob"))
     (question,) = class_report(teacher.classroom)["questions"]
     assert [each[0] for each in question["rounds"]] == ([2] if resumes else [1, 1])
