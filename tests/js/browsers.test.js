@@ -25,6 +25,7 @@ const OPTIONAL = Object.freeze({
   'text-wrap': 'lines break elsewhere',
   'content-visibility': 'lists are drawn whole',
   'contain-intrinsic-size': 'as above',
+  'contain-intrinsic-block-size': 'as above',
   'scrollbar-width': 'scroll bars are as wide as usual',
   'scrollbar-color': 'scroll bars keep their default color',
   'mask-image': 'prefixed in those browsers',
