@@ -26,7 +26,7 @@ def write_live_file(path: Path, engine: str, *arguments: str) -> Path:
 def iter_decompressed(content: bytes) -> Iterator[bytes]:
     """Yield `content`, and everything that it holds in compressed form, at any depth."""
     yield content
-    for encoded in re.findall(rb">([A-Za-z0-9+/]{100,}={0,2})<", content):
+    for encoded in re.findall(rb'(?:>|data-engine-part=")([A-Za-z0-9+/]{100,}={0,2})[<"]', content):
         part = base64.b64decode(encoded)
         with suppress(zlib.error):  # The worker's script is not compressed.
             part = zlib.decompress(part, wbits=32 + zlib.MAX_WBITS)  # zlib or gzip
@@ -35,7 +35,7 @@ def iter_decompressed(content: bytes) -> Iterator[bytes]:
 
 def engine_bundles(engine: str) -> list[bytes]:
     """Return the gzipped bundles in an engine's markup: the runtime, and the room code."""
-    _, *bundles = re.findall(r"data-engine>([^<]*)<", engine)
+    _, *bundles = re.findall(r'data-engine-part="([^"]*)"', engine)
     return [base64.b64decode(each) for each in bundles]
 
 

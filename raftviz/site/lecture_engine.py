@@ -108,8 +108,12 @@ def _build(runtime: Path | None, on_step: OnStep) -> str:
         engine.archive("lecture-runtime", engine.to_bundle, interpreter),
         engine.archive("lecture-room", engine.to_bundle, engine.with_bytecode(room, bytecode)),
     )
-    licenses = _element('id="engine-licenses"', zlib.compress(notices))
-    return licenses + "".join(_element("data-engine", each) for each in parts)
+    licenses = _to_base64(zlib.compress(notices))
+    # Chromium parses an attribute in two thirds of the time that it needs for a script's text.
+    elements = (f'<template data-engine-part="{_to_base64(each)}"></template>' for each in parts)
+    return (
+        f'<script type="text/plain" id="engine-licenses">{licenses}</script>\n{"".join(elements)}\n'
+    )
 
 
 def _standard_modules(pyodide: Files) -> Iterator[tuple[str, bytes]]:
@@ -118,8 +122,8 @@ def _standard_modules(pyodide: Files) -> Iterator[tuple[str, bytes]]:
             yield path, source
 
 
-def _element(attribute: str, content: bytes) -> str:
-    return f'<script type="text/plain" {attribute}>{base64.b64encode(content).decode()}</script>\n'
+def _to_base64(content: bytes) -> str:
+    return base64.b64encode(content).decode()
 
 
 def _report_to(folder: Path) -> int:

@@ -12,7 +12,7 @@ from raftviz.simulation import Simulation
 from raftviz.simulation.session import Session, dumps
 from raftviz.site import lecture_engine, runtime
 
-ENGINE = '<script type="text/plain" data-engine>QQ==</script>\n'
+ENGINE = '<template data-engine-part="QQ=="></template>\n'
 LESSON = "{id: one, title: One, summary: One step., cluster: {nodes: 1}, steps: [{say: Look.}]}"
 
 pytestmark = pytest.mark.slow
@@ -42,7 +42,7 @@ def test_recordings_start_no_build(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(lecture_engine, "_build", lambda *_: pytest.fail("a build started"))
     Path("run.json").write_text(dumps(Session.of(Simulation(1))))
     for arguments in (["one.yaml", "--no-engine"], ["run.json"]):
-        assert "data-engine>" not in export(*arguments)
+        assert "data-engine-part=" not in export(*arguments)
     assert main(["run", "one.yaml", "--format", "html"]) == 0
 
 

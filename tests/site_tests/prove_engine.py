@@ -119,6 +119,7 @@ def served(engine: Path, tmp_path: Path) -> Iterator[str]:
     """Serve a copy of the engine in `tmp_path`, and return the URL of an empty page beside it."""
     shutil.copytree(engine, tmp_path / "engine")
     shutil.copy(WEB / "static/js/site/boot.js", tmp_path)
+    shutil.copytree(WEB / "static/js/lib", tmp_path / "lib")
     (tmp_path / "worker.js").write_text(WORKER)
     (tmp_path / "index.html").write_text("<!doctype html>")
     handler = functools.partial(PoorServer, directory=tmp_path)

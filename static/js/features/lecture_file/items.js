@@ -1,5 +1,7 @@
 /** The items of an offline file's list (templates/offline_item.html), and the pages that show them. */
 
+import { decodeBase64 } from '../../lib/base64.js';
+
 /**
  * @typedef {object} Item
  * @property {HTMLElement} element
@@ -62,8 +64,7 @@ export function neighborOf(item, direction) {
 
 /** Returns the text that an element holds in compressed form. @param {Element|null} element */
 export function unpack(element) {
-  const text = atob(element?.textContent ?? '');
-  const bytes = new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
+  const bytes = decodeBase64(element?.textContent ?? '');
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate'))).text();
 }
 

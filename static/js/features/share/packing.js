@@ -1,5 +1,6 @@
 /** Packs a run into a URL fragment or a message, and unpacks it, within the size limits. */
 
+import { decodeBase64 } from '../../lib/base64.js';
 import { withAncestorsOnly } from '../../store/saved_run.js';
 
 /** The maximum uncompressed size of a run that is sent to the server or embedded in a link, in bytes. */
@@ -29,8 +30,7 @@ export function toBase64(bytes) {
  */
 export function fromBase64(text) {
   if (!/^[\w-]*$/.test(text)) throw new Error('no base64');
-  const binary = atob(text.replace(/-/g, '+').replace(/_/g, '/'));
-  return Uint8Array.from(binary, (each) => each.charCodeAt(0));
+  return decodeBase64(text.replace(/-/g, '+').replace(/_/g, '/'));
 }
 
 /**
