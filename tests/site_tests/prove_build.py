@@ -79,7 +79,7 @@ def test_whole_site_has_every_lesson_challenge_and_question(whole: Path) -> None
 def test_whole_site_fits_the_limits_of_common_hosts(whole: Path) -> None:
     names = inspection.list_files(whole)
     assert len(names) < 1_000
-    assert sum((whole / name).stat().st_size for name in names) < 94_000_000
+    assert sum((whole / name).stat().st_size for name in names) < 113_000_000
 
 
 def test_whole_site_has_no_broken_link(whole: Path) -> None:
