@@ -66,6 +66,26 @@ def test_signing_out_removes_stored_lessons_and_signing_in_returns_them(context,
     assert "Exam review" in page.evaluate("JSON.stringify(localStorage)")
 
 
+def test_teach_page_hides_its_lists_while_signing_out(context, personal):
+    page = context(cold=True).new_page()
+    page.goto(token_url(personal))
+    page.goto(f"{personal.url}/teach")
+    lessons = page.get_by_role("heading", name="My lessons")
+    expect(lessons).to_be_visible()
+    with page.expect_request("**/teacher"):
+        page.route("**/teacher", lambda route: None)  # The server is slow to answer.
+        page.get_by_role("button", name="Sign out").click()
+    expect(page.get_by_role("button", name="Signing out")).to_be_disabled()
+    expect(lessons).to_be_hidden()
+
+
+def test_keyboard_reaches_stay_signed_in_before_the_button(context, personal):
+    page = context(cold=True).new_page()
+    page.goto(f"{personal.url}/teacher")
+    page.get_by_label("Teacher key").press("Tab")
+    expect(page.get_by_role("checkbox")).to_be_focused()
+
+
 def test_signing_in_claims_the_classes_and_signing_out_locks_them(context, start_server, tmp_path):
     server = start_server(port=0, RAFTVIZ_TEACHER_KEY=KEY, RAFTVIZ_DATA=str(tmp_path))
     laptop, home = context(cold=True, may_log="403"), {"Authorization": f"Bearer {KEY}"}
