@@ -57,7 +57,9 @@ def test_signing_out_removes_stored_lessons_and_signing_in_returns_them(context,
 
     page.goto(token_url(personal))
     page.goto(f"{personal.url}/teach")
-    expect(page.get_by_role("button", name="Teach Exam review")).to_be_visible()
+    page.get_by_role("button", name="More options for Exam review").click()
+    page.get_by_text("Edit", exact=True).click()  # Only a lesson that is used is downloaded.
+    expect(page.get_by_label("Lesson title")).to_have_value("Exam review")
 
     page.route("**/api/**", lambda route: route.fulfill(json={}))
     page.goto(f"{personal.url}/teacher")

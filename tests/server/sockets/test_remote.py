@@ -98,7 +98,22 @@ def test_remote_has_the_access_of_the_teacher_who_paired_it_in_that_room_only(
     assert phone.error("notes", NOTES)["kind"] == "teacher.required"
 
 
-def test_draft_outside_the_library_has_no_notes(join: Join) -> None:
+def test_draft_shows_its_own_notes_only_to_the_teacher(join: Join, keyed: Server) -> None:
+    draft = "id: own\ntitle: Own\nsummary: Own.\nsteps: [{title: A, notes: Zebrafish}]"
+    teacher, phone = join(keyed, Authorization=f"Bearer {KEY}"), join(keyed)
+    opened = teacher.open(draft=draft)
+    pair(teacher, phone, opened["room"])
+    for presenter in (teacher, phone):
+        assert "Zebrafish" in presenter.request_ok("notes", NOTES)["steps"][0]["html"]
+
+    student = join(keyed)
+    assert "Zebrafish" not in str([opened, student.open(room=opened["room"])])
+    assert not student.request("notes", NOTES)["ok"]
+    student.open(draft=draft)
+    assert student.error("notes", NOTES)["kind"] == "teacher.required"
+
+
+def test_draft_without_notes_has_none(join: Join) -> None:
     teacher = join()
     teacher.open(
         draft="id: own\ntitle: Own\nsummary: Own.\ncluster: {nodes: 3}\nsteps: [{title: A}]"
