@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.classroom import PHONE, dispatch, pairing_link, start_class
+from tests.browser.editor_bar import lesson_menu_item
 from tests.browser.room import Room
 from tests.server.network_helpers import start_with_button, token_url
 from tests.server.process import Client
@@ -57,8 +58,7 @@ def test_signing_out_removes_stored_lessons_and_signing_in_returns_them(context,
 
     page.goto(token_url(personal))
     page.goto(f"{personal.url}/teach")
-    page.get_by_role("button", name="More options for Exam review").click()
-    page.get_by_text("Edit", exact=True).click()  # Only a lesson that is used is downloaded.
+    lesson_menu_item(page, "Exam review", "Edit").click()  # This downloads the lesson.
     expect(page.get_by_label("Lesson title")).to_have_value("Exam review")
 
     page.route("**/api/**", lambda route: route.fulfill(json={}))
