@@ -142,6 +142,18 @@ def test_translated_poll_keeps_its_votes_and_its_language(tmp_path):
     assert (poll.open, poll.votes, poll.definition["text"]) == (True, {"Ann": 0}, "有几个节点？")
 
 
+def test_draft_notes_follow_a_correction_and_return_when_it_is_sent_again(voting):
+    stored, room = voting
+    steps = [{**ELECT, "notes": "New"}, *STEPS[1:]]
+    move(stored, room, draft(*steps))
+    assert "New" in next(iter(room.branches)).notes[0]["html"]
+
+    stored = restart(stored)
+    room = stored.load(room.id)
+    move(stored, room, draft(*steps))
+    assert "New" in next(iter(room.branches)).notes[0]["html"]
+
+
 def test_draft_gets_no_notes_from_a_library_step_that_it_rewrote(tmp_path):
     second = {**LEADER, "notes": "Second."}
     library = serve(tmp_path / "mine.yaml", ELECT, second)
