@@ -8,7 +8,16 @@ import pytest
 from raftviz.server.wire.requests import MAX_LECTURE_DRAFTS
 from tests.challenges.samples import LEADERS
 from tests.server.process import Client
-from tests.server.sockets.classes import ELECT, LEADER, NODES, pair, rejoin, source, wait_for_lesson
+from tests.server.sockets.classes import (
+    ELECT,
+    LEADER,
+    NODES,
+    go,
+    pair,
+    rejoin,
+    source,
+    wait_for_lesson,
+)
 
 Join = Callable[..., Client]
 
@@ -43,6 +52,22 @@ def test_remote_moves_through_own_and_built_in_lessons(join: Join) -> None:
     }
     remote.request_ok("goto", {"lesson": "draft:first"})
     assert rejoin(teacher, welcome)["session"]["title"] == "First"
+
+
+@pytest.mark.parametrize(("request_name", "stays_open"), [("next", False), ("goto", True)])
+def test_only_next_skips_the_poll_of_a_last_step(
+    join: Join, request_name: str, stays_open: bool
+) -> None:
+    teacher = join()
+    welcome = teacher.open(draft=LAST)
+    teacher.request_ok("plan", {**PLAN, "lessons": ["draft:election", "draft:first"]})
+    teacher.request_ok("teach", {"on": True})
+    poll = go(teacher, welcome, 1)["question"]
+    teacher.request_ok(request_name, {"lesson": "draft:first"})
+    teacher.request_ok("goto", {"lesson": "draft:election"})
+    asked = go(teacher, welcome, 1)["question"]
+    assert asked["open"]  # A skipped question without votes is asked anew.
+    assert (asked["id"] == poll["id"]) == stays_open
 
 
 @pytest.mark.slow

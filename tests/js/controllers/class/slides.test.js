@@ -116,6 +116,14 @@ for (const isTaught of [false, true]) {
   });
 }
 
+for (const action of ['skipQuestion', 'next']) {
+  test.slow(`${action} on a last step's poll leads to the next lesson, or to the lecture's end`, async () => {
+    const present = (isLast) => presentInLecture({ slides: 'WITH_QUESTION' }, { isTaught: true, isOwn: true, isLast });
+    assert.deepEqual(await (await present(false))(action), ['next lesson']);
+    assert.deepEqual(await (await present(true))(action), ['closing']);
+  });
+}
+
 test.slow('a lesson of only slides has no run to show', async () => {
   const screensAfter = await presentInLecture(ONLY_SLIDES, { isTaught: false, isOwn: true, isLast: false });
   assert.deepEqual(await screensAfter('showSlide'), ['last step']);
