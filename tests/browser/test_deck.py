@@ -30,6 +30,17 @@ def drop(page: Page, content: bytes) -> None:
     page.evaluate(DROP, base64.b64encode(content).decode())
 
 
+def test_placed_run_is_scrolled_into_view(
+    context: Callable[..., BrowserContext], server: Server
+) -> None:
+    page = open_teach_page(context(viewport={"width": 1366, "height": 650}), server)
+    drop(page, make_pdf([Slide(f"Slide {number}") for number in range(13)]))
+    page.get_by_role("button", name="Page 13").click()
+    page.locator("#run-menu").select_option(label="Sandbox")
+    page.locator("#run-save").click()
+    expect(page.locator("#deck-pages ul > li")).to_be_in_viewport(ratio=0.9)
+
+
 def test_placements_survive_the_teachers_copy_and_a_corrected_pdf(
     context: Callable[..., BrowserContext], server: Server, tmp_path: Path
 ) -> None:

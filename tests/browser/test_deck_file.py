@@ -26,12 +26,12 @@ steps:
   - title: Four
 """
 
-#: Page 1 is an overlay. Page 2 links to steps 2 and 3, which follow it. Step 4 follows page 3.
+#: Page 1 is an overlay. Page 2 links to steps 2 and 3, which follow it. Step 1 follows page 3.
 DOWNLOAD = """async ([source, picture]) => {
   const { setLanguage } = await import('/static/js/lib/i18n.js');
   setLanguage('en', await (await fetch('/static/words/en.json')).json());
   const { downloadDeck } = await import('/static/js/features/deck/deck_file.js');
-  const runs = [{ page: 2, first: 2, last: 3 }, { page: 3, first: 4 }].map((run) => ({ ...run, source, title: 'Run' }));
+  const runs = [{ page: 2, first: 2, last: 3 }, { page: 3, first: 1, last: 1 }].map((run) => ({ ...run, source, title: 'Run' }));
   const link = { url: 'https://raft.example/lesson/own', box: [0, 0, 50, 50], run: runs[0] };
   const pages = [{ isOverlay: true }, { links: [link] }, {}, {}].map((page) => (
     { picture, width: 16, height: 9, text: '', links: [], ...page }
@@ -77,8 +77,11 @@ def test_deck_is_presented_with_a_clicker_and_read_by_scrolling(
     press(page, "PageDown", "2-1.1p")
     expect(notes).to_contain_text("Notes of Two")
     expect(run.locator(".slide-picture")).to_have_attribute("src", PICTURE)
-    for place in ("2-1.2p", "3p", "3-1.1p", "4p"):
+    for place in ("2-1.2p", "3p", "3-1.1p"):
         press(page, "PageDown", place)
+    # A bare first step shows the cluster, and not a title page.
+    expect(run.get_by_text("node1", exact=True).filter(visible=True).first).to_be_in_viewport()
+    press(page, "PageDown", "4p")
     expect(notes).to_contain_text("Page 4")
     for place in ("3-1.1p", "3p", "2-1.2p", "2-1.1p", "2p"):
         press(page, "PageUp", place)
@@ -93,6 +96,14 @@ def test_deck_is_presented_with_a_clicker_and_read_by_scrolling(
     expect(page.get_by_alt_text("Page 3")).to_be_in_viewport()
 
 
+def test_next_page_is_decoded_before_the_press(context: Context, file: Path) -> None:
+    page = context(offline=True).new_page()
+    page.goto(f"{file.as_uri()}#1p")
+    expect(page.locator(":focus").get_by_alt_text("Page 1")).to_be_in_viewport()
+    page.evaluate("() => { HTMLImageElement.prototype.decode = () => new Promise(() => {}); }")
+    press(page, "PageDown", "2p")
+
+
 def test_deck_is_readable_where_a_policy_blocks_scripts(
     context: Context, server: Server, file: Path
 ) -> None:
@@ -102,5 +113,5 @@ def test_deck_is_readable_where_a_policy_blocks_scripts(
     page.goto(f"{server.url}/platform")
     expect(page.locator(".readable-notice")).to_be_in_viewport()
     expect(page.get_by_role("img", name="Page")).to_have_count(3)
-    expect(page.locator(".readable-step > h3:visible")).to_have_text(["Two", "Three", "Four"])
+    expect(page.locator(".readable-step > h3:visible")).to_have_text(["Two", "Three", "One"])
     expect(page.locator("button:visible, #loading:visible")).to_have_count(0)

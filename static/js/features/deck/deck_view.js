@@ -117,7 +117,11 @@ export function createDeckView(actions) {
       text(part('removed'), removed ? t('deck.removed', { title: removed.title }) : '');
       hide(part('undo'), !removed);
     },
-    /** @param {number} number */
-    focusPage: (number) => drawn.tiles[number - 1]?.button.focus(),
+    /** Focuses a page, and scrolls to it and the runs below it. @param {number} number */
+    focusPage(number) {
+      const tile = drawn.tiles[number - 1];
+      tile?.button.focus({ preventScroll: true });
+      tile?.root.scrollIntoView({ block: 'nearest' });
+    },
   };
 }

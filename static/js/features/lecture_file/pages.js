@@ -19,6 +19,12 @@ function copyOf({ element }) {
   return { figure, picture };
 }
 
+/** Copies a page, and starts to decode its picture. @param {Item} item */
+function prepare(item) {
+  const { figure, picture } = copyOf(item);
+  return { item, figure, decoded: picture.decode().catch(() => {}) };
+}
+
 /**
  * Creates the presenter window's view of a page: its name, and what comes next. A lesson takes over the same window.
  * @param {(event: KeyboardEvent) => void} onKeyDown
@@ -68,6 +74,8 @@ export function createPages({ turn, leave, onNotes }) {
   const notes = createNotes(onKeyDown);
   /** The page that the keys act on. @type {{item: Item, showsNotes: boolean}|null} */
   let current = null;
+  /** The next page, which is decoded in advance so that it appears at the press. @type {ReturnType<typeof prepare>|null} */
+  let upcoming = null;
 
   /** Uncovers a blank screen, and returns whether it was blank. As in other slide shows, that uses up the key or click. */
   const wake = () => root.hasAttribute('data-blank') && !root.toggleAttribute('data-blank');
@@ -117,12 +125,14 @@ export function createPages({ turn, leave, onNotes }) {
         onNotes((own.showsNotes = false));
       }
       if (own.showsNotes) notes.show(item);
-      const { figure, picture } = copyOf(item);
-      await picture.decode().catch(() => {});
+      const { figure, decoded } = upcoming?.item === item ? upcoming : prepare(item);
+      await decoded;
       if (current !== own) return false;
       root.replaceChildren(figure);
       document.body.append(root);
       root.focus();
+      const next = neighborOf(item, 1);
+      upcoming = next?.isPage ? prepare(next) : null;
       return true;
     },
     /** Hands the keys and the presenter window to a lesson. The page covers it until `close` is called. */
