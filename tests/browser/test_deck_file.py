@@ -31,7 +31,8 @@ DOWNLOAD = """async ([source, picture]) => {
   const { setLanguage } = await import('/static/js/lib/i18n.js');
   setLanguage('en', await (await fetch('/static/words/en.json')).json());
   const { downloadDeck } = await import('/static/js/features/deck/deck_file.js');
-  const runs = [{ page: 2, first: 2, last: 3 }, { page: 3, first: 1, last: 1 }].map((run) => ({ ...run, source, title: 'Run' }));
+  const ranges = [{ page: 2, first: 2, last: 3 }, { page: 3, first: 1, last: 1 }];
+  const runs = ranges.map((run) => ({ ...run, source, title: 'Run' }));
   const link = { url: 'https://raft.example/lesson/own', box: [0, 0, 50, 50], run: runs[0] };
   const pages = [{ isOverlay: true }, { links: [link] }, {}, {}].map((page) => (
     { picture, width: 16, height: 9, text: '', links: [], ...page }
