@@ -15,15 +15,19 @@ export function createEnginePanel(sheet, t, { retry, cancel }) {
   const label = html('p', { id: 'engine-label', role: 'status' });
   const bar = html('progress', { max: 1, 'aria-labelledby': 'engine-label' });
   const problem = html('p', { role: 'alert' });
+  // The buttons get their labels when they are shown, because an offline file creates the panel before it has a catalog.
+  const cancelButton = createButton('', cancel);
+  const retryButton = createButton('', retry, { class: 'primary' });
+  const dismissButton = createButton('', cancel);
   const loading = html('div', { class: 'engine-progress', 'data-engine': 'loading', hidden: true }, [
     label,
     bar,
-    createButton(t('progress.cancel'), cancel),
+    cancelButton,
   ]);
   const failed = html('div', { class: 'progress-banner overlay', 'data-engine': 'failed' }, [
     problem,
-    createButton(t('engine.retry'), retry, { class: 'primary' }),
-    createButton(t('banner.dismiss'), cancel),
+    retryButton,
+    dismissButton,
   ]);
   const styles = html('link', {
     rel: 'stylesheet',
@@ -61,12 +65,15 @@ export function createEnginePanel(sheet, t, { retry, cancel }) {
     showProgress(fraction) {
       show(loading);
       text(label, t('engine.starting'));
+      text(cancelButton, t('progress.cancel'));
       attr(bar, 'value', fraction < 1 ? fraction : null);
     },
     /** @param {Failure} failure */
     showFailure(failure) {
       show(failed);
       text(problem, t(`engine.failed.${failure}`));
+      text(retryButton, t('engine.retry'));
+      text(dismissButton, t('banner.dismiss'));
       // If its style sheet did not arrive either, the panel is at the end of the page.
       failed.scrollIntoView({ block: 'nearest' });
     },

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { prefetchEngine } from '../../../static/js/site/engine_access.js';
 import { fetchComputed } from '../../../static/js/site/fetch_computed.js';
-import { t } from '../../../static/js/lib/i18n.js';
+import { setLanguage, t } from '../../../static/js/lib/i18n.js';
+import { useEnglish } from '../english.js';
 import { flush } from '../fake_dom.js';
 import { test } from '../suite.js';
 import { openSite, panel, press } from './fake_worker.js';
@@ -23,6 +24,18 @@ test('the first call starts the worker, and waits for it behind a progress bar',
   assert.deepEqual(call, { kind: 'http', method: 'POST', path: '/api/draft', type: 'a/b', body: 'id: x' });
   const response = await pending;
   assert.deepEqual([response.status, response.headers.get('X-Count'), await response.text()], [201, '3', 'made']);
+});
+
+test('the buttons have labels even if the catalog arrives after the client, as in an offline file', async (context) => {
+  context.after(useEnglish);
+  setLanguage('en', {});
+  const { engine, workers } = openSite();
+  setLanguage('en', { 'progress.cancel': 'A', 'engine.retry': 'B', 'banner.dismiss': 'C' });
+  const labels = () => [...panel().querySelectorAll('button')].map((each) => each.textContent);
+  void engine.fetch('/first');
+  assert.deepEqual(labels(), ['A']);
+  await workers[0].report({ failed: 'download' });
+  assert.deepEqual(labels(), ['B', 'C']);
 });
 
 test('the progress of a route goes to the call that is running', async () => {
