@@ -73,7 +73,9 @@ def test_answer_is_folded() -> None:
 @pytest.mark.slow
 def test_only_the_teachers_copy_has_the_notes() -> None:
     assert "A private note." in own_item(is_for_teacher=True)["markup"]
-    assert "A private note." not in own_item()["markup"]
+    students = own_item()["markup"]
+    assert "A private note." not in students
+    assert "<details>" not in steps_of(students)[0], "not even a placeholder for the notes"
 
 
 @pytest.mark.slow
