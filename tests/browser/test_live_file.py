@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import BrowserContext, expect
 
+from raftviz.cli import main
 from tests.browser.live_page import open_item, shown_room
 from tests.live_file import write_live_file
 
@@ -91,3 +92,31 @@ def test_file_is_a_recording_where_workers_are_forbidden(
     room.button("All lessons").click()
     expect(page.locator("[data-problem=browser]")).to_be_visible()
     expect(page.locator("#sandbox")).to_be_hidden()
+
+
+def test_sandbox_has_no_toolbar_until_python_has_started(
+    context: Callable[..., BrowserContext], file: Path
+) -> None:
+    page = context(offline=True, cold=True).new_page()
+    page.add_init_script("Worker.prototype.postMessage = () => {}")  # Python never starts.
+    page.goto(f"{file.as_uri()}#sandbox")
+    frame = page.frame_locator("iframe:only-of-type")
+    expect(
+        frame.locator("[data-engine=loading]").get_by_role("button", name="Cancel")
+    ).to_be_visible()
+    expect(frame.locator("#bar").get_by_role("button")).to_have_count(0)
+
+
+def test_long_list_says_at_once_that_it_is_a_recording(
+    context: Callable[..., BrowserContext], tmp_path: Path
+) -> None:
+    names = [tmp_path / f"short-{number}.yaml" for number in range(15)]
+    for name in names:
+        name.write_text(LESSON.replace("id: short", f"id: {name.stem}"), "utf-8")
+    recording = tmp_path / "recording.html"
+    assert main(["export", *map(str, names), "--no-engine", "-o", str(recording)]) == 0
+    page = context(offline=True, cold=True).new_page()
+    page.goto(recording.as_uri())
+    expect(page.locator("[data-problem=missing]")).to_be_in_viewport()
+    expect(page.get_by_role("link", name="Short").last).not_to_be_in_viewport()
+    expect(page.get_by_role("link", name="Sandbox")).to_have_count(0)
