@@ -121,3 +121,10 @@ def test_signing_in_claims_the_classes_and_signing_out_locks_them(context, start
     assert room not in page.evaluate("localStorage['raftviz:classes']")
     page.goto(f"{server.url}/room/{room}?screen=report")
     expect(page.get_by_label("Teacher key")).to_be_visible()
+
+
+def test_printed_link_claims_the_classes(context, personal):
+    projector, _ = start_class(context(cold=True, may_log="403"), personal, "/lesson/election")
+    assert not projector.model("classroom.byTeacher")
+    projector.page.context.new_page().goto(token_url(personal))
+    projector.wait_for("model.classroom.byTeacher")
