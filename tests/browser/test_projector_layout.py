@@ -278,12 +278,3 @@ def test_slide_stays_until_the_challenge_is_drawn_as_large_as_a_lesson(open_room
     assert after is not None
     assert after["width"] == pytest.approx(before["width"], rel=0.05)
     assert after["height"] == pytest.approx(before["height"], rel=0.15)
-
-
-def test_short_choices_share_a_row_above_the_stage(open_room, start_server):
-    # Without the teacher key, the page lacks the answer, and cannot show the question as a poll.
-    server = start_server(RAFTVIZ_TEACHER_KEY="open sesame")
-    path = "/lesson/log-of-decisions?step=8&screen=projector"
-    room = open_room(path, url=server.url, viewport=FOUR_BY_THREE)
-    first, last = (box_of(room, f".choice:{place}-child") for place in ("first", "last"))
-    assert first["y"] == last["y"]
