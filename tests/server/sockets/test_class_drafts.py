@@ -104,7 +104,8 @@ def test_draft_is_never_the_next_lesson_and_a_bad_one_changes_nothing(join: Join
     for target in (draft, {"lesson": LESSONS[0]}, draft):
         teacher.request_ok("goto", {**target})
         assert rejoin(laptop, welcome)["class"]["upcoming"]["id"] == LESSONS[1]
-    assert teacher.request_ok("notes", {"language": "en"})["steps"] == []
+    notes = teacher.request_ok("notes", {"language": "en"})["steps"]
+    assert [step["html"] for step in notes] == [f"<p>{ELECT['notes']}</p>"]
     teacher.request_ok("next", {"lesson": LESSONS[1]})
     after = rejoin(laptop, welcome)
     assert "draft" not in after["session"] and "revision" not in after["class"]
