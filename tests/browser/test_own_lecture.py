@@ -171,7 +171,7 @@ def test_lesson_that_cannot_be_taught_is_reported_first(context: Contexts, start
     expect(problem).to_contain_text("Lesson 8 of this lecture was deleted")
     expect(page.get_by_role("region", name="Your classes")).to_be_hidden()
     page.get_by_role("button", name="Delete this lecture").click()
-    expect(page.get_by_role("radio", name="One lecture")).to_be_checked()
+    expect(page.get_by_role("radio", name="Raft in one lecture")).to_be_checked()
     for undo in ("#lecture-undo", "#mine button:text('Undo')"):
         page.locator(undo).click()
     expect(page.locator("#own-lecture li").last.locator("strong")).to_have_text("Broken")

@@ -100,8 +100,8 @@ def test_lecture_leaves_time_for_questions() -> None:
     for plan in lecture_plans("en"):
         for lecture in plan["lectures"]:
             minutes = [lessons.find(stop["lesson"]).minutes for stop in lecture["lessons"]]
-            # The only lecture of a course must cover all of Raft's core.
-            most = 70 if plan["id"] == "one" else 50
+            # The only lecture of a course must cover all of Raft's core, up to Figure 8.
+            most = 80 if plan["id"] == "one" else 50
             assert sum(filter(None, minutes)) <= most, minutes
 
 

@@ -1,10 +1,11 @@
 # Plans for 90-minute lectures, in the order of course.yaml.
 # Plans of several lectures may teach `partition` before `two-sides`.
 # Each lesson comes with a question for the class and a common first answer.
-# `partition` uses a rule that is not in Figure 2, so `partition-paper` always follows it.
+# `partition` uses a rule that is not in Figure 2, so `partition-paper` follows it, in the same lecture or as homework.
+# Every plan that teaches `log-repair` goes on to `figure-8`, because log repair alone does not show when an entry is safe.
 - id: one
-  title: One lecture
-  summary: What Raft guarantees
+  title: Raft in one lecture
+  summary: What it guarantees
   lectures:
     - title: Raft in one lecture
       lessons:
@@ -25,21 +26,21 @@
           lesson: partition
           ask: When node2's reply arrives, which nodes know that the entry is committed?
           first_answer: node1 and node2, because both have it.
-        - &partition-paper
-          lesson: partition-paper
-          ask: node3's log is behind. Can it still disrupt the leader?
-          first_answer: No, because it cannot win an election.
         - &log-repair
           lesson: log-repair
           ask: How far does L have to back up to repair f's log?
           first_answer: To the start of the log.
+        - &figure-8
+          lesson: figure-8
+          ask: Three of five nodes store an entry from an earlier term. Why can't S1 commit it?
+          first_answer: It can, because three is a majority.
   homework:
-    lessons: [figure-8]
+    lessons: [partition-paper]
     challenges: [two-down, elect-node3, grant-the-vote]
 
 - id: two
-  title: Two lectures
-  summary: How Raft works
+  title: Raft in two lectures
+  summary: How it works
   lectures:
     - &election
       title: "First lecture: leader election"
@@ -54,7 +55,9 @@
           ask: node3's log is shorter. Which node does node2 vote for?
           first_answer: node3, because it asked first.
         - *partition
-        - *partition-paper
+        - lesson: partition-paper
+          ask: node3's log is behind. Can it still disrupt the leader?
+          first_answer: No, because it cannot win an election.
     - &replication
       title: "Second lecture: log replication"
       lessons:
@@ -63,16 +66,14 @@
         - lesson: possible-logs
           ask: Which of these logs is impossible?
           first_answer: 1 1 4 4, because terms 2 and 3 are missing.
-        - lesson: figure-8
-          ask: Three of five nodes store an entry from an earlier term. Why can't S1 commit it?
-          first_answer: It can, because three is a majority.
+        - *figure-8
   homework:
     lessons: [split-vote, timers, lost-vote, snapshots]
     challenges: [elect-node3, grant-the-vote, two-leaders, lost-write, accept-entries, overwrite-majority]
 
 - id: four
-  title: Four lectures
-  summary: Raft in practice
+  title: Raft in four lectures
+  summary: From elections to a running service
   lectures:
     - *election
     - *replication
@@ -112,8 +113,8 @@
     challenges: [grant-the-vote, two-leaders, lost-write, overwrite-majority, split-vote, disturber, forgotten-vote, old-read, two-majorities]
 
 - id: paxos
-  title: One more lecture
-  summary: Paxos, for a class that knows Raft
+  title: Paxos in one lecture
+  summary: For a class that knows Raft
   lectures:
     - title: Paxos
       lessons:
@@ -153,8 +154,8 @@
     challenges: [paxos-acceptor, paxos-lower-ballot, paxos-forgotten-promise, zab-follower, zab-elect-node3]
 
 - id: why
-  title: A closing lecture
-  summary: Why consensus is needed
+  title: Why consensus is needed
+  summary: One lecture to close a course
   lectures:
     - title: Why consensus?
       lessons:
@@ -173,7 +174,7 @@
 
 # These lessons and their homework must explain every term that they share with the Raft lessons.
 - id: paxos-only
-  title: Two Paxos lectures
+  title: Paxos in two lectures
   summary: For a class that does not know Raft
   lectures:
     - title: "First lecture: choosing one value"

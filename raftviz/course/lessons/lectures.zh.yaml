@@ -1,6 +1,6 @@
 # The texts of lectures.yaml in Chinese.
-- title: 一讲
-  summary: Raft 保证了什么
+- title: Raft 一讲
+  summary: 它保证了什么
   lectures:
     - title: Raft 概览
       lessons:
@@ -16,15 +16,15 @@
         - &partition
           ask: node2 的回复到达时，谁会知道这个条目已经提交？
           first_answer: node1 和 node2，因为两个都有它。
-        - &partition-paper
-          ask: node3 的日志已经落后。它还能扰乱领导者吗？
-          first_answer: 不能，因为它赢不了选举。
         - &log-repair
           ask: 要修复 f 的日志，L 得回退多远？
           first_answer: 退到日志的开头。
+        - &figure-8
+          ask: 五个节点中有三个存有先前任期的一个条目。S1 为什么不可以提交它？
+          first_answer: 可以提交，三个就是多数派。
 
-- title: 两讲
-  summary: Raft 如何工作
+- title: Raft 两讲
+  summary: 它如何工作
   lectures:
     - &election
       title: 第一讲：领导者选举
@@ -36,7 +36,8 @@
         - ask: node3 的日志较短。node2 投票给谁？
           first_answer: 给 node3，先到先得。
         - *partition
-        - *partition-paper
+        - ask: node3 的日志已经落后。它还能扰乱领导者吗？
+          first_answer: 不能，因为它赢不了选举。
     - &replication
       title: 第二讲：日志复制
       lessons:
@@ -44,11 +45,10 @@
         - *log-repair
         - ask: 这些日志中，哪一份是任何节点都不可能有的？
           first_answer: 1 1 4 4，因为缺了任期 2 和 3。
-        - ask: 五个节点中有三个存有先前任期的一个条目。S1 为什么不可以提交它？
-          first_answer: 可以提交，三个就是多数派。
+        - *figure-8
 
-- title: 四讲
-  summary: 实际系统中的 Raft
+- title: Raft 四讲
+  summary: 从选举到对外提供服务
   lectures:
     - *election
     - *replication
@@ -75,8 +75,8 @@
         - ask: 两个节点同时加入，会出什么问题？
           first_answer: 没有问题，反正都需要多数派。
 
-- title: 再加一讲
-  summary: Paxos，给学过 Raft 的班级
+- title: Paxos 一讲
+  summary: 给学过 Raft 的班级
   lectures:
     - title: Paxos 协议
       lessons:
@@ -104,8 +104,8 @@
         - ask: ZAB 发送的消息最多。由此能得出什么？
           first_answer: ZAB 的代价总是最大。
 
-- title: 收尾一讲
-  summary: 为什么需要共识
+- title: 为什么需要共识
+  summary: 为课程收尾的一讲
   lectures:
     - title: 为什么需要共识？
       lessons:
