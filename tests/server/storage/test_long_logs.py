@@ -11,7 +11,7 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.branches import Branch
-from raftviz.server.storage import redis_rooms, sqlite_journal, sqlite_rooms
+from raftviz.server.storage import sqlite_journal, sqlite_rooms
 from raftviz.server.wire.requests import Do, Drop, Fork, HistoryPoint
 from raftviz.utils.generators import finish
 from raftviz.utils.yielding import pacer
@@ -27,8 +27,8 @@ HEAL = {"heal": True}
 
 @pytest.fixture(autouse=True)
 def _small_batches(monkeypatch: pytest.MonkeyPatch) -> None:
-    for module in redis_rooms, sqlite_journal, sqlite_rooms:
-        monkeypatch.setattr(module, "ROWS_AT_ONCE", ROWS_AT_ONCE, raising=False)
+    for module in sqlite_journal, sqlite_rooms:
+        monkeypatch.setattr(module, "ROWS_AT_ONCE", ROWS_AT_ONCE)
 
 
 @contextmanager
