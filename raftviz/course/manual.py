@@ -22,7 +22,7 @@ PROJECT = "Project"
 _CHANGELOG = "./changelog"
 """Only its title is searched, because its sections describe earlier versions."""
 
-_MERGED = {"challenges": "grading.md"}
+_MERGED = {"challenges": "grading.md", "scaling-design": "redis.md"}
 """The former pages, by the file in `docs/` that has their headings now.
 
 The old name serves that file, because a static host could not redirect it and keep the anchor.

@@ -24,6 +24,9 @@ MOVED_ANCHORS: Mapping[str, Mapping[str, str]] = {
     "lessons": {"lessons-from-earlier-versions": _EARLIER_LESSONS},
     "older-files": {"aliases": _REMOVED_NAMES},
     "python": {"aliases": _REMOVED_NAMES},
+    "scaling-design": dict.fromkeys(
+        ("scaling-design-10000-classes", "bottlenecks", "simulation"), "redis#independent-groups"
+    ),
     "site": {"troubleshooting": "site#a-course-website"},
 }
 """The new address of each anchor, by the name of its former page."""

@@ -5,7 +5,6 @@ from typing import Any
 
 import yaml
 
-from bench import many_classes
 from raftviz.server.app import PING_SECONDS
 from raftviz.server.core.settings import Settings
 from raftviz.server.core.sources import wheel_targets
@@ -149,10 +148,3 @@ def test_redis_persists_and_never_evicts() -> None:
     command = SERVICES["redis"]["command"]
     assert command[command.index("--appendonly") + 1] == "yes"
     assert command[command.index("--maxmemory-policy") + 1] == "noeviction"
-
-
-def test_capacity_plan_matches_the_simulation() -> None:
-    plan = (ROOT / "docs" / "scaling-design.md").read_text("utf-8")
-    assert [
-        each for each in (*many_classes.sums(), many_classes.row(150)) if each not in plan
-    ] == []

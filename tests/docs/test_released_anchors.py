@@ -89,6 +89,9 @@ MOVED_SUBJECTS = {
     "lessons": {"lessons-from-earlier-versions": "duel"},
     "older-files": {"aliases": "document_lines"},
     "python": {"aliases": "document_lines"},
+    "scaling-design": dict.fromkeys(
+        ("scaling-design-10000-classes", "bottlenecks", "simulation"), "one core"
+    ),
     "site": {"troubleshooting": "unstyled"},
 }
 """The anchors that the manual's script redirects, each with a term of its subject."""
