@@ -7,11 +7,13 @@ An enum is listed by its members, because its signature is Python's and differs 
 
 import inspect
 import pkgutil
-from annotationlib import Format
+import re
 from collections import defaultdict
+from contextlib import suppress
 from pathlib import Path
 
 from raftviz import checks
+from tests.tables import for_each
 
 RELEASED = (Path(__file__).parent / "fixtures" / "api" / "public.txt").read_text("utf-8")
 
@@ -24,8 +26,7 @@ def parse(line):
 
 
 def parameters_of(target):
-    # Some annotations name a type that is imported only for the type checker.
-    return inspect.signature(target, annotation_format=Format.FORWARDREF).parameters
+    return inspect.signature(target).parameters
 
 
 def positional_names(target):
@@ -51,6 +52,28 @@ def incompatibility(line):
 def test_released_names_and_arguments_still_work():
     problems = {line: incompatibility(line) for line in RELEASED.splitlines()}
     assert {line: problem for line, problem in problems.items() if problem} == {}
+
+
+def public_callables(module_name):
+    """Yield the functions and classes that a public module exports, and the classes' members."""
+    module = pkgutil.resolve_name(module_name)
+    listed = re.findall(rf"^{re.escape(module_name)}:(\w+)", RELEASED, re.MULTILINE)
+    for name in {*listed, *getattr(module, "__all__", ())}:
+        target = getattr(module, name)
+        members = inspect.getmembers(target) if inspect.isclass(target) else []
+        public = [member for key, member in members if not key.startswith("_")]
+        for each in (target, *public):
+            function = each.fget if isinstance(each, property) else each
+            if callable(function):
+                yield function
+
+
+@for_each("module_name", sorted({line.partition(":")[0] for line in RELEASED.splitlines()}))
+def test_every_public_name_has_a_signature(module_name):
+    """Notebooks and `create_autospec` evaluate the annotations, so their types must be imported."""
+    for function in public_callables(module_name):
+        with suppress(ValueError):  # A method inherited from a built-in type may have none.
+            inspect.signature(function)
 
 
 def test_expectations_keep_their_values():

@@ -15,6 +15,7 @@ from raftviz.cli.plain_output import (
     skipped_lines,
     step_events,
     still_waiting,
+    without_page_links,
 )
 from raftviz.cli.side_by_side import ProtocolRun, protocol_name, runs_by_protocol
 from raftviz.course.lessons import Ask, Prediction, Run, StepResult
@@ -112,7 +113,7 @@ def draw_cluster(view: View, protocol: Description | None = None) -> Text:
 
 def _step_layout(simulation: Simulation, step: StepResult, lang: str, width: int) -> RenderableType:
     """Lay out a step's cluster drawing and text, side by side if `width` allows."""
-    blocks: list[RenderableType] = [Markdown(step.say)] if step.say else []
+    blocks: list[RenderableType] = [Markdown(without_page_links(step.say))] if step.say else []
     if step.differs:
         for source in ("document", "paper"):
             text = lesson_text(source, lang, text=getattr(step.differs, source))

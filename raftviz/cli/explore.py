@@ -6,7 +6,6 @@ import textwrap
 import time
 from collections.abc import Iterator
 from dataclasses import replace
-from pathlib import Path
 from typing import Any
 
 import yaml
@@ -143,9 +142,6 @@ def run(arguments: argparse.Namespace) -> int:
     """
     lang, output = output_language(arguments), arguments.output
     _check_combination(arguments)
-    folder = Path(output).parent
-    if not folder.is_dir():
-        raise Error(kind="folder", where="--output", name=format_user_value(str(folder)))
     search = Source(options=[getattr(arguments, name) for name in _SEARCH_OPTIONS])
     found = LessonOutput(output, search, arguments.force)
     found.check()

@@ -4,6 +4,7 @@ import re
 import textwrap
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import chain, pairwise
 from typing import TYPE_CHECKING
 
 from rich.cells import cell_len
@@ -25,6 +26,22 @@ if TYPE_CHECKING:
     from raftviz.explain.story import StoryMoment
 
 WIDTH = 88
+
+_RESTATED_COMMANDS = {
+    ev.TIMER_FIRED: {"timeout", "heartbeat", "timer"},
+    ev.CLIENT_REQUEST: {"write", "read", "cas", "delete", "sync"},
+    ev.CRASHED: {"crash", "wipe"},
+    ev.RESTARTED: {"restart"},
+    ev.PAUSED: {"pause"},
+    ev.RESUMED: {"resume"},
+    ev.CLOCK_CHANGED: {"clock"},
+    ev.SNAPSHOT_TAKEN: {"snapshot"},
+    ev.MESSAGE_SENT: {"inject"},
+    ev.LINK_CHANGED: {"link", "cut", "heal"},
+}
+"""The commands whose sentence is said again by their first effect, by the kind of that event."""
+
+_PAGE_LINK = re.compile(r"\[[^]]*]\(/[^)]*\)")
 
 
 def print_run(run: Run, lang: str) -> None:
@@ -110,7 +127,7 @@ def _print_steps(protocol_run: ProtocolRun, lang: str) -> None:
     _print_changed_rules(run.simulation, lang)
     for step, skipped in zip(run.steps, protocol_run.skipped, strict=True):
         _print_step_title(step)
-        _print_markdown(step.say)
+        _print_markdown(without_page_links(step.say))
         if step.differs:
             _print_markdown(lesson_text("document", lang, text=step.differs.document))
             _print_markdown(lesson_text("paper", lang, text=step.differs.paper))
@@ -173,12 +190,36 @@ def _print_events(narrated: Iterable[tuple[str, narrate.Sentence, Event]], lang:
 def narrated_events(
     simulation: Simulation, start: int = 0, end: int | None = None
 ) -> Iterator[tuple[str, narrate.Sentence, Event]]:
-    """Yield each narrated event from `start` to `end`, after its formatted time and its sentence."""
+    """Yield each narrated event from `start` to `end`, after its formatted time and its sentence.
+
+    A command is left out if the next sentence says the same, as "node1 crashes" does.
+    """
     events = simulation.events
-    for event in events[start:end]:
-        sentence = narrate.describe_event(event, lambda seq: events[seq - 1])
-        if sentence is not None:
+    narrated = (
+        (sentence, event)
+        for event in events[start:end]
+        if (sentence := narrate.describe_event(event, lambda seq: events[seq - 1])) is not None
+    )
+    for current, following in pairwise(chain(narrated, [None])):
+        assert current is not None
+        sentence, event = current
+        if following is None or not _is_restated(event, following[1]):
             yield _time_column(event.time), sentence, event
+
+
+def _is_restated(event: Event, following: Event) -> bool:
+    """Return whether `event` is a command that says no more than the `following` event does."""
+    given = event.data_if(ev.COMMAND)
+    if given is None or following.cause != event.seq:
+        return False
+    ((name, argument),) = given["command"].items()
+    if name not in _RESTATED_COMMANDS.get(following.kind, ()):
+        return False
+    if name in ("cut", "heal"):  # Only the form with `from` and `to` changes a single link.
+        return isinstance(argument, dict)
+    return not (
+        isinstance(argument, dict) and "mode" in argument
+    )  # Only a command names a read's mode.
 
 
 def step_events(run: Run, step: StepResult) -> Iterator[tuple[str, narrate.Sentence, Event]]:
@@ -228,6 +269,12 @@ def question_lines(question: Ask | Prediction, lang: str) -> tuple[str, str, str
 def print_paragraph(text: str, sources: Sequence[str]) -> None:
     """Print wrapped `text`, followed by its citations."""
     print(_wrapped(f"{text} [{'; '.join(sources)}]" if sources else text))
+
+
+def without_page_links(markdown: str) -> str:
+    """Remove each paragraph that is only a link to a page of raftviz, which a terminal cannot open."""
+    paragraphs = markdown.split("\n\n")
+    return "\n\n".join(each for each in paragraphs if not _PAGE_LINK.fullmatch(each.strip()))
 
 
 def _print_markdown(markdown: str) -> None:

@@ -44,16 +44,19 @@ def configure(record: argparse.ArgumentParser) -> None:
 
 def _record(arguments: argparse.Namespace) -> int:
     lang = output_language(arguments)
+    if arguments.output:  # Opening a session replays it, which can take long.
+        files.check_overwrite(arguments.output, arguments.force)
     loaded = open_session(arguments.file, system_language(), arguments.max_events)
     with errors_in_file(arguments.file):
         branch = loaded.line(arguments.branch)
     title = loaded.title or Path(files.display_name(arguments.file)).stem
     name = arguments.id or lessons.id_of(title)
+    path = arguments.output or f"{name}.yaml"
+    files.check_overwrite(path, arguments.force)
     with showing_progress(system_language()):
         script = _builtin_lesson(loaded.lesson)
         text = lessons.recorded(branch.simulation, name, title, lang, script, stops=arguments.stops)
         run = lessons.run(lessons.loads(text, f"{name}.yaml"))
-    path = arguments.output or f"{name}.yaml"
     files.write(path, text, arguments.force)
     message = console_text(
         "record.made", system_language(), path=path, steps=len(run.steps), branch=branch.id

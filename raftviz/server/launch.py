@@ -53,6 +53,8 @@ IDLE_SECONDS = 30
 STALLED_SECONDS = 60
 """Timeout for a single HTTP read or write."""
 
+_CANNOT_START = 2
+"""The exit status of any command that cannot run as it was given. 1 would mean a failed check."""
 
 _log = logging.getLogger("raftviz.rooms")
 
@@ -127,7 +129,8 @@ def run(
             offers_engine=settings.engine,
         )
     except Error as error:
-        sys.exit(f"raftviz: {error.localize(system_language())}")
+        print(f"raftviz: {error.localize(system_language())}", file=sys.stderr)
+        sys.exit(_CANNOT_START)
     socketio = app.extensions["socketio"]
     readiness = app.extensions["readiness"]
     app.extensions["rooms"].storage_failed = disk is None and settings.data is not None

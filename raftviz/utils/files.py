@@ -4,6 +4,7 @@ Input is UTF-8, or the UTF-16 that PowerShell writes. Output is always UTF-8, re
 locale. The name `-` means standard input or standard output.
 """
 
+import errno
 import io
 import json
 import os
@@ -14,7 +15,7 @@ from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import Any, TextIO
 
-from raftviz.errors import Error
+from raftviz.errors import Error, format_user_value
 
 STDIO = "-"
 
@@ -101,11 +102,39 @@ def use_utf8_stdout() -> None:
         sys.stdout.reconfigure(encoding="utf-8", newline="\n")
 
 
+def check_writable(name: str) -> None:
+    """Raise Error if no file can be written at `name`. Call this before any long work."""
+    path = Path(name)
+    if name == STDIO:
+        return
+    if path.is_dir() or name.endswith(("/", os.sep)):
+        raise Error(kind="file.is_folder", where=name)
+    if not path.parent.is_dir():
+        raise Error(kind="folder", where=name, name=format_user_value(str(path.parent)))
+    if path.is_file() or not path.exists():  # A pipe or a device needs no new file in its folder.
+        _check_access(name, Path(os.path.realpath(name)).parent)
+
+
+def check_writable_folder(name: str) -> None:
+    """Raise Error unless `name` is a folder that accepts files, or can be created as one."""
+    path = Path(name).absolute()
+    existing = next(each for each in (path, *path.parents) if each.exists())
+    if not existing.is_dir():
+        raise Error(kind="file.unwritten", where=name, why=os.strerror(errno.ENOTDIR))
+    _check_access(name, existing)
+
+
+def _check_access(name: str, folder: Path) -> None:
+    if not os.access(folder, os.W_OK | os.X_OK):
+        raise Error(kind="file.unwritten", where=name, why=os.strerror(errno.EACCES))
+
+
 def check_overwrite(name: str, force: bool, own: Callable[[str], bool] = lambda _: False) -> None:
-    """Raise Error if writing to `name` would overwrite an existing file.
+    """Raise Error if `name` cannot be written, or if that would overwrite an existing file.
 
     Overwriting is allowed if `force` is set or if `own`, called with the file's text, returns true.
     """
+    check_writable(name)
     path = Path(name)
     if name == STDIO or force or not path.is_file() or _is_own(path, own):
         return

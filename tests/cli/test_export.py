@@ -176,7 +176,7 @@ def test_lesson_text_is_escaped(capsys: Capture) -> None:
         (["bad.json", "--notes"], "bad.json: a saved session cannot be part of a lecture"),
         (["election", "partition", "--step", "2"], "--step: a lecture opens on its list"),
         (["election", "--lang", "tlh"], "valid choices: en, zh"),
-        (["election", "-o", "no/such/place.html"], "place.html: cannot write the file"),
+        (["election", "-o", "no/such/place.html"], "place.html: folder 'no/such' does not exist"),
     ],
 )
 def test_invalid_export_is_rejected_without_writing_a_file(

@@ -126,3 +126,38 @@ def test_import_writes_nothing_if_its_page_is_taken() -> None:
     PageOutput("page.html", SAME).write_page("<p>Ann's</p>")
     assert main(["import", "log", "--page", "page.html"]) == 2
     assert not Path("log.json").exists()
+
+
+@pytest.mark.parametrize(
+    ("command", "work"),
+    [
+        ("export election -o", "raftviz.course.lessons.run"),
+        ("record ann/input -o", "raftviz.cli.record.open_session"),
+        ("grade ann -o", "raftviz.cli.grade._open_submissions"),
+        ("quiz -o", "raftviz.cli.quiz.draw_bank"),
+        ("explore -o", "raftviz.cli.explore._find_violation"),
+        ("import ann/input -o", "raftviz.cli.import_trace.showing_progress"),
+        ("import ann/input --page", "raftviz.cli.import_trace.showing_progress"),
+        ("lab gradescope my_raft.py -o", "zipfile.ZipFile"),
+        ("lab test ann/input --junit", "raftviz.cli.lab.reporter.Reporter.testing"),
+        ("lab test ann/input --gradescope", "raftviz.cli.lab.reporter.Reporter.testing"),
+    ],
+)
+def test_bad_output_file_is_rejected_before_the_work(command, work, monkeypatch, capsys) -> None:
+    monkeypatch.setattr(work, lambda *_, **__: pytest.fail("the work has started"))
+    Path("locked").mkdir()
+    monkeypatch.setattr(os, "access", lambda path, _: Path(path).name != "locked")  # Also for root.
+    for name in ("missing/out", "bob", "bob/input/out", "locked/out"):
+        assert main([*command.split(), name]) == 2
+        assert name.partition("/")[0] in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("command", ["test", "explore"])
+def test_folder_that_cannot_be_created_is_rejected_before_the_lab_runs(command, capsys) -> None:
+    assert main(["lab", command, "missing.py", "-o", "bob/input/failures"]) == 2
+    assert "bob/input/failures" in capsys.readouterr().err
+
+
+def test_name_of_a_new_folder_is_not_written_as_a_file() -> None:
+    with pytest.raises(Error, check=is_error("file.is_folder")):
+        files.check_writable("results/")

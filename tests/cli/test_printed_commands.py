@@ -28,7 +28,7 @@ def in_tmp_path(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 def parse(command: str) -> Namespace:
     words = shlex.split(command)
     assert shlex.join(words) == command.strip(), "a special character is not quoted"
-    return _parser([words[0]], [words[0]]).parse_args(words)
+    return _parser([words[0]]).parse_args(words)
 
 
 def assert_commands_name(file: str, printed: str, count: int) -> None:
@@ -63,7 +63,7 @@ def test_explore_prints_commands_for_its_file(capsys) -> None:
 
 @each_name
 def test_retry_command_keeps_its_paths(name: str) -> None:
-    arguments = _parser(["lab"], ["lab"]).parse_args(["lab", "test", f"-o={name}", f"--mit={name}"])
+    arguments = _parser(["lab"]).parse_args(["lab", "test", f"-o={name}", f"--mit={name}"])
     retry = parse(retry_command(arguments, f"{name}/a.json").partition("raftviz ")[2])
     assert [*map(Path, (retry.output, retry.mit))] == [Path(name), Path(name)]
     assert Path(retry.again) == Path(name, "a.json")

@@ -13,7 +13,7 @@ import pytest
 
 from raftviz import VERSION
 from raftviz.checks import property_label
-from raftviz.cli import _parser
+from raftviz.cli import COMMANDS, _parser
 from raftviz.course import challenges
 from raftviz.course.lessons import library
 from raftviz.engine.interface import cluster_options
@@ -30,9 +30,6 @@ DOCS = ROOT / "docs"
 PAGES = [page for page in source_files() if page.suffix == ".md"]
 
 PARSER = _parser()
-(COMMANDS,) = (
-    action for action in PARSER._actions if isinstance(action, argparse._SubParsersAction)
-)
 
 
 def test_every_option_is_in_its_table() -> None:
@@ -99,10 +96,7 @@ def output_default(action: argparse.Action) -> str | None:
 
 
 def test_every_cli_command_is_in_the_index() -> None:
-    wanted = [
-        f"| [`{each.dest}`](#raftviz-{each.dest}) | {each.help} |"
-        for each in COMMANDS._choices_actions
-    ]
+    wanted = [f"| [`{name}`](#raftviz-{name}) | {summary} |" for name, summary in COMMANDS.items()]
     index = section(DOCS / "command-line.md", "Command line")
     assert re.findall(r"^\| \[.*\|$", index, re.MULTILINE) == wanted
 

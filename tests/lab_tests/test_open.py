@@ -100,7 +100,7 @@ def test_taken_port_does_not_lead_to_another_program(server: Server, folder: Pat
         timeout=DEADLINE,
         check=False,
     )
-    assert second.returncode == 1 and server.url not in second.stderr
+    assert second.returncode == 2 and server.url not in second.stderr
     assert str(Error(kind="ports.program", port=str(server.port))) in second.stderr
 
 

@@ -9,7 +9,6 @@ from typing import Any
 import pytest
 
 from raftviz.course import lessons
-from raftviz.course.lessons.loader import ORDER
 from raftviz.errors import LessonError
 from tests.errors import ErrorCheck, is_error
 from tests.lessons.samples import CASES, VALID_LESSON, Case, changed
@@ -189,7 +188,7 @@ def test_oversized_file_is_rejected(tmp_path: Path) -> None:
     ("name", "expected"),
     [
         ("elektion", "did you mean `election`?"),
-        ("zzz", f"specify a file path or a built-in lesson: {', '.join(ORDER)}"),
+        ("zzz", "raftviz lessons"),
         ("none.yaml", "file not found"),
     ],
 )

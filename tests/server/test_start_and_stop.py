@@ -209,7 +209,7 @@ def test_invalid_setting_exits_with_one_error_line(
         timeout=DEADLINE,
         check=False,
     )
-    assert ended.returncode == 1
+    assert ended.returncode == 2
     assert ended.stdout == ""
     (line,) = ended.stderr.splitlines()
     assert all(word in line for word in expected_words)

@@ -16,6 +16,7 @@ from raftviz.cli.exit_codes import FAILED, OK, UNCHECKED
 from raftviz.cli.lab.arguments import access_from, program_from, solution_from, timeouts
 from raftviz.cli.lab.failure_outputs import write_failure_run
 from raftviz.cli.lab.next_commands import retry_command, stages_command, student_command
+from raftviz.cli.lab.search_options import FAILURES_FOLDER
 from raftviz.cli.language import diagnostic_language, output_language
 from raftviz.cli.progress import ProgressLine, showing_progress
 from raftviz.errors import Error, format_user_value
@@ -330,6 +331,8 @@ def _check_paths(arguments: argparse.Namespace) -> None:
     """Raise Error if a report could not be written, before any time is spent on tests."""
     if Path(arguments.output).exists() and not Path(arguments.output).is_dir():
         raise Error(kind="lab.output", where="--output", name=format_user_value(arguments.output))
+    if arguments.output != FAILURES_FOLDER:  # A correct program may run in a read-only folder.
+        files.check_writable_folder(arguments.output)
     if arguments.junit == files.STDIO and arguments.json:
         raise Error(kind="lab.junit.stdout", where="--junit")
     if arguments.junit is not None:
@@ -341,6 +344,7 @@ def _check_report_path(option: str, path: Path, is_report: Callable[[str], bool]
         raise Error(kind="folder", where=option, name=format_user_value(str(path.parent)))
     if path.is_dir() or (path.is_file() and not is_report(path.read_text("utf-8", "replace"))):
         raise Error(kind="lab.junit.taken", where=option, name=format_user_value(str(path)))
+    files.check_writable(str(path))
 
 
 def _is_junit(text: str) -> bool:
