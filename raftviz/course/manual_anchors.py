@@ -28,5 +28,6 @@ MOVED_ANCHORS: Mapping[str, Mapping[str, str]] = {
         ("scaling-design-10000-classes", "bottlenecks", "simulation"), "redis#independent-groups"
     ),
     "site": {"troubleshooting": "site#a-course-website"},
+    "teaching": {"website-or-server": "teaching#ways-to-share"},
 }
 """The new address of each anchor, by the name of its former page."""

@@ -42,7 +42,6 @@ RELEASED_ANCHORS = {
     },
     "teaching": {
         "teaching-with-raftviz": "students",
-        "website-or-server": "course website",
         "before-class": "plan",
         "the-course": "/#chapter-",
         "the-glossary": "/glossary",
@@ -93,6 +92,7 @@ MOVED_SUBJECTS = {
         ("scaling-design-10000-classes", "bottlenecks", "simulation"), "one core"
     ),
     "site": {"troubleshooting": "unstyled"},
+    "teaching": {"website-or-server": "course website"},
 }
 """The anchors that the manual's script redirects, each with a term of its subject."""
 
