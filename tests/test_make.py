@@ -128,6 +128,15 @@ def test_uv_supplies_a_missing_python(old_machine: Path) -> None:
     assert (old_machine / ".venv/.installed").exists()
 
 
+def test_first_run_shows_what_pip_installs(old_machine: Path) -> None:
+    python = old_machine / ".venv/bin/python"
+    python.parent.mkdir(parents=True)
+    python.write_text('#!/bin/sh\ncase "$*" in *" -q"*) ;; *pip*) echo Collecting flask ;; esac\n')
+    python.chmod(0o755)
+    assert "Collecting flask" in set_up(old_machine).stdout
+    assert set_up(old_machine).stdout == ""
+
+
 def test_failure_of_uv_leaves_no_environment(old_machine: Path) -> None:
     install_uv(old_machine, "exit 2")
     assert set_up(old_machine).returncode == 1
