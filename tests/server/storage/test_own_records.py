@@ -106,13 +106,17 @@ def test_clock_that_was_ahead_for_weeks_erases_nothing(records: Records) -> None
     assert records.texts()[1] == ["deleted A"]
 
 
-def test_deletion_is_never_older_than_its_text(records: Records) -> None:
+def test_deletion_under_a_slow_clock_counts_from_when_it_is_corrected(records: Records) -> None:
     records.now = 400 * DAY
     records.save("A")
-    records.now -= 365 * DAY
+    records.now = 0
     records.save(None, a=2)
-    records.now += 365 * DAY
     assert records.texts()[1] == ["deleted A"]
+    records.now = 500 * DAY
+    records.save("Other", id="y")
+    for days, expected in ((0, ["deleted A"]), (29.9, ["deleted A"]), (0.2, [])):
+        records.now += days * DAY
+        assert records.texts()[1] == expected
 
 
 def test_full_store_erases_only_the_oldest_expired_version(records: Records) -> None:
