@@ -7,9 +7,10 @@
  * Format 1, of version 0.16.0, had no `agreed`, `earlier` or `confirmed`. Its stamps stay so until their first sync.
  */
 
-import { readStoredValue, writeStoredValue } from '../lib/storage.js';
+import { readStoredValue } from '../lib/storage.js';
 import { newRecordId } from './my_lessons.js';
 import { STAMPS_KEY as KEY } from './removal_watch.js';
+import { isSame, replaceStoredValue } from './shared_updates.js';
 import { evictRunsUntil } from './stored_runs.js';
 
 /** @import { Head, Version } from './record_server.js' */
@@ -64,12 +65,38 @@ export function readStampBook() {
 export const readBrowserName = () => readStoredValue(KEY)?.browser;
 
 /**
- * Stores the stamps. A later version's are left alone.
+ * Returns a function that repeats a change in a book that another tab has stored without having seen it. A stamp that the
+ * other tab has also changed stays as it is.
+ * @param {StampBook|null} before
+ * @param {StampBook} after
+ * @returns {(stored: StampBook|null) => StampBook|null}
+ */
+function repeaterOf(before, after) {
+  const changed = Object.entries(after.stamps).filter(([id, stamp]) => !isSame(before?.stamps?.[id], stamp));
+  return (stored) => {
+    if (stored?.version !== VERSION) return stored;
+    const lost = changed.filter(([id]) => isSame(stored.stamps[id], before?.stamps?.[id]));
+    return {
+      ...stored,
+      browser: after.signOutCount > stored.signOutCount ? after.browser : stored.browser,
+      changeCount: Math.max(stored.changeCount, after.changeCount),
+      signOutCount: Math.max(stored.signOutCount, after.signOutCount),
+      stamps: { ...stored.stamps, ...Object.fromEntries(lost) },
+    };
+  };
+}
+
+/**
+ * Stores the stamps, without losing those that another tab stores at the same time. A later version's are left alone.
  * @param {StampBook} book
  * @returns {boolean} Whether they were stored.
  */
-export const storeStampBook = (book) =>
-  !(readStoredValue(KEY)?.version > VERSION) && evictRunsUntil(() => writeStoredValue(KEY, book));
+export function storeStampBook(book) {
+  const before = readStoredValue(KEY);
+  if (before?.version > VERSION) return false;
+  const repeat = repeaterOf(before, book);
+  return evictRunsUntil(() => replaceStoredValue(KEY, book, repeat));
+}
 
 /**
  * Stamps a record with a new version, which this browser has made.

@@ -51,7 +51,7 @@ function repeatUpdates() {
     const stored = readStoredValue(key, storage);
     const updates = recentUpdates.filter((update) => update.key === key);
     const repaired = updates.reduce((value, { change }) => change(value), stored);
-    if (JSON.stringify(repaired) !== JSON.stringify(stored)) writeRevision(key, repaired, storage);
+    if (!isSame(repaired, stored)) writeRevision(key, repaired, storage);
   }
 }
 
@@ -63,6 +63,25 @@ function onOtherTabsWrite({ key, newValue }) {
   else repeatUpdates();
 }
 
+/** Returns whether two values would be stored alike. @param {unknown} first @param {unknown} second */
+export const isSame = (first, second) => JSON.stringify(first) === JSON.stringify(second);
+
+/**
+ * Replaces a stored JSON value. If another tab overwrites it without having seen it, applies `change` to that tab's value.
+ * @param {string} key
+ * @param {unknown} value
+ * @param {Change} change
+ * @param {StorageArea} [storage]
+ * @returns {boolean} Whether the write succeeded.
+ */
+export function replaceStoredValue(key, value, change, storage = browserStorage) {
+  if (!writeRevision(key, value, storage)) return false;
+  forgetOldUpdates();
+  recentUpdates.push({ key, change, storage, time: performance.now() });
+  globalThis.addEventListener?.('storage', onOtherTabsWrite);
+  return true;
+}
+
 /**
  * Applies a change to a stored JSON value, and again if another tab overwrites it without having seen it.
  * @param {string} key
@@ -70,10 +89,5 @@ function onOtherTabsWrite({ key, newValue }) {
  * @param {StorageArea} [storage]
  * @returns {boolean} Whether the write succeeded.
  */
-export function updateStoredValue(key, change, storage = browserStorage) {
-  if (!writeRevision(key, change(readStoredValue(key, storage)), storage)) return false;
-  forgetOldUpdates();
-  recentUpdates.push({ key, change, storage, time: performance.now() });
-  globalThis.addEventListener?.('storage', onOtherTabsWrite);
-  return true;
-}
+export const updateStoredValue = (key, change, storage = browserStorage) =>
+  replaceStoredValue(key, change(readStoredValue(key, storage)), change, storage);
