@@ -60,7 +60,7 @@ class SavedState:
 
     session: SessionInfo | None = None
     suspended: SuspendedSession | None = None
-    drafts: Mapping[str, str] = field(default_factory=dict)
+    drafts: Mapping[str, object] = field(default_factory=dict)
     runs: Mapping[int, KeptRun] = field(default_factory=dict)
     room: tuple[object, ...] = ()
     position: Position | None = None
@@ -69,6 +69,10 @@ class SavedState:
     """Length of each branch's saved command log."""
     questions: dict[int, tuple[bool, PollDefinition, int]] = field(default_factory=dict)
     assignments: dict[int, AssignmentState] = field(default_factory=dict)
+
+
+NOTES_KEY = "notes"
+"""The key of the shown draft's presenter notes in the row `drafts`. All other keys have a prefix."""
 
 
 def branch_prefix(session: SessionInfo) -> str:
@@ -111,6 +115,8 @@ class Changes:
             classroom.is_kept,
         )
         branches = stored_branches(room)
+        notes = next(iter(branches.values())).notes
+        self._drafts = {**classroom.lecture.drafts, **({NOTES_KEY: notes} if notes else {})}
         self._branches = {
             key: (
                 branch.last,
@@ -151,8 +157,8 @@ class Changes:
         room, classroom = self._room, self._room.classroom
         if room.suspended is not self._saved.suspended:
             yield self._suspended()
-        if classroom.lecture.drafts != self._saved.drafts:
-            yield "drafts", room.id, json.dumps(classroom.lecture.drafts)
+        if self._drafts != self._saved.drafts:
+            yield "drafts", room.id, json.dumps(self._drafts)
         if classroom.runs.by_number is not self._saved.runs:
             yield from self._runs()
         for name in self._removed:
@@ -222,7 +228,7 @@ class Changes:
         saved = self._saved
         saved.session = self._room.session
         saved.suspended = self._room.suspended
-        saved.drafts = self._room.classroom.lecture.drafts
+        saved.drafts = self._drafts
         saved.runs = self._room.classroom.runs.by_number
         saved.room = self._room_state
         saved.position = self._room.classroom.position

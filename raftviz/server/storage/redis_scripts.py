@@ -31,6 +31,7 @@ fields `kept`, `lifetime` and `head`. `RETAIN` adds the first two to an older ro
 Format 5 also adds the row `drafts`, with the teacher's own lessons in a lecture. Format 6 adds the rows `run`
 and `run.gone`, and a kept class's field `listing`, which an older class gets with its next change.
 Format 7 gives a visit a digest of each step's events, and the session of a served file its `fileDigest`.
+It also adds the shown draft's presenter notes to the row `drafts`.
 """
 
 _DEADLINES = f"""

@@ -163,6 +163,7 @@ CREATE TABLE runs (
 _SCHEMA_10 = """
 -- No table changes. A visit in rooms.class has a digest of each step's events instead of one of all
 -- steps, and the session of a served file has "fileDigest". Earlier versions cannot read such a visit.
+-- drafts.sources also has the presenter notes of the draft that the room shows, under "notes".
 """
 
 MIGRATIONS = {

@@ -30,6 +30,7 @@ from raftviz.server.room.polls import Question, Questions
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import RoomStart
 from raftviz.server.storage.changes import (
+    NOTES_KEY,
     Changes,
     Row,
     SavedPlayback,
@@ -406,6 +407,10 @@ class RoomStore:
             if left := (yield from self._replay(room_id, (session, log), active, lesson_library)):
                 suspended = SuspendedSession(left, tuple(json.loads(wrong)))
         classroom = self._classroom(room_id, {**json.loads(class_json), "code": code})
+        for (sources,) in self.database.read("SELECT sources FROM drafts WHERE room = ?", room_id):
+            drafts = json.loads(sources)
+            (suspended.start if suspended else start).branch.notes = drafts.pop(NOTES_KEY, ())
+            classroom.lecture.drafts = drafts
         position = classroom.position or {}
         for branch in start.branches:
             if branch.id == position.get("branch") and isinstance(seq := position.get("seq"), int):
@@ -508,8 +513,6 @@ class RoomStore:
         polls, assignments = self._questions(room_id), self._assignments(room_id)
         saved = migrate_class(stored, polls, in_challenge=assignments.current is not None)
         classroom = Classroom(self._limits, saved, Questions(polls), assignments)
-        for (sources,) in self.database.read("SELECT sources FROM drafts WHERE room = ?", room_id):
-            classroom.lecture.drafts = json.loads(sources)
         runs = self.database.read(
             "SELECT id, summary, file FROM runs WHERE room = ? ORDER BY id", room_id
         )

@@ -142,16 +142,31 @@ def test_translated_poll_keeps_its_votes_and_its_language(tmp_path):
     assert (poll.open, poll.votes, poll.definition["text"]) == (True, {"Ann": 0}, "有几个节点？")
 
 
-def test_draft_notes_follow_a_correction_and_return_when_it_is_sent_again(voting):
-    stored, room = voting
-    steps = [{**ELECT, "notes": "New"}, *STEPS[1:]]
-    move(stored, room, draft(*steps))
-    assert "New" in next(iter(room.branches)).notes[0]["html"]
+def test_draft_notes_follow_each_correction_through_a_restart(tmp_path):
+    stored = StoredRooms(tmp_path / "first", LIBRARY)
+    room = stored.rooms.create(draft({**ELECT, "notes": "Old"}), "a", 0.0)
+    send(stored, room, Teach(True, "1234567"))
+    for correction, expected in [
+        (None, ["Old"]),
+        ({**ELECT, "notes": "New"}, ["New"]),
+        (SLIDE, []),
+    ]:
+        if correction:
+            move(stored, room, draft(correction))
+        stored = restart(stored)
+        room = stored.load(room.id)
+        notes = [each["html"].strip() for each in room.active.notes]
+        assert notes == [f"<p>{each}</p>" for each in expected]
+        assert not room.classroom.lecture.drafts
 
-    stored = restart(stored)
-    room = stored.load(room.id)
-    move(stored, room, draft(*steps))
-    assert "New" in next(iter(room.branches)).notes[0]["html"]
+
+def test_draft_notes_outlast_a_restart_during_a_detour(voting):
+    stored, room = voting
+    move(stored, room, draft({**ELECT, "notes": "New"}))
+    stored.request(room, detour(1))
+    room = restart(stored).load(room.id)
+    assert not room.active.notes
+    assert "New" in room.suspended_branches[0].notes[0]["html"]
 
 
 def test_draft_gets_no_notes_from_a_library_step_that_it_rewrote(tmp_path):
