@@ -66,7 +66,7 @@ def test_only_next_skips_the_poll_of_a_last_step(
     teacher.request_ok(request_name, {"lesson": "draft:first"})
     teacher.request_ok("goto", {"lesson": "draft:election"})
     asked = go(teacher, welcome, 1)["question"]
-    assert asked["open"]  # A skipped question without votes is asked anew.
+    assert asked["open"]  # A skipped question without votes is asked again.
     assert (asked["id"] == poll["id"]) == stays_open
 
 
