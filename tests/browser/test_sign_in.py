@@ -128,3 +128,10 @@ def test_printed_link_claims_the_classes(context, personal):
     assert not projector.model("classroom.byTeacher")
     projector.page.context.new_page().goto(token_url(personal))
     projector.wait_for("model.classroom.byTeacher")
+
+
+def test_draft_page_without_a_lesson_does_not_blame_the_connection(context, server):
+    page = context(cold=True).new_page()
+    page.goto(f"{server.url}/draft")
+    expect(page.get_by_text("No draft lesson is saved").first).to_be_visible()
+    expect(page.locator(".connection")).to_have_text("unavailable")

@@ -187,7 +187,7 @@ export function createStatus(root, dispatch) {
     restart.hidden = !isDismissed;
     dismissButton.hidden = isDismissed;
     if (isDismissed) {
-      text(connectionText, t(terminal === 'error' && runsInBrowser() ? 'error.title' : `banner.${terminal}`));
+      text(connectionText, t(terminal === 'error' ? 'error.title' : `banner.${terminal}`));
       text(restart, model.savedRunKind ? continueLabel(model) : t(canRetry(terminal) ? 'veil.retry' : 'veil.again'));
     } else if (model.awaitsInput) {
       text(connectionText, t('banner.inactive'));
