@@ -23,6 +23,7 @@ NAMES = {
     "leader",
     "other",
     "peer",
+    "program",
     "sender",
     "type",
     "level",
