@@ -563,6 +563,8 @@ questions:
       why not just add more servers
       what is multi-Raft
       how do you shard with Raft
+      splitting or partitioning data across multiple clusters
+      can I spread my keys over several groups of nodes
       do more replicas mean more capacity
       how do large systems scale consensus
       what is the downside of having many nodes

@@ -18,7 +18,7 @@ import { createWordCheck } from './unknown_words.js';
  * @typedef {object} Results
  * @property {HTMLElement[]} items
  * @property {HTMLElement} [heading] Stands above the items if they begin with common questions.
- * @property {HTMLElement|null} notice Says that the course lacks a topic or a word, or that nothing was found.
+ * @property {HTMLElement|null} notice Says that the course lacks a topic, a phrase or a word, or that nothing was found.
  */
 
 const MAX_RESULTS = 8;
@@ -67,7 +67,7 @@ const questionsHeading = () =>
 /** @param {string} first @param {string|HTMLElement} rest */
 const createNotice = (first, rest) => html('strong', { class: 'course-absent' }, [`${first} `, rest]);
 
-/** @param {string[]} unknown The words of a search that the course never uses. */
+/** @param {string[]} unknown The words of a search, or its phrase, that the course never uses. */
 function unknownWordsText(unknown) {
   const words = unknown.map((word) => t('catalogue.unknown.word', { word })).join(t('comma.list'));
   return t('catalogue.unknown', { words });

@@ -1,7 +1,8 @@
-/** Finds the meaningful words of a search that the course never uses. */
+/** Finds the meaningful words of a search, or else the phrase, that the course never uses. */
 
 import { CHINESE, TYPO_SHARE, isSpellChecked, stem, tokenize, withoutChinese } from './search_index.js';
 import { CHINESE_STOP_WORDS, STOP_WORDS } from './stop_words.js';
+import { findUnknownPhrase } from './unknown_phrase.js';
 
 /** @import { SearchDocument } from './search_index.js' */
 
@@ -28,13 +29,15 @@ function unknownPartsOf(run, course) {
 }
 
 /**
- * Creates a function that returns a search's unknown words, and whether it has any others that mean something.
+ * Creates a function that returns a search's unknown words or phrase, and whether it has any known words that mean
+ * something.
  * @param {typeof import('minisearch').default} MiniSearch
  * @param {SearchDocument[]} documents
  * @returns {(typed: string) => {unknown: string[], hasKnown: boolean}}
  */
 export function createWordCheck(MiniSearch, documents) {
   const course = documents.map(({ names, topics, body }) => `${names}\n${topics}\n${body}`).join('\n');
+  const sentences = course.split(/[\n.?!。？！]/);
   const words = distinctWordsOf(course);
   const stems = new Set(words.map(stem));
   const titleWords = distinctWordsOf(documents.map(({ names }) => names).join('\n')).filter(isMeaningful);
@@ -54,13 +57,18 @@ export function createWordCheck(MiniSearch, documents) {
     /** @param {string} word */
     const isUnfinished = (word) => word === all.at(-1) && words.some((each) => each.startsWith(word));
     /** @param {string} word */
-    const isKnown = (word) => stems.has(stem(word)) || isUnfinished(word) || isTypo(word);
+    const isSpelled = (word) => stems.has(stem(word)) || isUnfinished(word);
+    /** @param {string} word */
+    const isKnown = (word) => isSpelled(word) || isTypo(word);
     const runs = typed.replace(CHINESE_STOP_WORDS, ' ').match(CHINESE) ?? [];
     const english = all.filter(isMeaningful);
     const unknown = [
       ...english.filter((word) => !isKnown(word)),
       ...runs.flatMap((run) => unknownPartsOf(run, course)),
     ];
-    return { unknown, hasKnown: [...english, ...runs].some((each) => !unknown.includes(each)) };
+    const hasKnown = [...english, ...runs].some((each) => !unknown.includes(each));
+    // A phrase with a typo is in no sentence, although its topic may be.
+    const phrase = unknown.length === 0 && english.every(isSpelled) && findUnknownPhrase(typed, sentences);
+    return { unknown: phrase ? [phrase] : unknown, hasKnown };
   };
 }

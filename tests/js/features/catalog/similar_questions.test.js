@@ -44,6 +44,7 @@ test.slow('a question in everyday words has its answer among the five nearest', 
     ['does the leader wait for everyone before answering', 'slow-follower'],
     ['server reboots does it forget everything', 'persistent-state'],
     ['can two nodes both think they won', 'two-leaders'],
+    ['how do I split my data across several clusters', 'more-nodes'],
     ['所有机器同时断电数据还在吗', 'commit-index-volatile'],
   ];
   for (const [typed, id] of cases) assert.ok(idsFor(typed).slice(0, 5).includes(id), typed);

@@ -3,7 +3,7 @@ import MiniSearch from 'minisearch';
 
 import { createWordCheck } from '../../../../static/js/features/catalog/unknown_words.js';
 import { request } from '../../room_page.js';
-import { test } from '../../suite.js';
+import { sampleOf, test } from '../../suite.js';
 import { TUNING } from './questions.js';
 
 async function unknownWordsIn(searches) {
@@ -28,4 +28,32 @@ test.slow('a question outside the course has its subject named', async () => {
 test.slow('typos and questions from forums have no unknown words', async () => {
   const typos = ['electon timeout', 'hearbeat', 'qourum size', 'rafr log', 'comit index', 'balot number'];
   assert.deepEqual((await unknownWordsIn([...typos, ...TUNING.map(([question]) => question)])).flat(), []);
+});
+
+test.slow('a phrase that the course never uses is named, although it uses each of the words', async () => {
+  const cases = {
+    'how does two-phase locking work': ['two-phase locking'],
+    'What is snapshot isolation?': ['snapshot isolation'],
+    'what’s a message queue': ['message queue'],
+    'what is proof of work': ['proof of work'],
+    '两阶段锁是什么？': ['两阶段锁'],
+    什么是快照隔离: ['快照隔离'],
+  };
+  assert.deepEqual(await unknownWordsIn(Object.keys(cases)), Object.values(cases));
+});
+
+test.slow('a covered topic is not named, in other words, misspelled or unfinished', async () => {
+  const searches = [
+    ...['what is a heartbeat timeout', 'what is the coordinator log', 'what is a snapshot mechanism'],
+    ...['what is leader electon', 'what is leader ele', 'explain why nodes queue snapshots'],
+    ...['什么是心跳超时', '什么是快照机制'],
+  ];
+  assert.deepEqual((await unknownWordsIn(searches)).flat(), []);
+});
+
+test.slow('no common question or phrasing of one has an unknown word or phrase', async () => {
+  const answers = await request({ documents: 'answers' });
+  const phrasings = answers.flatMap(({ names, topics }) => `${names}\n${topics}`.split('\n'));
+  const sample = phrasings.filter((each) => /^what is|是什么$/i.test(each));
+  assert.deepEqual((await unknownWordsIn(sampleOf(phrasings, sample))).flat(), []);
 });
