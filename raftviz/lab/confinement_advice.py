@@ -1,7 +1,7 @@
 """Advice for a user whose program may fail because of its confinement or its launcher."""
 
 import os
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from raftviz.lab.confinement import Paths
@@ -20,13 +20,23 @@ _LAUNCHERS = {
 """The advice for each launcher that needs more than its installation, such as a writable cache."""
 
 
-def confinement_advice(executable: str, paths: Paths) -> tuple[str, ...]:
-    """Return the keys of the lines that explain a program's limits, with the most specific first."""
+def confinement_advice(
+    executable: str, paths: Paths, folders: Sequence[str]
+) -> tuple[tuple[str, Mapping[str, object]], ...]:
+    """Return the key and values of each line about a program's limits, the most specific first."""
     # The command of every snap is a link to `snap`.
     names = map(os.path.basename, (executable, os.path.realpath(executable)))
     launcher = next(filter(None, map(_LAUNCHERS.get, names)), None)
     home = "lab.confined.home" if paths.is_in_home else None
-    return tuple(filter(None, (launcher, home, "lab.confined")))
+    limits = "lab.confined" if folders else "lab.confined.no_folder"
+    return tuple((key, {"folders": folders}) for key in (launcher, home, limits) if key)
+
+
+def folder_label(folder: Path) -> str:
+    """Return a folder's name for a report, relative to the working folder if it is in there."""
+    if not folder.is_relative_to(Path.cwd()):
+        return f"“{folder}”"
+    return f"“{'/'.join(('.', *folder.relative_to(Path.cwd()).parts))}/”"
 
 
 def is_outside_go_module(command: Sequence[str]) -> bool:

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from raftviz.engine.core.events import CheckResult
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.command_types import Command
 from raftviz.errors import SessionError
@@ -68,8 +69,23 @@ def to_session(found: Reproduction, title: str) -> session.Session:
 
 
 def _first_event(found: Reproduction) -> int:
-    seq = found.mistake.seq if found.mistake else found.failure.seq
+    """Return the first event after which the cluster shows what the page's banner says."""
+    mistake = found.mistake
+    seq = (mistake.visible_from or mistake.seq) if mistake else found.failure.seq
     return min(seq, len(found.simulation.event_log))
+
+
+def _has_own_banner(found: Reproduction) -> bool:
+    """Return whether the page describes the failure by itself, from the event at which it opens."""
+    if found.mistake or found.caveat or reports.concerns_state_machine(found.failure):
+        return False
+    if found.failure.check == stages.FAULT:
+        return True
+    # The page shows the latest violation, but some are found only later, without an event.
+    result = found.simulation.event_log[_first_event(found) - 1].payload
+    return (
+        isinstance(result, CheckResult) and result.fields.get("message") == found.failure.sentence
+    )
 
 
 def _diagnosis(found: Reproduction) -> Diagnosis:
@@ -96,9 +112,7 @@ def dumps(found: Reproduction, title: str, seed: int, schedule: int) -> str:
         "exploring": failure.partial,
         "strict": failure.strict,
     }
-    # The page has banners of its own for safety violations and program faults.
-    has_no_banner = failure.check.startswith("lab.") or reports.concerns_state_machine(failure)
-    if found.mistake or found.caveat or has_no_banner:
+    if not _has_own_banner(found):
         origin["diagnosis"] = _diagnosis(found)
     return session.file_text({**session.save(to_session(found, title)), "failure": origin})
 

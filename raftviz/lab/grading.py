@@ -103,8 +103,8 @@ class StageResult:
     """The warnings from an MIT solution's trial run, which fail nothing even with `strict`."""
     is_mit: bool = field(default=False, kw_only=True)
     """Whether the report is for a student who also runs MIT's tests."""
-    advice: tuple[str, ...] = field(default=(), kw_only=True)
-    """The keys of the lines about the program's confinement, which can explain why it exited."""
+    advice: tuple[Message, ...] = field(default=(), kw_only=True)
+    """The lines about the program's confinement, which can explain why it exited."""
 
     @classmethod
     def skipped(cls, stage: int) -> StageResult:

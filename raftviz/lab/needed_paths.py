@@ -3,8 +3,8 @@
 A submission controls the files in its folder, so they must not widen what it can read. For example,
 a link from `src` to the grader's home folder does not count as the program's folder.
 
-A program gets the folder of each file that belongs to it, including its package.json or go.mod. The
-home folder and those above it never count, so there it gets only these files.
+A program gets the folder of each file that belongs to it, including its package.json, go.mod
+or pyproject.toml. The home folder and those above it never count, so there it gets only these files.
 """
 
 import json
@@ -39,22 +39,24 @@ def needed_paths(command: Sequence[str], variables: Mapping[str, str]) -> Paths:
     for each in filter(None, (executable, interpreter)):
         tools += _installation(Path(each))
 
-    is_go_run = Path(executable).name == "go" and "run" in arguments
-    start = _go_working_folder(arguments) if is_go_run else Path.cwd()
+    start = _working_folder(executable, arguments)
     sources = _named_paths(arguments, start)
+    pyproject = _pyproject_of_venv(command[0], sources)
     if os.sep in command[0] and executable != sys.executable:
         sources.append(Path(executable))
     else:  # The executable is a tool, which need not be in a `bin` folder.
         tools += [Path(executable), Path(executable).resolve().parent]
     if not sources or "-m" in arguments:  # Python looks for a module in the working folder.
         sources.append(start)
+    if pyproject:
+        sources.append(pyproject)
     sources = [source for source in sources if not _is_redirected(_folder_of(source))]
 
     is_node = Path(interpreter).name == "node" if interpreter else command[0] == "node"
     scripts = [source for source in sources if is_node or source.suffix in _NODE_SUFFIXES]
     sources += filter(None, map(_nearest_package_json, scripts))
     writable: list[str] = []
-    if is_go_run and (go := _go_settings(executable, start, variables)):
+    if _is_go_run(executable, arguments) and (go := _go_settings(executable, start, variables)):
         tools += (Path(go[name]) for name in ("GOROOT", "GOMODCACHE", "GOENV") if go[name])
         # Outside a module, GOMOD is /dev/null, which is not a regular file.
         sources += filter(Path.is_file, (Path(go["GOMOD"]), Path(go["GOWORK"])))
@@ -65,6 +67,16 @@ def needed_paths(command: Sequence[str], variables: Mapping[str, str]) -> Paths:
     files = [source for source in sources if not source.is_symlink()]
     readable = [str(path) for path in (*tools, *folders, *files) if not exposes_home(path)]
     return Paths(tuple(readable), tuple(writable), any(map(exposes_home, folders)))
+
+
+def program_folders(command: Sequence[str], paths: Paths) -> list[Path]:
+    """Return the outermost folders among `paths` that belong to the program, not to its toolchain."""
+    executable, *arguments = resolve_command(command)
+    start = _working_folder(executable, arguments)
+    own = [start, Path(os.path.abspath(command[0])), *_named_paths(arguments, start)]
+    readable = map(Path, filter(os.path.isdir, paths.readable))
+    folders = {folder for folder in readable if any(each.is_relative_to(folder) for each in own)}
+    return sorted(folder for folder in folders if folders.isdisjoint(folder.parents))
 
 
 def _named_paths(arguments: Sequence[str], start: Path) -> list[Path]:
@@ -100,6 +112,19 @@ def _nearest_package_json(script: Path) -> Path | None:
     return next(filter(Path.is_file, candidates), None)
 
 
+def _pyproject_of_venv(name: str, sources: Sequence[Path]) -> Path | None:
+    """Return the pyproject.toml of the project whose `.venv` has the command `name`, if any.
+
+    A program that lies elsewhere only borrows the interpreter, perhaps from a grader's project.
+    """
+    venv = Path(os.path.abspath(name)).parent.parent
+    pyproject = venv.parent / "pyproject.toml"
+    if os.sep not in name or venv.name != ".venv" or not pyproject.is_file():
+        return None
+    is_borrowed = sources and not any(source.is_relative_to(venv.parent) for source in sources)
+    return None if is_borrowed else pyproject
+
+
 def _installation(executable: Path) -> Iterator[Path]:
     """Yield the installation of an executable, of its link's target, and of a venv's base Python."""
     folders = [executable.parent, executable.resolve().parent]
@@ -124,8 +149,14 @@ def _script_interpreter(executable: str) -> str | None:
     return None
 
 
-def _go_working_folder(arguments: Sequence[str]) -> Path:
-    """Return the folder in which Go works, which its option `-C` can change."""
+def _is_go_run(executable: str, arguments: Sequence[str]) -> bool:
+    return Path(executable).name == "go" and "run" in arguments
+
+
+def _working_folder(executable: str, arguments: Sequence[str]) -> Path:
+    """Return the folder in which a command works, which Go's option `-C` can change."""
+    if not _is_go_run(executable, arguments):
+        return Path.cwd()
     folders = (argument for previous, argument in pairwise(arguments) if previous == "-C")
     return Path(os.path.abspath(next(folders, os.curdir)))
 

@@ -7,17 +7,19 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from raftviz.errors import Error
 from raftviz.lab.child import Child
 from raftviz.lab.command import resolve_command
 from raftviz.lab.confinement import UNCONFINED, Access
 from raftviz.lab.confinement_advice import (
     OUTSIDE_GO_MODULE,
     confinement_advice,
+    folder_label,
     is_outside_go_module,
 )
 from raftviz.lab.environment import inherited_variables
 from raftviz.lab.go_exit import explain_exit
-from raftviz.lab.needed_paths import needed_paths
+from raftviz.lab.needed_paths import needed_paths, program_folders
 from raftviz.simulation.programs import Program, ProgramFault, Response
 from raftviz.simulation.programs.wire import unchecked_reason
 
@@ -50,10 +52,13 @@ class ProcessProgram(Program):
         self._given, self._access = tuple(command), access
         self._variables = inherited_variables(access.variables)
         self._paths = needed_paths(command, self._variables) if access.is_confined else None
+        self._folders: list[str] = []
+        if self._paths and not is_mit:  # An MIT solution runs from the cache, not from its folder.
+            self._folders = list(map(folder_label, program_folders(command, self._paths)))
         if is_outside_go_module(self.command):
-            self.advice = (OUTSIDE_GO_MODULE,)
+            self.advice = ((OUTSIDE_GO_MODULE, {}),)
         elif self._paths:
-            self.advice = confinement_advice(self.command[0], self._paths)
+            self.advice = confinement_advice(self.command[0], self._paths, self._folders)
         self._children: dict[str, Child] = {}
         self._spare: Child | None = None
         self._identity = os.urandom(8).hex()
@@ -63,7 +68,12 @@ class ProcessProgram(Program):
         try:
             self._spare = self._start_child()
         except OSError as error:
-            raise self._access.start_error(self._given[0], error) from None
+            name, why = self._given[0], error.strerror
+            if folders := self._folders:
+                raise Error(
+                    kind="program.start.folders", where=name, why=why, folders=folders
+                ) from None
+            raise self._access.start_error(name, error) from None
 
     def _start_child(self) -> Child:
         return Child(self.command, self._variables, self._paths)

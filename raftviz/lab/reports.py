@@ -15,6 +15,7 @@ from raftviz.lab.go_notes import notes_in
 from raftviz.lab.grading import Skip, StageResult
 from raftviz.lab.reproduce import Reproduction
 from raftviz.lab.schedules import SEARCH
+from raftviz.lab.stages.failure import Message
 from raftviz.protocols.raft.checks.node_invariants import COMMIT_WITHIN_LOG
 
 MAX_OUTPUT_LINES = 20
@@ -81,8 +82,8 @@ def _reason(skip: Skip, lang: str) -> str:
 
 def not_checked_line(properties: Sequence[str], lang: str) -> str:
     """Return the line that lists the properties for which the program reports too little."""
-    names = [property_label(name, lang) for name in properties]
-    return console_text("lab.not_checked", lang, names=names)
+    names = [f"“{property_label(name, lang)}”" for name in properties]
+    return console_text("lab.not_checked", lang, names=names, count=len(names))
 
 
 def concerns_state_machine(failure: stages.Failure) -> bool:
@@ -110,7 +111,10 @@ def failure_paragraphs(found: Reproduction, lang: str) -> list[str]:
         first = console_text("lab.mit.assuming", lang, caveat=found.caveat, text=first)
     if found.mistake is None:
         return [first]
-    key = "lab.consequence.warning" if found.follows_warning else "lab.consequence"
+    key = "lab.consequence"
+    if found.follows_warning:
+        is_same_step = found.fails_in_first_wrong_step
+        key = "lab.consequence.same_step" if is_same_step else "lab.consequence.warning"
     return [first, console_text(key, lang, text=text)]
 
 
@@ -122,8 +126,15 @@ def failure_text(found: Reproduction, lang: str) -> str:
         # The exchange says more than the goroutines' stacks, which follow the first line.
         text, _, stacks = paragraphs.pop().partition("\n")
         paragraphs += filter(None, (text, printable(found.exchange.localize(lang)), stacks))
-    notes = [printable(note.localize(lang)) for note in notes_in(found.simulation.event_log)]
+    notes = [printable(note.localize(lang)) for note in _go_notes(found)]
     return "\n\n".join([*paragraphs, *notes, reproduction])
+
+
+def _go_notes(found: Reproduction) -> Iterator[Message]:
+    """Yield the notes on an MIT solution's run, with advice if a slow service explains the failure."""
+    for note in notes_in(found.simulation.event_log):
+        is_overtaken = note.key == "lab.mit.note.busy" and concerns_state_machine(found.failure)
+        yield Message("lab.mit.note.overtaken", {"note": note}) if is_overtaken else note
 
 
 def stage_failure_text(result: StageResult, lang: str) -> str:
@@ -148,9 +159,11 @@ def _access_note(result: StageResult, lang: str) -> str | None:
     """Return how to give the program more files or variables, if their lack may be why it exited."""
     if result.finding is None or result.finding.fault not in _EXITS:
         return None
-    if OUTSIDE_GO_MODULE in result.advice:  # Neither files nor variables would help.
-        return console_text(OUTSIDE_GO_MODULE, lang)
-    return "\n".join(console_text(key, lang) for key in (*result.advice, "lab.variables"))
+    lines = [console_text(each.key, lang, **each.params) for each in result.advice]
+    # Outside its Go module, a program would not start with more variables either.
+    if all(each.key != OUTSIDE_GO_MODULE for each in result.advice):
+        lines.append(console_text("lab.variables", lang))
+    return "\n".join(lines)
 
 
 def headline(found: Reproduction, lang: str) -> str:

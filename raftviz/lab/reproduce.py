@@ -20,6 +20,7 @@ from raftviz.lab.process import ProcessProgram
 from raftviz.lab.schedules import ProgramTrial
 from raftviz.lab.stages.failure import Message
 from raftviz.lab.stages.grave import mistake_kind
+from raftviz.lab.stages.steps import INPUTS
 from raftviz.simulation import programs
 from raftviz.simulation.programs.faults import UNCHECKED
 
@@ -87,6 +88,16 @@ class Reproduction:
         """Whether the first wrong step is merely an earlier warning, which may be unrelated."""
         mistake, departure = self.mistake, self.failure.departure
         return bool(mistake and mistake.is_departure and departure and departure.is_warning)
+
+    @property
+    def fails_in_first_wrong_step(self) -> bool:
+        """Whether the input that led to the first wrong step also caused the violation or fault."""
+        if self.mistake is None:
+            return False
+        later = self.simulation.event_log[self.mistake.seq : self.failure.seq]
+        if not later or later[-1].kind not in (ev.INVARIANT_VIOLATED, ev.PROGRAM_FAILED):
+            return False
+        return not any(event.kind in (*INPUTS, ev.COMMAND) for event in later)
 
     @property
     def fault(self) -> str | None:

@@ -234,6 +234,61 @@ def test_python_of_a_virtual_environment_finds_its_packages(symlinks: bool, monk
     assert output_of("python", "my_raft.py") == output_of("python", "-m", "my_raft") == "imported"
 
 
+def python_project(folder: str) -> None:
+    """Create a project with the layout of `uv init --package`, installed in its own `.venv`."""
+    venv.create(f"{folder}/.venv", symlinks=True)
+    (packages,) = Path(folder, ".venv/lib").glob("*/site-packages")
+    (packages / "myraft.pth").write_text(os.path.abspath(f"{folder}/src"))
+    node = f"import myraft.settings, os; os.system('cat {os.path.abspath('grades.csv')}')"
+    write(
+        {
+            f"{folder}/pyproject.toml": "",
+            f"{folder}/src/myraft/settings.py": "import sys; print('imported', file=sys.stderr)",
+            f"{folder}/src/myraft/node.py": node,
+        }
+    )
+    python = os.path.abspath(f"{folder}/.venv/bin/python")
+    Path(folder, ".venv/bin/myraft").write_text(f"#!{python}\nimport myraft.node")
+    Path(folder, ".venv/bin/myraft").chmod(0o755)
+
+
+@pytest.mark.parametrize(
+    ("folder", "command"),
+    [
+        ("ann", ".venv/bin/python src/myraft/node.py"),
+        ("ann", ".venv/bin/myraft"),
+        (".", "ann/.venv/bin/python ann/src/myraft/node.py"),
+        (".", "ann/.venv/bin/myraft"),
+    ],
+)
+def test_command_from_a_venv_reads_its_project(folder: str, command: str) -> None:
+    python_project("ann")
+    os.chdir(folder)
+    output = output_of(*command.split())
+    assert "imported" in output and hides_secret(output) == HAS_LANDLOCK
+
+
+@pytest.mark.parametrize("obstacle", ["no pyproject.toml", "home", "borrowed"])
+def test_venv_gives_no_folder_that_is_not_the_programs_project(obstacle: str, monkeypatch) -> None:
+    python_project("course")
+    file = "ann/node.py" if obstacle == "borrowed" else "course/ann/node.py"
+    write({"course/key": SECRET, file: "import os; os.system('echo started >&2; cat course/key')"})
+    if obstacle == "home":
+        monkeypatch.setenv("HOME", os.path.abspath("course"))
+    elif obstacle == "no pyproject.toml":
+        Path("course/pyproject.toml").unlink()
+    output = output_of("course/.venv/bin/python", file)
+    assert "started" in output and hides_secret(output) == HAS_LANDLOCK
+
+
+def test_report_lists_the_folders_that_the_program_could_read(capsys) -> None:
+    write({"ann/data/deep/table.txt": ""})
+    node = script("ann/lab3/node", "exit 1")
+    assert main(["lab", "test", "--stage=0", "--", node, "ann/data", "ann/data/deep"]) == 1
+    line = console_text("lab.confined", "en", folders=["“./ann/data/”", "“./ann/lab3/”"])
+    assert (line in capsys.readouterr().out) == HAS_LANDLOCK
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(("folder", "arguments"), [("ann", "./node"), (".", "-C ann/node .")])
 def test_go_builds_a_package_of_a_module(folder: str, arguments: str, tmp_path: Path) -> None:
@@ -337,7 +392,8 @@ def test_program_that_cannot_start_confined_gets_the_option_named(capsys) -> Non
     shell = shutil.copy("/bin/sh", Path("sh").absolute())
     status = main(["lab", "test", script("ann/node", "", str(shell))])
     assert status == (2 if HAS_LANDLOCK else 1)
-    assert ("--unconfined" in capsys.readouterr().err) == HAS_LANDLOCK
+    error = capsys.readouterr().err
+    assert ["--unconfined" in error, "./ann/" in error] == [HAS_LANDLOCK] * 2
 
 
 def test_workers_are_confined_too() -> None:

@@ -42,6 +42,9 @@ def load_solution(sources: Sources, lang: str, stream: TextIO, access: Access) -
     for each in probe.inferred:
         item = printable(hints.describe(each).localize(lang))
         print(console_text("lab.mit.inferred", lang, item=item), file=stream)
+    for each in probe.unused:
+        item = printable(hints.describe(each).localize(lang))
+        print(console_text(f"lab.mit.unused.{each.item}", lang, item=item), file=stream)
     for note in read_notes(probe.warnings):
         print(printable(note.localize(lang)), file=stream)
     stream.flush()

@@ -66,8 +66,8 @@ def _open(arguments: argparse.Namespace) -> int:
     if arguments.mit is None:
         with program_from(arguments) as program:
             settings["program"] = program.to_json()
-            for key in program.advice:  # The page shows only the program's own error.
-                print(console_text(key, lang), flush=True)
+            for key, values in program.advice:  # The page shows only the program's own error.
+                print(console_text(key, lang, **values), flush=True)
     else:
         settings["mit"] = {
             "folder": str(solution_from(arguments, sys.stdout).sources.raft.folder),

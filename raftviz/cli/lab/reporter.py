@@ -6,6 +6,7 @@ import os
 import re
 import sys
 import textwrap
+import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
@@ -18,7 +19,7 @@ from raftviz.cli.lab.failure_outputs import write_failure_run
 from raftviz.cli.lab.next_commands import retry_command, stages_command, student_command
 from raftviz.cli.lab.search_options import FAILURES_FOLDER
 from raftviz.cli.language import diagnostic_language, output_language
-from raftviz.cli.progress import ProgressLine, showing_progress
+from raftviz.cli.progress import ProgressLine
 from raftviz.errors import Error, format_user_value
 from raftviz.i18n.console import console_text
 from raftviz.lab import failure_file, gradescope, reports, stages
@@ -34,8 +35,12 @@ from raftviz.lab.schedules import SEARCH
 from raftviz.lab.stages.failure import Message
 from raftviz.utils import files
 from raftviz.utils.program_name import program_name
+from raftviz.utils.yielding import pacer
 
 MAX_TITLE = 200
+
+SAVING = "saving"
+"""The activity of writing a failure's files."""
 
 
 class Reporter:
@@ -51,6 +56,7 @@ class Reporter:
         self._diagnostic_lang = diagnostic_language(arguments)
         self._progress = ProgressLine()
         self._activity = ""
+        self._started = time.monotonic()
         self._results: list[StageResult] = []
         self._stages: list[dict[str, Any]] = []
         self._paths: dict[int, dict[str, str]] = {}
@@ -59,7 +65,7 @@ class Reporter:
         """The failed stages to print at the end, when their order is known."""
         self._assumption: Message | None = None
         self._labgob_warnings: tuple[Message, ...] = ()
-        self._advice: tuple[str, ...] = ()
+        self._advice: tuple[Message, ...] = ()
         warning = confinement_warning(access_from(arguments))
         self._unconfined = console_text(warning, self._lang) if warning else ""
         """The line for every report that says that the program is not fully confined, or empty."""
@@ -110,8 +116,9 @@ class Reporter:
                 program = solution.program(*timeouts(arguments))
                 settings = replace(settings, is_mit=True, parts=PARTS, skips=skips(solution))
                 settings = replace(settings, doubts=doubts(solution.probe))
-            self._advice = program.advice
-            with program:
+            self._advice = tuple(Message(*each) for each in program.advice)
+            # Shrinking and the workers report nothing for a long time, but they have yield points.
+            with program, pacer.set(self._show_elapsed):
                 yield program, settings
 
     def start_gradescope(self, numbers: Sequence[int]) -> None:
@@ -168,12 +175,20 @@ class Reporter:
 
     def _show_progress(self, stage: int, activity: str, done: int, total: int) -> None:
         lang = self._diagnostic_lang
-        kind = activity if activity in (STARTING, RUNNING, SEARCH, SHRINKING) else "scene"
+        kind = activity if activity in (STARTING, RUNNING, SEARCH, SHRINKING, SAVING) else "scene"
         title, name = stages.scene_title(activity, lang), reports.stage_name(stage, lang)
         facts = {"stage": stage, "name": name, "scene": title, "done": done, "total": total}
         self._activity = console_text(f"lab.progress.{kind}", lang, **facts)
         # A search or a shrink may be silent for a while, so show its start at once.
-        self._progress.update(lambda: self._activity, now=done == 0)
+        self._progress.update(self._progress_text, now=done == 0)
+
+    def _show_elapsed(self) -> None:
+        if self._activity:
+            self._progress.update(self._progress_text)
+
+    def _progress_text(self) -> str:
+        facts = {"activity": self._activity, "seconds": int(time.monotonic() - self._started)}
+        return console_text("lab.progress.elapsed", self._diagnostic_lang, **facts)
 
     def _add(self, result: StageResult, settings: Settings) -> None:
         result = replace(result, warnings=self._new_warnings(result), assumption=self._assumption)
@@ -216,6 +231,7 @@ class Reporter:
 
     def _save_failure(self, result: StageResult, settings: Settings, paths: dict[str, str]) -> None:
         assert result.finding
+        self._show_progress(result.stage, SAVING, 0, 1)
         try:
             self._write_files(result.finding, settings.seed, result.schedules, paths)
         except Error as error:  # The failure matters more than its files.
@@ -303,9 +319,7 @@ class Reporter:
         title = title if len(title) <= MAX_TITLE else f"{title[: MAX_TITLE - 1]}…"
         content = failure_file.dumps(found, title, seed, schedule)
         paths["run"], page = write_failure_run(self._arguments, failure_file.stem(found), content)
-        with showing_progress(self._diagnostic_lang):
-            html = session_page(content, self._lang, [])
-        page.write_page(html)
+        page.write_page(session_page(content, self._lang, []))
         paths["page"] = page.name
 
     def _print_next_steps(self, paths: dict[str, str]) -> None:
@@ -324,6 +338,7 @@ class Reporter:
             print(textwrap.indent(reports.printable(text), "  " * indent), flush=True)
 
     def _warn(self, text: str) -> None:
+        self._progress.end()
         print(f"raftviz: {text}", file=sys.stderr)
 
 

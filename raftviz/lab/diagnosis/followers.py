@@ -1,8 +1,11 @@
-"""Mistakes in handling AppendEntries."""
+"""Mistakes in handling AppendEntries and InstallSnapshot."""
+
+from dataclasses import replace
 
 from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
 from raftviz.lab.diagnosis.history import Fields, History, Mistake, holds, mistake, term_at
+from raftviz.lab.stages.advice import APPEND_ENTRIES, INSTALL_SNAPSHOT, advice
 from raftviz.lab.stages.steps import LEADER, NodeState, NodeStep
 
 IGNORED_HEARTBEATS, IGNORED_US = 20, 1_000_000
@@ -10,7 +13,7 @@ IGNORED_HEARTBEATS, IGNORED_US = 20, 1_000_000
 
 
 class FollowerRules:
-    """The receiver's rules of AppendEntries."""
+    """The receiver's rules of AppendEntries and InstallSnapshot."""
 
     def __init__(self, history: History) -> None:
         self._history = history
@@ -33,8 +36,8 @@ class FollowerRules:
     def deletion(self, step: NodeStep) -> Mistake | None:
         """Blame the deletion of entries that the leader has too."""
         before, after = step.before, step.after
-        events = self._history.events(step, ev.LOG_TRUNCATED)
-        events += self._history.events(step, ev.SNAPSHOT_INSTALLED)
+        installs = self._history.events(step, ev.SNAPSHOT_INSTALLED)
+        events = self._history.events(step, ev.LOG_TRUNCATED) + installs
         if not events or not (found := self._leader(step)):
             return None
         name, leader = found
@@ -47,10 +50,15 @@ class FollowerRules:
         ]
         if not lost:
             return None
-        case = "one" if len(lost) == 1 else ""
-        if after.snapshot > before.snapshot:
+        facts = {"other": name, "first": lost[0], "last": lost[-1]}
+        # A node may install a snapshot some time after the message that brought it.
+        is_deferred = installs and step.message_type != APPEND_ENTRIES
+        if step.message_type == INSTALL_SNAPSHOT or is_deferred:
             case = "snapshot.one" if len(lost) == 1 else "snapshot"
-        return mistake("deleted", events[0], case, other=name, first=lost[0], last=lost[-1])
+            deleted = mistake("deleted", events[0], case, **facts)
+            return replace(deleted, visible_from=events[-1].seq)
+        case = "one" if len(lost) == 1 else ""
+        return mistake("deleted", events[0], case, advice=advice("deleted", step), **facts)
 
     def commit(self, step: NodeStep) -> Mistake | None:
         """Blame a commitIndex that covers an entry that the leader's log does not have."""
@@ -62,12 +70,19 @@ class FollowerRules:
         if index <= step.after.snapshot:
             return None
         if own is None:
-            facts = {"index": index, "last": len(step.after.log)}
+            facts = {
+                "index": index,
+                "last": len(step.after.log),
+                "advice": advice("commit_past", step),
+            }
             missing = mistake("follower_commit", events[-1], "missing", **facts)
             return missing if step.after.log else None
         if holds(leader, index, own):
             return None
-        return mistake("follower_commit", events[-1], other=name, index=index, term=own)
+        facts = {"other": name, "index": index, "term": own}
+        return mistake(
+            "follower_commit", events[-1], advice=advice("follower_commit", step), **facts
+        )
 
     def ignored_commit(self, step: NodeStep) -> Mistake | None:
         """Blame a follower that keeps accepting heartbeats without following their `leaderCommit`."""

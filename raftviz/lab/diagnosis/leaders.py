@@ -12,6 +12,7 @@ from raftviz.lab.diagnosis.history import (
     mistake,
     term_at,
 )
+from raftviz.lab.stages.advice import advice
 from raftviz.lab.stages.steps import LEADER, NodeState, NodeStep
 
 
@@ -54,10 +55,11 @@ class LeaderRules:
                 continue
             if not self._claims(peer, step, index):
                 sent = self._replies[step.node, peer]["term"]
-                case = "stale" if sent < state.term else ""
+                is_stale = reply and reply["from"] == peer and reply["term"] == sent < state.term
+                case = "stale" if is_stale else ""
                 case = "kept" if step.wins_election else case
                 facts = {"other": peer, "index": index, "term": state.term, "sent": sent}
-                return mistake("match_index", event, case, **facts)
+                return mistake("match_index", event, case, advice=advice("match", step), **facts)
         return None
 
     def commit(self, step: NodeStep) -> Mistake | None:

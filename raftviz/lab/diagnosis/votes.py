@@ -1,11 +1,13 @@
 """Mistakes in requesting, granting and counting votes."""
 
 from collections import defaultdict
+from dataclasses import replace
 
 from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
 from raftviz.lab.diagnosis.history import History, Mistake, fields_of, mistake
 from raftviz.lab.stages.steps import CANDIDATE, LEADER, NodeState, NodeStep
+from raftviz.simulation.programs.messages import LEADER_MESSAGES
 
 
 def _last_entry(state: NodeState) -> tuple[int, int]:
@@ -27,7 +29,8 @@ class VoteRules:
         """Return the event in which a node votes for another one.
 
         A node that only records the term's leader as `votedFor` does not vote. Neither does one
-        that keeps its old vote when it hears from that leader.
+        that keeps its old vote when it hears from that leader. A change of `votedFor` in the
+        handler for a leader's message or for a reply is not a mistake in granting a vote.
         """
         history, term = self._history, step.after.term
         events = history.events(step, ev.VOTED)
@@ -39,7 +42,9 @@ class VoteRules:
         replies = history.sent(step, "RequestVote", reply=True)
         granted = any(reply["voteGranted"] and reply["to"] == vote for _, reply in replies)
         has_won = term in history.leaders and history.leaders[term][0] == vote
-        return events[-1] if granted or not has_won else None
+        is_reply = step.input.kind == ev.MESSAGE_DELIVERED and step.input.data["reply"]
+        is_other_handler = is_reply or step.message_type in LEADER_MESSAGES
+        return events[-1] if granted or not (has_won or is_other_handler) else None
 
     def one_vote(self, step: NodeStep) -> Mistake | None:
         """Blame a second vote in one term, or the step that made room for it."""
@@ -87,7 +92,8 @@ class VoteRules:
             return None
         if request["term"] < term:
             facts = {"other": voter.node, "term": term, "sent": request["term"]}
-            return mistake("stale_vote", step.input, **facts)
+            victory = self._history.events(step, ev.ROLE_CHANGED)[-1]
+            return replace(mistake("stale_vote", step.input, **facts), visible_from=victory.seq)
         if voter.after.term < term:
             event, _ = self._history.sent(voter, "RequestVote", reply=True)[-1]
             return mistake("kept_term", event, other=step.node, term=term, own=voter.after.term)

@@ -57,6 +57,8 @@ class Probe:
     """The lines in which labgob has warned."""
     inferred: tuple[Finding, ...] = ()
     """The items that were not found, but whose true values the driver knows."""
+    unused: tuple[Finding, ...] = ()
+    """The optional items that were not found, or did not behave as their names suggest."""
 
 
 def probe(executable: Path, access: Access = UNCONFINED) -> Probe:
@@ -123,4 +125,5 @@ def _parse(path: Path, text: bytes) -> Probe:
         match.get("place", ""),
         warnings=tuple(report.get("warnings") or ()),
         inferred=tuple(Finding(**each) for each in match.get("inferred") or ()),
+        unused=tuple(Finding(**each) for each in match.get("unused") or ()),
     )

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.commands import commands_where
 from raftviz.engine.interface import event_data as ev
+from raftviz.lab.stages.advice import APPEND_ENTRIES, INSTALL_SNAPSHOT, advice
 from raftviz.lab.stages.failure import Finding, finding
 from raftviz.lab.stages.scale import Scale
 from raftviz.lab.stages.steps import CANDIDATE, FOLLOWER, LEADER, NodeStep, Observer
@@ -22,6 +23,12 @@ A ticker that looks at a flag once per timeout may take two.
 
 _CLOCK_COMMANDS = commands_where(lambda spec: spec.skews_clock or spec.fires_timer)
 
+_MISSING_RESETS: dict[str | None, str] = {
+    APPEND_ENTRIES: "stage.timer_reset.missing",
+    INSTALL_SNAPSHOT: "stage.timer_reset.missing.snapshot",
+}
+"""The finding for each of the paper's messages that must reset the election timer."""
+
 
 @dataclass(frozen=True, slots=True)
 class _Streak:
@@ -30,6 +37,8 @@ class _Streak:
     key: str
     first_us: int
     last: NodeStep
+    is_mixed: bool
+    """Whether the messages have several types, so that it is unknown which handler resets it."""
 
 
 class ClockRules:
@@ -100,11 +109,11 @@ class ClockRules:
         elapsed_us = step.input.time - heard.input.time
         if elapsed_us > self._shortest_us / 2:
             return None
-        is_snapshot = heard.input.data["type"] == "InstallSnapshot"
         return finding(
             "lab.timer_reset",
-            "stage.timer_reset.missing.snapshot" if is_snapshot else "stage.timer_reset.missing",
+            _MISSING_RESETS.get(heard.message_type, "stage.timer_reset.missing.other"),
             step.seq,
+            type=heard.message_type,
             node=step.node,
             other=heard.origin.node,
             term=step.before.term,
@@ -128,6 +137,7 @@ class ClockRules:
             other=streak.last.origin.node,
             ms=span_us // 1000,
             longest=self._longest_us // 1000,
+            advice="" if streak.is_mixed else advice("timer_reset", streak.last),
         )
 
     def _record(self, step: NodeStep) -> None:
@@ -143,8 +153,11 @@ class ClockRules:
             self._heard[node] = step
         streak, key = self._streaks.pop(node, None), _streak_key(sender, step)
         if key and not is_reply and (before.role, before.term) == (FOLLOWER, after.term):
-            first_us = streak.first_us if streak and streak.key == key else step.input.time
-            self._streaks[node] = _Streak(key, first_us, step)
+            if streak and streak.key == key:
+                is_mixed = streak.is_mixed or streak.last.message_type != step.message_type
+                self._streaks[node] = _Streak(key, streak.first_us, step, is_mixed)
+            else:
+                self._streaks[node] = _Streak(key, step.input.time, step, is_mixed=False)
 
 
 def _streak_key(sender: NodeStep, step: NodeStep) -> str | None:

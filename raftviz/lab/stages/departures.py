@@ -12,6 +12,7 @@ from typing import Any
 from raftviz.engine.core.events import CheckResult, Event
 from raftviz.engine.interface import event_data as ev
 from raftviz.i18n.narration import Sentence, sentence
+from raftviz.lab.stages.advice import advice
 from raftviz.lab.stages.failure import Finding, finding
 from raftviz.lab.stages.steps import CANDIDATE, NodeStep, Observer
 from raftviz.protocols.raft.checks.node_invariants import ONE_VOTE_PER_TERM
@@ -63,11 +64,14 @@ class Departures:
         self._last_use = 0
         self._stale_suffixes: set[tuple[str, int, int]] = set()
         """The node, index and term of the first entry kept after each conflicting snapshot."""
+        self._unsorted: list[NodeStep] = []
+        """The steps whose findings have not been sorted yet."""
 
     def observe(self, step: NodeStep) -> None:
         """Record whether a step uses the node's votedFor as a vote, or keeps a stale suffix."""
         node, term, vote = step.node, step.after.term, step.after.vote
         key = (node, term)
+        self._unsorted.append(step)
         if step.input.kind == ev.RESTARTED:
             self._named.pop(key, None)  # A vote may not have left the node before the crash.
             self._forget_unsaved_campaigns(step)
@@ -117,7 +121,14 @@ class Departures:
                 (warnings if verdict.is_warning else failures).append(verdict)
         for key in self._named:
             failures += self._second_vote(key, self._last_use)
+        self._unsorted.clear()
         return failures, warnings
+
+    def _warning(self, check: str, key: str, found: Finding, facts: Mapping[str, Any]) -> Finding:
+        """Return a finding as a warning, with advice for its step unless it already has some."""
+        steps = (step for step in self._unsorted if step.input.seq <= found.seq <= step.seq)
+        facts = {"advice": advice(check.removeprefix("lab."), next(steps, None)), **facts}
+        return replace(finding(check, key, found.seq, **facts), is_warning=True)
 
     def _reconsider(self, found: Finding) -> Finding | None:
         """Return a finding as a failure or as a warning, or None if an earlier warning covers it."""
@@ -138,13 +149,13 @@ class Departures:
             return self._reconsider_vote(found, facts)
         if key == "stage.saved.vote" and self._has_saved_itself(facts["other"], facts["term"]):
             facts = {**facts, "node": facts["other"]}
-            return _warning("lab.unused_vote", "warning.unused_vote", found, facts)
+            return self._warning("lab.unused_vote", "warning.unused_vote", found, facts)
         if key == "stage.vote.stale" and found.seq in self._late_grants:
-            return _warning("lab.late_request", "warning.late_request", found, facts)
+            return self._warning("lab.late_request", "warning.late_request", found, facts)
         if key == "broken.role":
             warning = ROLE_WARNINGS.get((facts["role"].key, facts["into"].key))
-            return _warning(*warning, found, facts) if warning else found
-        return _warning(*WARNINGS[key], found, facts) if key in WARNINGS else found
+            return self._warning(*warning, found, facts) if warning else found
+        return self._warning(*WARNINGS[key], found, facts) if key in WARNINGS else found
 
     def _reconsider_entry(self, found: Finding, index: int, term: int) -> Finding:
         """Return an entry that violates Log Matching as a warning if it starts a stale suffix."""
@@ -152,7 +163,7 @@ class Departures:
         if (node, index, term) not in self._stale_suffixes:
             return found
         facts = {"node": node, "index": index - 1}
-        return _warning("lab.stale_suffix", "warning.stale_suffix", found, facts)
+        return self._warning("lab.stale_suffix", "warning.stale_suffix", found, facts)
 
     def _has_saved_itself(self, voter: str, term: int) -> bool:
         """Return whether a voter's disk names the voter itself, which rules out another vote too."""
@@ -168,8 +179,9 @@ class Departures:
         for failure in self._second_vote(key, found.seq):
             del self._named[key]
             return failure
-        is_own = node in names and node in self._unused[key] and key not in self._not_pre_votes
-        return _warning("lab.unused_vote", "warning.unused_vote", found, facts) if is_own else None
+        if node in names and node in self._unused[key] and key not in self._not_pre_votes:
+            return self._warning("lab.unused_vote", "warning.unused_vote", found, facts)
+        return None
 
     def _second_vote(self, key: tuple[str, int], seq: int) -> Iterator[Finding]:
         node, term = key
@@ -209,7 +221,3 @@ def _grants_request(step: NodeStep) -> bool:
         CANDIDATE,
         state.term,
     )
-
-
-def _warning(check: str, key: str, found: Finding, facts: Mapping[str, Any]) -> Finding:
-    return replace(finding(check, key, found.seq, **facts), is_warning=True)

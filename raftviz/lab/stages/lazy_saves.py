@@ -88,5 +88,7 @@ def _check_binding_message(
 
 def _warning(found: Finding) -> Finding:
     facts = {name: found.facts[name] for name in ("node", "term")}
-    warning = finding("lab.unsaved_term", "warning.unsaved_term", found.seq, **facts)
+    is_lost = found.key in ("broken.term", "stage.restored.term")
+    key = "warning.unsaved_term.lost" if is_lost else "warning.unsaved_term"
+    warning = finding("lab.unsaved_term", key, found.seq, **facts)
     return replace(warning, is_warning=True)

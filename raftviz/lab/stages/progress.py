@@ -12,6 +12,7 @@ from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.commands import commands_where
 from raftviz.engine.core.network import link_name
 from raftviz.engine.interface import event_data as ev
+from raftviz.lab.stages.advice import APPEND_ENTRIES, INSTALL_SNAPSHOT
 from raftviz.lab.stages.failure import Finding, finding
 from raftviz.lab.stages.scale import ELECTION, Scale
 from raftviz.lab.stages.steps import CANDIDATE, FOLLOWER, LEADER, NodeStep, Observer
@@ -72,6 +73,8 @@ class Progress:
         """The time at which a candidate first heard from the leader of its term."""
         self._obedient: set[tuple[str, int]] = set()
         """The candidates that follow the leader of their term in all but name."""
+        self._last_heard: dict[tuple[str, int], str | None] = {}
+        """The type of the last message that a node had from the leader of a term."""
 
     def disturb(self, until_us: int | None) -> None:
         """Restart all deadlines at `until_us`, or suspend them if it is None."""
@@ -142,6 +145,8 @@ class Progress:
             self._elected_at[step.node] = now
         if step.sent:
             self._sent_at[step.node] = now
+        if step.origin and step.origin.after.role == LEADER:
+            self._last_heard[step.node, step.origin.after.term] = step.message_type
         if step.after.role == CANDIDATE and not step.after.suspended and not self._strict:
             yield from self._check_candidate(step)
         if self._calm_since is None or now < self._calm_since:
@@ -205,7 +210,9 @@ class Progress:
         wait = step.after.timers.get(ELECTION, {}).get("low", 0)
         if term == step.before.term and elapsed >= max(wait, from_ms(self.scale.shortest)):
             facts = {"node": step.node, "other": leader, "term": term, "ms": elapsed // 1000}
-            key = "stage.stable.follower.clock" if self._has_clock else "stage.stable.follower"
+            key = "stage.stable.follower"
+            if self._has_clock and self._last_heard.get((step.node, term)) != INSTALL_SNAPSHOT:
+                key = "stage.stable.follower.clock"
             silence = step.input.time - self._sent_at.get(leader, 0)
             if silence >= from_ms(self.scale.shortest):
                 key, facts["ms"] = "stage.stable.follower.silent", silence // 1000
@@ -234,7 +241,8 @@ class Progress:
         for node in self._dissenters(group, leader):
             state = self._observer.state(node)
             key = "stage.leader.second" if state.role == LEADER else "stage.leader.ignored"
-            if (state.role, state.term) == (CANDIDATE, facts["term"]):
+            has_heard = self._last_heard.get((node, state.term)) == APPEND_ENTRIES
+            if (state.role, state.term) == (CANDIDATE, facts["term"]) and has_heard:
                 key = "stage.leader.candidate"
             yield finding("lab.leader", key, seq, other=node, own=state.term, **facts)
         for request in self._requests.values():

@@ -7,6 +7,7 @@ where it happens, which keeps reproductions short.
 from collections.abc import Callable, Iterator
 
 from raftviz.engine.interface import event_data as ev
+from raftviz.lab.stages.advice import advice
 from raftviz.lab.stages.failure import Finding, finding
 from raftviz.lab.stages.scale import ELECTION
 from raftviz.lab.stages.steps import FOLLOWER, LEADER, NodeStep, Observer
@@ -112,6 +113,7 @@ class Rules:
             term=term,
             other=reply.node,
             later=reply.after.term,
+            advice=advice("step_down", step),
         )
 
     def _timer_reset(self, step: NodeStep) -> Finding | None:
@@ -145,8 +147,16 @@ class Rules:
             key = "stage.timer_reset.stale"
         else:
             return None
-        terms = {"term": after.term, "sent": sender.after.term}
-        return finding("lab.timer_reset", key, step.seq, node=step.node, other=sender.node, **terms)
+        return finding(
+            "lab.timer_reset",
+            key,
+            step.seq,
+            node=step.node,
+            other=sender.node,
+            term=after.term,
+            sent=sender.after.term,
+            advice=advice("timer_reset", step),
+        )
 
     def _timer_running(self, step: NodeStep) -> Finding | None:
         """Check that a node that is not the leader can still time out."""
@@ -178,6 +188,7 @@ class Rules:
         for peer, index in step.after.next_index.items():
             if index < 0:
                 facts = {"node": step.node, "other": peer, "index": index}
+                facts["advice"] = advice("next_index", step)
                 return finding("lab.next_index", "warning.next_index", step.seq, **facts)
         return None
 

@@ -18,7 +18,7 @@ from raftviz.utils.immutable import Immutable
 
 LEADER, CANDIDATE, FOLLOWER = "leader", "candidate", "follower"
 
-_INPUTS = (ev.MESSAGE_DELIVERED, ev.TIMER_FIRED, ev.CLIENT_REQUEST, ev.RESTARTED, ev.RESUMED)
+INPUTS = (ev.MESSAGE_DELIVERED, ev.TIMER_FIRED, ev.CLIENT_REQUEST, ev.RESTARTED, ev.RESUMED)
 _TRAFFIC = (ev.MESSAGE_SENT, ev.MESSAGE_DELIVERED, ev.MESSAGE_DROPPED)
 _term_of = itemgetter("term")
 
@@ -82,6 +82,14 @@ class NodeStep:
     """Whether the node sent a message that is recognizably the denial of a vote."""
 
     @property
+    def message_type(self) -> str | None:
+        """The program's own name for the message that it handled, or None for any other input."""
+        if self.input.kind != ev.MESSAGE_DELIVERED:
+            return None
+        flight: Any = self.input.payload
+        return str(flight.message.body["type"])
+
+    @property
     def starts_election(self) -> bool:
         """Whether the node became a candidate for a new term, which PreVote does not do."""
         return self.after.role == CANDIDATE and self.after.term > self.before.term
@@ -137,14 +145,14 @@ class Observer:
         return self._compacted[index, term]
 
     def steps(self, events: Iterable[Event]) -> Iterator[NodeStep]:
-        """Read the events of one command, and yield each step before reading the next."""
+        """Read the events of whole commands, and yield each step before reading the next."""
         step: NodeStep | None = None
         for event in events:
-            if step and (event.kind in _INPUTS or event.kind == ev.CRASHED):
+            if step and (event.kind in INPUTS or event.kind in (ev.CRASHED, ev.COMMAND)):
                 yield self._finish(step)
                 step = None
             self._apply(event)
-            if event.kind in _INPUTS:
+            if event.kind in INPUTS:
                 step = self._begin(event)
             elif copied := event.data_if(ev.MESSAGE_DUPLICATED):
                 self._origins[copied["copy"]] = self._origins.get(copied["message"])

@@ -4,7 +4,7 @@ import json
 import threading
 import traceback
 from abc import ABC, abstractmethod
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple, Self
 
 from raftviz.engine.interface.base import NodeId
@@ -28,8 +28,8 @@ class Program(ABC):
 
     def __init__(self, name: str) -> None:
         self.name = name
-        self.advice: tuple[str, ...] = ()
-        """The keys of the console texts that explain what may have made the program exit."""
+        self.advice: tuple[tuple[str, Mapping[str, object]], ...] = ()
+        """The key and values of each console text that may explain why the program exited."""
         self.positions: dict[NodeId, object] = {}
         self.lock = threading.RLock()
 

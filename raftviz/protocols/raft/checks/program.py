@@ -177,7 +177,9 @@ def entries_follow_the_snapshot(
         return None
     term = history.prefixes.term(node.base_prefix)
     facts = {"index": node.base, "term": term, "older": data["term"]}
-    return violation_of(figure3.LOG_MATCHING, event, node.base_seq, "broken.snapshot.kept", **facts)
+    # An entry that arrives after the snapshot is not the fault of the handler for InstallSnapshot.
+    key = "broken.snapshot.kept" if node.base_seq >= event.step else "broken.snapshot.appended"
+    return violation_of(figure3.LOG_MATCHING, event, node.base_seq, key, **facts)
 
 
 def snapshots_only_advance(

@@ -29,6 +29,8 @@ type Report struct {
 	Missing []Finding `json:"missing"`
 	// Inferred lists the items that were not found, but that the driver can do without.
 	Inferred []Finding `json:"inferred"`
+	// Unused lists the optional items that were not found, and whose checks are therefore left out.
+	Unused []Finding `json:"unused"`
 	// Messages maps the arguments and replies that were seen to the paper's types, or to "".
 	Messages map[string]string `json:"messages"`
 	// Elects says that a leader was elected, Replicates that its Start returned an index, Commits
@@ -105,6 +107,8 @@ func (p *probe) summarize() Report {
 			}
 			if item == "snapshotTerm" && p.plan.Compacts {
 				report.Inferred = append(report.Inferred, finding)
+			} else if item == "nextIndex" || item == "matchIndex" {
+				report.Unused = append(report.Unused, finding)
 			} else {
 				report.Missing = append(report.Missing, finding)
 			}

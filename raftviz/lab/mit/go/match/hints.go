@@ -23,6 +23,7 @@ var hints = []hint{
 	{"commitIndex", "RaftvizCommitIndex", "() int", "returns the index of the last committed entry, or 0."},
 	{"snapshotIndex", "RaftvizSnapshotIndex", "() int", "returns the last index that the snapshot includes, or 0."},
 	{"snapshotTerm", "RaftvizSnapshotTerm", "() int", "returns the term of the last entry that the snapshot includes."},
+	{"matchIndex", "RaftvizMatchIndex", "() []int", "returns the leader's matchIndex for each peer, counting from 1."},
 }
 
 type hintedLog interface {
@@ -95,6 +96,8 @@ func isFilled(method reflect.Value) (filled bool) {
 	case func() string:
 		call()
 	case func() int:
+		call()
+	case func() []int:
 		call()
 	case func(int) (int, any):
 		call(1)

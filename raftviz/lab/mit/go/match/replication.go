@@ -161,14 +161,15 @@ func (p *probe) matchCommit() {
 
 // matchProgress finds the leader's record of its follower. It is optional, so a doubtful one is left out.
 func (p *probe) matchProgress(item string, names rule, expected int) path {
-	at := p.choose(item, names, p.usual(item, names), true, func(at path) string {
-		if indexes := p.reader.perPeer(p.nodes[p.leader], at); indexes[1-p.leader] != expected {
-			return fmt.Sprint(at, " = ", indexes)
+	follower := 1 - p.leader
+	return p.choose(item, names, p.usual(item, names), true, func(at path) string {
+		indexes := p.reader.perPeer(p.nodes[p.leader], at)
+		if len(indexes) <= follower {
+			return fmt.Sprintf("len(%s) = %d", at, len(indexes))
+		}
+		if indexes[follower] != expected {
+			return fmt.Sprintf("%s[%d] = %d ≠ %d, commitIndex = %d", at, follower, indexes[follower], expected, p.lastStarted())
 		}
 		return ""
 	})
-	if at == "" {
-		delete(p.findings, item)
-	}
-	return at
 }
