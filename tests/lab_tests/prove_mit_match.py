@@ -229,6 +229,20 @@ def test_match_index_is_reported_only_if_it_behaves(calibrate: Calibrate) -> Non
     assert (leader["NextIndex"], leader["MatchIndex"]) == ([1, 4, 2], [0, 3, 1])
     result = calibrate("wrong-match-index")
     assert (result["report"]["missing"], result["states"]["leader"]["MatchIndex"]) == ([], None)
+    assert findings(result, "unused", "reason") == {"matchIndex": "contradicted"}
+    assert "10 ≠ 9" in findings(result, "unused", "detail")["matchIndex"]
+
+
+@pytest.mark.parametrize(
+    ("fixture", "source"),
+    [("typed-progress", "rf.matchIndex"), ("hinted-progress", "rf.RaftvizMatchIndex()")],
+)
+def test_match_index_may_have_a_named_type_or_a_hint(
+    calibrate: Calibrate, fixture: str, source: str
+) -> None:
+    result = calibrate(fixture)
+    assert findings(result, "matched", "source")["matchIndex"] == source
+    assert result["states"]["leader"]["MatchIndex"] == [0, 3, 1]
 
 
 def test_messages_get_the_papers_names(calibrate: Calibrate) -> None:

@@ -279,6 +279,36 @@ type unfilledLogHint struct{ tweaked }
 func (rf *unfilledLogHint) RaftvizLastIndex() int       { panic("fill in") }
 func (rf *unfilledLogHint) RaftvizEntry(int) (int, any) { panic("fill in") }
 
+// typedProgress gives its indexes a type of their own, which hides the textbook's fields.
+type (
+	logIndex      int
+	typedProgress struct {
+		textbook
+		nextIndex, matchIndex []logIndex
+	}
+)
+
+func (rf *typedProgress) publish(t truth) {
+	rf.textbook.publish(t)
+	rf.nextIndex, rf.matchIndex = nil, nil
+	for _, index := range t.acknowledged {
+		rf.nextIndex = append(rf.nextIndex, logIndex(index+1))
+		rf.matchIndex = append(rf.matchIndex, logIndex(index))
+	}
+}
+
+// hintedProgress has a matchIndex that is one too high, and a hint that corrects it.
+type hintedProgress struct{ textbook }
+
+func (rf *hintedProgress) publish(t truth) {
+	rf.textbook.publish(t)
+	rf.matchIndex = rf.nextIndex
+}
+
+func (rf *hintedProgress) RaftvizMatchIndex() []int {
+	return []int{rf.matchIndex[0] - 1, rf.matchIndex[1] - 1, rf.matchIndex[2] - 1}
+}
+
 type wrongHint struct{ textbook }
 
 func (rf *wrongHint) RaftvizTerm() int { return rf.commitIndex }

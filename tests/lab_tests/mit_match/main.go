@@ -70,6 +70,8 @@ var fixtures = map[string]fixture{
 	"keeps-last-entry":     {create: of[textbook], quirk: keepsLastEntry},
 	"hinted-never-commits": {create: of[hinted], quirk: neverCommits},
 	"always-ok":            {create: of[textbook], quirk: alwaysOk},
+	"typed-progress":       {create: of[typedProgress]},
+	"hinted-progress":      {create: of[hintedProgress]},
 	"wrong-match-index":    {create: tweak(func(rf *textbook, t truth) { rf.matchIndex = rf.nextIndex })},
 }
 
