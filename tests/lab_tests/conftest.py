@@ -8,7 +8,24 @@ import pytest
 from find_go import find_recent_go
 
 from raftviz.cli import main
+from raftviz.lab import stages
 from raftviz.lab.mit import cache
+from raftviz.lab.reproduce import Reproduction
+from tests.lab_tests.pictures import check_first_picture
+
+
+@pytest.fixture
+def checked_pages(monkeypatch):
+    """Check the page of every failure that a test's scenes produce, so that none is played twice."""
+    play_scene = stages.play_scene
+
+    def play_and_check(*arguments, **options):
+        result = play_scene(*arguments, **options)
+        if found := Reproduction.of(result):
+            check_first_picture(found)
+        return result
+
+    monkeypatch.setattr(stages, "play_scene", play_and_check)
 
 
 @pytest.fixture

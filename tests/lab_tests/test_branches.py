@@ -9,6 +9,8 @@ from tests.lab_tests.nodes.raft import Json
 from tests.lab_tests.nodes.snapshots import SnapshotNode
 from tests.lab_tests.scenes import SCENES, TABLE, program
 
+pytestmark = pytest.mark.usefixtures("checked_pages")
+
 
 def test_vote_in_a_known_term_must_be_saved() -> None:
     node = program("unsaved/RequestVote/known-term/up-to-date")

@@ -18,6 +18,8 @@ from raftviz.simulation import programs, session
 from tests.lab_tests.nodes import clocked, make
 from tests.lab_tests.nodes.raft import Json, Node
 
+pytestmark = pytest.mark.usefixtures("checked_pages")
+
 SCENES = {scene.name: scene for scene in stages.SCENES}
 REASON = "raft.go:42 sleeps while it holds a lock"
 
@@ -88,6 +90,7 @@ def test_timer_mistake_fails(node: str | Callable[[], Node], scene: str, key: st
     assert failure is not None
     assert failure.sentence.key == key
     assert failure.text("en") != failure.text("zh")
+    assert ("Figure 13" in failure.text()) == (node is NoResetOnSnapshot)
 
 
 @pytest.mark.parametrize(

@@ -31,6 +31,8 @@ from tests.lab_tests.scenes import (
 )
 from tests.lab_tests.scripted import Puppets, answer, entry
 
+pytestmark = pytest.mark.usefixtures("checked_pages")
+
 OLD_FAILURE = Path(__file__).parent / "traces" / "failure-without-diagnosis.json"
 
 
@@ -225,6 +227,11 @@ def test_unseeded_timeout_is_located_at_the_timer() -> None:
     found = failing("unseeded-random", "two-runs-agree")
     event = found.simulation.event_log[found.failure.seq - 1]
     assert (event.kind, event.time) == ("timer_set", 0)
+
+
+def test_state_that_outlives_start_is_located_where_the_runs_first_differ() -> None:
+    found = failing("start-remembers", "start-forgets")
+    assert found.simulation.event_log[found.failure.seq - 1].time == 0
 
 
 def test_reports_and_the_saved_run_give_the_same_diagnosis() -> None:

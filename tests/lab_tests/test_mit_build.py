@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from raftviz.cli import main
+from raftviz.cli.lab import mit
 from raftviz.cli.lab.arguments import solution_from
 from raftviz.cli.lab.mit import live_solution
 from raftviz.errors import Error
@@ -404,6 +405,16 @@ def test_log_that_only_a_snapshot_hides_is_not_called_missing_altogether() -> No
     whole, late = hints.describe(log), hints.describe(replace(log, after_snapshot=True))
     assert whole.localize("en") == "log"
     assert "snapshot" in late.localize("en")
+
+
+def test_rejected_match_index_is_printed_with_its_reason(monkeypatch, capsys) -> None:
+    detail = "rf.matchIndex[1] = 8 ≠ 9"
+    unused = Finding("matchIndex", "rf.matchIndex", reason="contradicted", detail=detail)
+    solution = Solution(sources(), Path("node"), Probe(Path("probe.json"), unused=(unused,)))
+    monkeypatch.setattr(mit, "build", lambda *_: solution)
+    mit.load_solution(solution.sources, "en", sys.stdout, UNCONFINED)
+    output = capsys.readouterr().out
+    assert detail in output and "RaftvizMatchIndex" in output
 
 
 def test_sandbox_shows_a_failed_build_until_the_sources_are_fixed() -> None:

@@ -1,5 +1,6 @@
 """What `lab test` reports about several stages: warnings, distinct failures and next commands."""
 
+import itertools
 import json
 import re
 import shlex
@@ -12,7 +13,7 @@ from xml.etree import ElementTree
 
 import pytest
 
-from raftviz.cli import main
+from raftviz.cli import main, progress
 from raftviz.cli.lab import reporter
 from raftviz.errors import Error
 from raftviz.i18n.console import console_text
@@ -421,3 +422,14 @@ def test_endless_exchange_shows_its_request_and_reply() -> None:
         ("node1", "node3", "AppendEntries", "prevLogIndex"),
         ("node3", "node1", "AppendEntriesReply", "success"),
     ]
+
+
+@pytest.mark.slow
+def test_redirected_progress_keeps_changing_while_a_failure_shrinks(run, monkeypatch, capsys):
+    seconds = itertools.count()
+    clock = SimpleNamespace(monotonic=lambda: next(seconds))
+    monkeypatch.setattr(reporter, "time", clock)
+    monkeypatch.setattr(reporter, "ProgressLine", partial(progress.ProgressLine, clock.monotonic))
+    assert main(["lab", "test", "--workers=1", "--stage=1", "small-quorum"]) == 1
+    shrinking = console_text("lab.progress.shrinking", "en", stage=1, name="Elections")
+    assert len({line for line in capsys.readouterr().err.splitlines() if shrinking in line}) > 2

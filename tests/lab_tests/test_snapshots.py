@@ -10,6 +10,8 @@ from tests.lab_tests import nodes
 from tests.lab_tests.nodes.snapshots import BUGS, KeepsConflictingSuffix, RollsBack
 from tests.lab_tests.scripted import Puppets, answer, entry, kinds
 
+pytestmark = pytest.mark.usefixtures("checked_pages")
+
 LOG = [entry(1, 1), entry(1, 2), entry(1, 3)]
 INSTALL = {"type": "InstallSnapshot", "term": 1, "lastIncludedIndex": 2, "lastIncludedTerm": 1}
 SCENES = {scene.name: scene for scene in stages.SCENES}

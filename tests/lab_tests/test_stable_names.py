@@ -13,6 +13,8 @@ from raftviz.simulation.programs.faults import REASONS
 from tests.conventions.files import PACKAGE, nodes_of, python_files
 from tests.lab_tests import nodes
 
+pytestmark = pytest.mark.usefixtures("checked_pages")
+
 RULES = {
     "burst", "candidate", "commit", "commit_lowered", "commit_past", "kept_vote", "late_request",
     "leader", "leader_campaigns", "majority", "match", "missing", "no_timer", "repeat", "request",

@@ -19,6 +19,8 @@ from tests.lab_tests.scenes import (
     program,
 )
 
+pytestmark = pytest.mark.usefixtures("checked_pages")
+
 MAX_COMMANDS = 15
 
 

@@ -23,6 +23,8 @@ from tests.lab_tests.scenes import (
     program,
 )
 
+pytestmark = pytest.mark.usefixtures("checked_pages")
+
 MANUAL = {**CLUSTER, "timers": "manual"}
 
 

@@ -201,19 +201,15 @@ def _compare_with_repeat(run: CheckedRun, processes: str) -> bool:
     difference = tree.difference(repeat.simulation.tree)
     if difference and not run.has_clock:
         events, detail = run.simulation.event_log, difference.params["detail"]
-        if timer := _first_other_wait(events, repeat.simulation.event_log):
-            facts = {"node": timer.node, "timer": timer.data["name"], "detail": detail}
-            run.finding = finding("lab.repeat", "stage.repeat.random", timer.seq, **facts)
+        pairs = zip(events, repeat.simulation.event_log)
+        one, other = next((pair for pair in pairs if pair[0] != pair[1]), (events[-1], None))
+        if other and _set_same_timer(one, other):
+            facts = {"node": one.node, "timer": one.data["name"], "detail": detail}
+            run.finding = finding("lab.repeat", "stage.repeat.random", one.seq, **facts)
         else:
-            key = f"stage.repeat.{processes}"
-            run.finding = finding("lab.repeat", key, len(events), detail=detail)
+            run.finding = finding("lab.repeat", f"stage.repeat.{processes}", one.seq, detail=detail)
     return difference is None
 
 
-def _first_other_wait(first: Iterable[Event], second: Iterable[Event]) -> Event | None:
-    """Return the first event in which two runs differ, if both set the same timer there."""
-    for one, other in zip(first, second):
-        if one != other:
-            both_set = one.kind == other.kind == ev.TIMER_SET
-            return one if both_set and one.data["name"] == other.data["name"] else None
-    return None
+def _set_same_timer(one: Event, other: Event) -> bool:
+    return one.kind == other.kind == ev.TIMER_SET and one.data["name"] == other.data["name"]
