@@ -11,12 +11,14 @@ from raftviz.cli.progress import showing_progress
 from raftviz.course import challenges, lessons
 from raftviz.course.challenges.authoring import as_written
 from raftviz.course.challenges.catalog import builtin_ids
+from raftviz.course.lessons.diagnostics.local_reads import find_ambiguous_claims
 from raftviz.course.lessons.diagnostics.warnings import UNFINISHED_QUESTION
 from raftviz.course.lessons.execution import runner
 from raftviz.course.lessons.execution.legacy_rules import (
     bugs_line,
     bugs_to_declare,
     fallback_warning,
+    required_legacy_bugs,
 )
 from raftviz.course.lessons.loader import with_other_errors
 from raftviz.errors import Error, LessonError, Part
@@ -79,6 +81,7 @@ def _check_file(file: str, lang: str) -> int:
         print(*_problems_under_current_rules(loaded, lang), fallback.localize(lang), sep="\n")
         return FAILED
     problems = challenges.check(lesson) if lesson.challenge and not error else []
+    problems = [*problems, *find_ambiguous_claims(run)]
     if problems:
         print(*run.failures, *(problem.localize(lang) for problem in problems), sep="\n")
         earlier = as_written(lesson)
@@ -93,7 +96,7 @@ def _check_file(file: str, lang: str) -> int:
             _print_success(run, file, lang)
     else:
         print(*run.failures, sep="\n", end="\n" if run.failures else "")
-        _print_legacy_hint(lessons.required_legacy_bugs(lesson), file, lang)
+        _print_legacy_hint(required_legacy_bugs(lesson), file, lang)
         code = FAILED
     unreachable = lesson.start_warnings(run.simulation)
     for warning in (*lesson.warnings, *run.simulation.quorums.warnings, *unreachable):

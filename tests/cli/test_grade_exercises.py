@@ -26,6 +26,12 @@ def edited(do: list[object], expect: object = None, **changes: object) -> str:
     return yaml.safe_dump({**lesson, **changes})
 
 
+def assign(name: str) -> str:
+    """Save the teacher's copy of a built-in exercise, and return its path."""
+    Path("assigned.yaml").write_text(exercise_file(exercises()[name], "en"), "utf-8")
+    return "assigned.yaml"
+
+
 def grade(text: str, *assigned: str) -> dict[str, str]:
     Path("all.zip").write_bytes(zipped({"work.yaml": text}))
     options = [f"--challenge={each}" for each in assigned]
@@ -36,12 +42,20 @@ def grade(text: str, *assigned: str) -> dict[str, str]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", EXERCISES)
-def test_every_exercise_counts_for_its_challenge(name: str) -> None:
+def test_every_exercise_counts_if_it_is_assigned(name: str) -> None:
     exercise = exercises()[name]
-    assert grade(exercise_file(exercise, "en"), name)["result"] == "unsolved"
-    for assigned in ([], [name], ["two-down", name]):
+    own = assign(name)
+    assert grade(exercise_file(exercise, "en"), own)["result"] == "unsolved"
+    for assigned in ([own], ["two-down", own]):
         row = grade(exercise_file(exercise, "zh", solved=True), *assigned)
         assert (row["challenge"], row["score"], row["moves"]) == (name, "1", row["best"])
+
+
+@pytest.mark.parametrize("assigned", [[], ["elect-node3"], ["two-down", "elect-node3"]])
+def test_exercise_that_was_not_assigned_is_left_for_review(assigned: list[str]) -> None:
+    row = grade(edited(ELECT), *assigned)
+    assert (row["result"], row["score"]) == ("invalid", "")
+    assert "--challenge" in row["details"]
 
 
 LEADS = {"node3": {"state": "leader", "term": 1}}
@@ -62,13 +76,13 @@ VOTED = {name: {"term": 1, "votedFor": "node3"} for name in ("node1", "node2")}
     ],
 )
 def test_only_the_commands_count(do: list[object], changes: dict[str, object], result: str) -> None:
-    assert grade(edited(do, **changes), "elect-node3")["result"] == result
+    assert grade(edited(do, **changes), assign("elect-node3"))["result"] == result
 
 
 @pytest.mark.parametrize("limit", ["MAX_COMMANDS", "MAX_EVENTS"])
 def test_length_of_an_attempt_is_limited(monkeypatch: pytest.MonkeyPatch, limit: str) -> None:
     monkeypatch.setattr(f"raftviz.course.challenges.exercises.{limit}", 1)
-    assert grade(edited(ELECT), "elect-node3")["result"] == "too_large"
+    assert grade(edited(ELECT), assign("elect-node3"))["result"] == "too_large"
 
 
 def test_teacher_can_assign_their_own_exercise() -> None:

@@ -1,5 +1,6 @@
 """`export` and `site` publish only lessons that pass their checks."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -7,7 +8,9 @@ import pytest
 from raftviz.cli import main
 from raftviz.cli.lesson_checks import check_before_publishing
 from raftviz.course import lessons
+from raftviz.course.lessons.diagnostics.local_reads import find_ambiguous_claims
 from raftviz.course.lessons.material.exercises import exercises
+from tests.lessons.cached_runs import played
 
 FALSE = """\
 id: wrong
@@ -53,3 +56,51 @@ def test_unsolved_exercises_are_published(capsys) -> None:
     own = lessons.loads(FALSE.replace("do: {timeout: node1}, ", ""), "own.yaml")
     assert check_before_publishing(map(lessons.run, [own, *exercises().values()]), "en")
     assert not capsys.readouterr().err
+
+
+def write_read_from_node3(reaches: str, claim: str) -> None:
+    """Write a lesson in which node3 serves a local read, after a write that `reaches` some nodes."""
+    Path("read.yaml").write_text(f"""\
+id: read
+title: A local read
+summary: node3 answers from its own state.
+steps:
+  - elect: node1
+  - {{write: x=1, reaches: {reaches}}}
+  - replicate: leader
+    reaches: {reaches}
+  - {{read: x, to: node3}}
+  - {{title: The verdict, expect: {{linearizable: {claim}}}}}
+""")
+
+
+@pytest.mark.parametrize("command", [["check"], ["export", "--no-engine"]])
+@pytest.mark.parametrize("claim", ["true", "{holds: true}", "false"])
+def test_claim_that_depends_on_a_stale_local_read_needs_local_reads(command, claim, capsys) -> None:
+    write_read_from_node3("node2", claim)
+    assert main([*command, "read.yaml"]) == 1
+    assert re.search(r"read.yaml:10: .*local_reads", "".join(capsys.readouterr()))
+    assert list(Path().iterdir()) == [Path("read.yaml")]
+
+
+@pytest.mark.parametrize(
+    ("reaches", "claim"),
+    [
+        ("node2", "{holds: true, local_reads: false}"),
+        ("node2", "{holds: false, local_reads: true}"),
+        ("[node2, node3]", "true"),
+    ],
+)
+def test_unambiguous_claim_passes(reaches, claim) -> None:
+    write_read_from_node3(reaches, claim)
+    assert main(["check", "read.yaml"]) == 0
+
+
+def test_stored_lesson_with_an_ambiguous_claim_still_plays() -> None:
+    write_read_from_node3("node2", "true")
+    assert main(["run", "read.yaml"]) == 0
+
+
+@pytest.mark.slow
+def test_no_builtin_lesson_has_an_ambiguous_claim() -> None:
+    assert [error for name in lessons.ORDER for error in find_ambiguous_claims(played(name))] == []

@@ -3,16 +3,13 @@
 That version saved and recorded the files in `fixtures/duels-0.11.0`, so never regenerate them.
 """
 
-from argparse import Namespace
 from pathlib import Path
 
 import pytest
 
 from raftviz import Simulation
 from raftviz.cli import main
-from raftviz.cli.serve import check_lessons
 from raftviz.course import lessons
-from raftviz.course.lessons.execution import runner
 from raftviz.course.lessons.format import chosen
 from raftviz.engine.interface.fixes import DUEL_ORDER, REQUEST_QUEUE
 from raftviz.server.content.drafts import run_draft
@@ -20,11 +17,10 @@ from raftviz.server.core.limits import Limits
 from raftviz.simulation import session
 from raftviz.utils.generators import finish
 from tests.lessons.recording_helpers import effects
-from tests.server.publishing_helpers import browser, post
 
 SAMPLES = Path(__file__).parents[1] / "fixtures" / "duels-0.11.0"
 DUEL = {"duel": ["node1", "node2"]}
-OTHER_VALUE, FALLBACK = "lesson.earlier.chosen", "lesson.earlier.duel"
+FALLBACK = "lesson.earlier.duel"
 
 PAXOS = (SAMPLES / "paxos.yaml").read_text("utf-8")
 """A recording whose captions say that bob is chosen. With the corrected duel, ann is."""
@@ -76,7 +72,7 @@ def test_recording_keeps_the_earlier_duel_and_checks_its_values(protocol, stops)
     made = run(source)
     assert made.ok and effects(made.simulation) == effects(original)
     assert made.lesson.steps[-1].expect["chosen"] == CHOSEN[protocol]
-    assert source.startswith("id:") and OTHER_VALUE not in warnings(made)
+    assert source.startswith("id:")
 
 
 @pytest.mark.slow
@@ -127,10 +123,9 @@ def test_recording_without_a_duel_checks_no_values():
 
 
 @pytest.mark.slow
-def test_node_named_chosen_gets_neither_the_check_nor_the_warning():
+def test_node_named_chosen_gets_no_check():
     original = ran(DUEL, {"settle": True}, protocol="paxos", nodes=["node1", "node2", "chosen"])
     assert run(lessons.recorded(original, "mine")).ok
-    assert warnings(run(PAXOS.replace("node3", "chosen"))) == []
 
 
 @pytest.mark.parametrize(
@@ -144,20 +139,20 @@ def test_expectation_covers_gaps_and_long_logs(slots, expected):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("source", "current", "earlier"),
-    [(PAXOS, [{"winner": "ann"}], [{"winner": "bob"}]), (MULTI_PAXOS, [{"x": 1}], [])],
+    ("source", "check", "current", "earlier"),
+    [
+        (PAXOS, "bob", [{"winner": "ann"}], [{"winner": "bob"}]),
+        (MULTI_PAXOS, "{1: none}", [{"x": 1}], []),
+    ],
     ids=list(CHOSEN),
 )
-def test_warning_names_the_check_for_each_outcome(source, current, earlier):
+def test_lesson_gets_the_earlier_duel_only_if_it_expects_that_outcome(
+    source, check, current, earlier
+):
     result = run(source)
-    assert result.ok and values(result.simulation) == current
-    (warning,) = result.lesson.warnings
-    assert (warning.kind, warning.line) == (OTHER_VALUE, result.lesson.line(("steps", 1)))
-    for name, outcome, kinds in (("current", current, []), ("earlier", earlier, [FALLBACK])):
-        check = f"chosen: {warning.params[name]}"
-        assert check in warning.localize("en") and check in warning.localize("zh")
-        advised = run(f"{source}    {check}\n")
-        assert (advised.ok, values(advised.simulation), warnings(advised)) == (True, outcome, kinds)
+    assert (result.ok, values(result.simulation), warnings(result)) == (True, current, [])
+    result = run(f"{source}    chosen: {check}\n")
+    assert (result.ok, values(result.simulation), warnings(result)) == (True, earlier, [FALLBACK])
 
 
 def test_lesson_that_fails_gets_no_warning():
@@ -165,23 +160,6 @@ def test_lesson_that_fails_gets_no_warning():
     lesson = lessons.loads(f"{PAXOS}    chosen: bob\n", "mine.yaml")
     without_fallback = finish(lessons.running(lesson, lesson.start()))
     assert (without_fallback.ok, warnings(without_fallback)) == (False, [])
-
-
-def test_lesson_gets_no_warning_if_both_duels_choose_alike():
-    assert warnings(run(MULTI_PAXOS.replace("seed: 3", "seed: 1"))) == []
-
-
-@pytest.mark.slow
-def test_commands_and_the_editor_warn_once_and_pass(capsys):
-    file, advice = str(SAMPLES / "paxos.yaml"), 'chosen: "(set, winner=bob)"'
-    for command in ("check", "run"):
-        assert main([command, file]) == 0
-        assert "".join(capsys.readouterr()).count(advice) == 1
-    check_lessons(Namespace(lesson=[file], lang="en"))
-    assert capsys.readouterr().err.count(advice) == 1
-    response = post(browser(), "/api/draft", PAXOS)
-    assert response["failures"] == []
-    assert [each["kind"] for each in response["warnings"]] == [OTHER_VALUE]
 
 
 @pytest.mark.parametrize(
@@ -192,21 +170,3 @@ def test_link_or_file_that_lists_its_fixes_gets_no_warning(fixes, winner):
     source = f"{PAXOS}# raftviz-fixes: {fixes}\n"
     for result in (finish(run_draft(source, Limits())), run(source)):
         assert (values(result.simulation), warnings(result)) == ([{"winner": winner}], [])
-
-
-@pytest.mark.parametrize(
-    "rest",
-    [
-        "steps: [do: {write: {key: x, value: 1, to: node1}}]",
-        "steps: [predict: {field: node1.ballot, after: {duel: [node1, node2]}}]",
-        "challenge: {kind: make, say: Go., setup: [duel: [node2, node1], settle: true], "
-        "allow: [crash], goals: [{text: Crash, expect: {node1: {crashed: true}}}], "
-        "success: Done., solution: [crash: node1]}",
-    ],
-    ids=["no duel", "prediction", "challenge"],
-)
-def test_lesson_without_a_duel_in_its_own_steps_runs_once(rest, monkeypatch):
-    runs, iter_run = [], runner.iter_run
-    monkeypatch.setattr(runner, "iter_run", lambda *args: runs.append(args) or iter_run(*args))
-    result = run(f"id: a\ntitle: A\nsummary: A.\ncluster: {{protocol: paxos, seed: 4}}\n{rest}\n")
-    assert (result.ok, warnings(result), len(runs)) == (True, [], 1)

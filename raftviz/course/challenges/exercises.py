@@ -4,7 +4,6 @@ import functools
 from collections.abc import Sequence
 from dataclasses import replace
 
-from raftviz.course.challenges.catalog import builtin
 from raftviz.course.challenges.replay import Verdict
 from raftviz.course.challenges.rules import MAX_COMMANDS, MAX_EVENTS, count_moves
 from raftviz.course.challenges.solutions import SolutionError
@@ -31,21 +30,21 @@ def is_blank_exercise(lesson: Lesson) -> bool:
     return is_exercise(lesson) and count_moves(lesson.steps[0].do) == 0
 
 
-def exercise_for(assigned: Lesson) -> Lesson | None:
-    """Return the exercise that counts for an assignment: itself, or a built-in challenge's twin."""
-    if is_exercise(assigned):
-        return assigned
-    # A teacher's edited copy of a built-in challenge keeps the id, but sets another task.
-    if assigned.id in EXERCISES and assigned.tree.value == builtin()[assigned.id].tree.value:
-        return exercises()[assigned.id]
-    return None
-
-
 @functools.cache
 def best_exercise_moves(name: str) -> int:
     """Return the number of moves in the solution to a built-in exercise."""
     solution = exercise_solution(name)
     return solution if isinstance(solution, int) else count_moves(solution)
+
+
+def _author_moves(exercise: Lesson) -> int:
+    """Return the moves in an exercise's own solution. A built-in one keeps it in another file."""
+    (step,) = exercise.steps
+    if exercise.id in EXERCISES and is_blank_exercise(exercise):
+        original = exercises()[exercise.id]
+        if (exercise.cluster, step.expect) == (original.cluster, original.steps[0].expect):
+            return best_exercise_moves(exercise.id)
+    return count_moves(step.do)
 
 
 def verify_exercise(exercise: Lesson, commands: Sequence[Command]) -> Verdict:
@@ -65,7 +64,7 @@ def verify_exercise(exercise: Lesson, commands: Sequence[Command]) -> Verdict:
         raise SolutionError.of(error) from None  # Its line is that of the teacher's copy.
     finally:
         simulation.release()
-    moves, best = count_moves(commands), count_moves(step.do)
+    moves, best = count_moves(commands), _author_moves(exercise)
     return Verdict("solved" if is_solved else "unsolved", moves, best, int(is_solved), goals=1)
 
 

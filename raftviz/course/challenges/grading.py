@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from raftviz.course.challenges.catalog import builtin, builtin_ids
-from raftviz.course.challenges.exercises import best_exercise_moves, exercise_for, verify_exercise
+from raftviz.course.challenges.exercises import is_exercise, verify_exercise
 from raftviz.course.challenges.replay import Verdict, verify
 from raftviz.course.challenges.rules import as_solved, challenge_of
 from raftviz.course.challenges.runs import Commands, as_answers, branch_commands
@@ -165,13 +165,13 @@ def _judge(
 
 
 def _judge_exercise(name: str, assigned: Lesson, solution: Solution) -> Grade:
-    """Grade the commands from an exercise. Raise Error unless it is the one that was assigned."""
-    exercise = exercise_for(assigned)
-    if exercise is None or exercise.id != solution.challenge:
+    """Grade the commands from an exercise. Raise Error unless it is the one that was assigned.
+
+    A challenge with the same id is another task: it may allow fewer commands, or have more goals.
+    """
+    if not is_exercise(assigned) or assigned.id != solution.challenge:
         raise Error(kind="grade.exercise")
-    verdict = verify_exercise(exercise, solution.commands)
-    if exercise is not assigned:  # A built-in exercise keeps its solution in another file.
-        verdict = replace(verdict, best=best_exercise_moves(exercise.id))
+    verdict = verify_exercise(assigned, solution.commands)
     return Grade(name, verdict.status, assigned.id, verdict)
 
 

@@ -10,7 +10,6 @@ lessons.translate_run(run, "zh")  # the same run with its Chinese translation, i
 
 from raftviz.course.lessons.chapters import ORDER
 from raftviz.course.lessons.execution.entry_points import run, run_until_error, running
-from raftviz.course.lessons.execution.legacy_rules import required_legacy_bugs, with_bugs
 from raftviz.course.lessons.format.schema import lesson_schema
 from raftviz.course.lessons.format.starter import starter_lesson
 from raftviz.course.lessons.format.translation_schema import translation_file_schema
@@ -63,7 +62,6 @@ __all__ = [
     "loads",
     "recorded",
     "recording",
-    "required_legacy_bugs",
     "run",
     "run_until_error",
     "running",
@@ -71,5 +69,4 @@ __all__ = [
     "title_of",
     "translate_run",
     "translation_file_schema",
-    "with_bugs",
 ]

@@ -125,16 +125,22 @@ def test_students_package_grades_and_serves_like_the_complete_one(tmp_path: Path
     assert private_parts(package) == set()
     installed, handed_in = tmp_path / "installed", tmp_path / "solutions"
     ZipFile(io.BytesIO(package)).extractall(installed)
-    handed_in.mkdir()
+    exercises_in = tmp_path / "exercises"
+    for folder in (handed_in, exercises_in):
+        folder.mkdir()
     for name, challenge in challenges.builtin().items():
         solution = challenges.best_solution(challenge).to_json()
         (handed_in / f"{name}.json").write_text(json.dumps(solution))
+    assigned = []
     for name, exercise in exercises().items():
-        (handed_in / f"exercise-{name}.yaml").write_text(exercise_file(exercise, "en", solved=True))
-    grade = [sys.executable, "-m", "raftviz", "grade", str(handed_in)]
-    grades = subprocess.check_output(grade, cwd=installed)
-    assert grades.count(b",solved,") == len(list(handed_in.iterdir()))
-    assert grades == subprocess.check_output(grade, cwd=sources.WEB)
+        (exercises_in / f"{name}.yaml").write_text(exercise_file(exercise, "en", solved=True))
+        (blank := tmp_path / f"{name}.yaml").write_text(exercise_file(exercise, "en"))
+        assigned.append(f"--challenge={blank}")
+    for folder, options in ((handed_in, []), (exercises_in, assigned)):
+        grade = [sys.executable, "-m", "raftviz", "grade", str(folder), *options]
+        grades = subprocess.check_output(grade, cwd=installed)
+        assert grades.count(b",solved,") == len(list(folder.iterdir()))
+        assert grades == subprocess.check_output(grade, cwd=sources.WEB)
     served = subprocess.check_output([sys.executable, "-c", SERVE_WITHOUT_SOLUTIONS], cwd=installed)
     assert served == package
 

@@ -24,7 +24,7 @@ from raftviz.cli.serve import check_lessons
 from raftviz.course import challenges, lessons
 from raftviz.course.challenges.grading import grade
 from raftviz.course.challenges.submissions import Submission
-from raftviz.course.lessons.execution.legacy_rules import disabled_fixes
+from raftviz.course.lessons.execution.legacy_rules import disabled_fixes, with_bugs
 from raftviz.errors import LessonError
 from raftviz.server.content.drafts import run_draft
 from raftviz.server.content.library import LessonLibrary
@@ -182,7 +182,7 @@ def test_lesson_file_falls_back_with_a_warning(name):
     start = LessonLibrary([lesson]).start(name)
     assert has_earlier_events(name, start.branch.simulation)
     if name == "duel":
-        assert all("0.11.0" in start.session["warning"][language] for language in ("en", "zh"))
+        assert all("duel" in start.session["warning"][language] for language in ("en", "zh"))
     else:  # The page names each injected bug, and needs no second notice.
         assert FIXES[name] in start.session["options"]["bugs"] and "warning" not in start.session
 
@@ -207,9 +207,14 @@ def with_pin(source: str, line: str) -> str:
 
 @pytest.mark.slow
 @each_sample
-def test_export_command_warns_and_writes_the_page(name, tmp_path, capsys):
-    assert main(["export", str(SAMPLES / name / "lesson.yaml"), "-o", str(tmp_path / "page")]) == 0
-    assert "0.11.0" in capsys.readouterr().err and (tmp_path / "page").exists()
+def test_export_refuses_a_lesson_until_it_pins_the_earlier_rules(name, tmp_path, capsys):
+    file, page = tmp_path / "lesson.yaml", tmp_path / "page"
+    export = ["export", str(file), "--no-engine", "-o", str(page)]
+    file.write_text(read(name, "lesson.yaml"), "utf-8")
+    assert main(export) == 1 and not page.exists()
+    pin = re.search(r"(# raftviz-fixes|options): .*", capsys.readouterr().err)[0]
+    file.write_text(with_pin(read(name, "lesson.yaml"), pin), "utf-8")
+    assert main(export) == 0 and page.exists()
 
 
 @each_sample
@@ -260,14 +265,14 @@ def test_editor_warns_once_and_passes(name, file):
 def test_run_command_warns_and_saves_the_earlier_events(name, capsys):
     assert main(["run", str(SAMPLES / name / "lesson.yaml"), "--format", "session"]) == 0
     output = capsys.readouterr()
-    assert "0.11.0" in output.err
+    assert "plays with that bug" in output.err
     assert has_earlier_events(name, session.loads(output.out).line().simulation)
 
 
 @pytest.mark.slow
 def test_unnamed_run_with_only_an_older_bug_is_graded(tmp_path):
     challenge = challenges.builtin()["zab-elect-node3"]
-    sim = lessons.with_bugs(challenge, ["ignore-client-zxid"]).start()
+    sim = with_bugs(challenge, ["ignore-client-zxid"]).start()
     for command in (*challenge.challenge.setup, *challenge.challenge.solution):
         sim.do(command)
     file = tmp_path / "ann.json"

@@ -7,7 +7,6 @@ from collections.abc import Callable, Generator
 
 from raftviz.course.lessons.execution import runner
 from raftviz.course.lessons.execution.legacy_rules import (
-    iter_compare_duels,
     iter_decide_rules,
     iter_passes,
     may_fall_back,
@@ -24,8 +23,8 @@ def run(lesson: Lesson, on_step: Callable[[StepResult], object] | None = None) -
     Raise LessonError, with the line, if a command cannot be executed. A failed expectation does not
     raise: it is recorded as a Failure in the step's result.
 
-    A ZAB lesson or a duel that passes only as version 0.11.0 ran it is run that way, and
-    `run.lesson.warnings` says so. It also warns if both duels pass, but choose different values.
+    A ZAB lesson or a duel that passes only with a bug of an earlier version is run with that bug,
+    so that old files still play. `run.lesson.warnings` then says so.
     """
     if not may_fall_back(lesson):
         return runner.run(lesson, on_step)
@@ -46,7 +45,7 @@ def run_until_error(lesson: Lesson) -> tuple[Run, LessonError | None]:
     """
     result, error = runner.run_until_error(lesson)
     if result.ok and error is None:
-        return finish(iter_compare_duels(result)), None
+        return result, None
     decided = finish(iter_decide_rules(lesson, iter_passes))
     return (result, error) if decided is lesson else (runner.run(decided), None)
 
@@ -60,8 +59,6 @@ def running(
     return the Run. Raise LessonError if a command cannot be executed, or if the run, or the run
     continued by one prediction, exceeds `max_events` events.
 
-    Unlike `run`, this never falls back to earlier rules. It does warn if both duels pass, but choose
-    different values.
+    Unlike `run`, this never falls back to earlier rules.
     """
-    result = yield from runner.iter_run(lesson, simulation, max_events)
-    return (yield from iter_compare_duels(result, max_events)) if result.ok else result
+    return (yield from runner.iter_run(lesson, simulation, max_events))

@@ -185,7 +185,7 @@ steps:
     mark: node3
     do: {settle: true}
     expect:
-      linearizable: true
+      linearizable: {holds: true, local_reads: false}
       violations: [Linearizability]
       event:
         - {kind: message_sent, type: AppendEntries, from: node2, to: node1, reply: true}
@@ -215,7 +215,7 @@ steps:
       - settle: true
     expect:
       leader: node2
-      linearizable: true
+      linearizable: {holds: true, local_reads: false}
       violations: [Linearizability]
       event: {kind: client_reply, node: node2, client: bob, outcome: ok, value: 3}
       node1: {crashed: true}
@@ -267,7 +267,7 @@ steps:
       - read: {key: x, to: node3, client: carl, mode: follower}
       - settle: true
     expect:
-      linearizable: true
+      linearizable: {holds: true, local_reads: false}
       violations: [Linearizability]
       event: {kind: client_reply, node: node3, client: carl, outcome: ok, value: 3, why: follower}
       node1: {crashed: true}

@@ -163,7 +163,7 @@ steps:
     expect:
       leader: node1
       messages: []
-      linearizable: true
+      linearizable: {holds: true, local_reads: false}
       event:
         - {kind: client_reply, node: node2, client: ann, outcome: failed, why: not_leader, hint: node1}
         - {kind: client_reply, node: node1, client: ann, outcome: ok, value: dog, why: read_index}
@@ -226,7 +226,7 @@ steps:
     expect:
       leader: node1
       messages: []
-      linearizable: true
+      linearizable: {holds: true, local_reads: false}
       event:
         - {kind: message_delivered, type: ReadIndex, to: node2, readIndex: 3}
         - {kind: applied, node: node2, index: 3}

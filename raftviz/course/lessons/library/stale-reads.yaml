@@ -171,7 +171,7 @@ steps:
     expect:
       leader: node2
       messages: []
-      linearizable: true
+      linearizable: {holds: true, local_reads: false}
       event:
         - {kind: role_changed, node: node1, from: leader, to: follower, why: higher_term}
         - {kind: client_reply, node: node1, client: bob, outcome: failed, why: stepped_down}
@@ -261,7 +261,7 @@ steps:
     expect:
       leader: node3
       messages: []
-      linearizable: true
+      linearizable: {holds: true, local_reads: false}
       event:
         - {kind: index_changed, node: node3, what: commitIndex, from: 4, to: 6, why: majority}
         - {kind: client_reply, node: node3, client: bob, outcome: ok, value: 1, why: read_index}
@@ -344,7 +344,7 @@ steps:
     comments: {node3: Cut off}
     expect:
       leader: node2
-      linearizable: true
+      linearizable: {holds: true, local_reads: false}
       messages: []
       event:
         - {kind: client_reply, node: node3, client: bob, outcome: ok, value: 1, why: lease}
