@@ -1,6 +1,7 @@
 """A site omits the solutions, and documents that are not the manual."""
 
 import shutil
+from collections import defaultdict
 from pathlib import Path
 from zipfile import ZipFile
 
@@ -12,8 +13,7 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.reload import LessonFiles
 from raftviz.server.core import sources
 from raftviz.server.http.site import WHEEL_NAME, Site
-from raftviz.site import build
-from raftviz.site.bundles import room_bundle
+from raftviz.site import build, engine
 from raftviz.site.lesson_copies import copy_for_site
 from raftviz.site.routes import RENDERED, Contents
 from tests.conventions.files import ROOT
@@ -84,11 +84,16 @@ def test_package_and_engine_have_the_builtin_solutions_only_on_request(
 ) -> None:
     engine_files = {}
 
-    def write_engine(folder: Path, *, lessons: list[Path], runtime: None, **private: bool) -> None:
-        folder.mkdir(parents=True)
-        engine_files.update(room_bundle({}, lessons, **private))
+    def archive(name: str, pack: object, files: dict[str, bytes]) -> bytes:
+        engine_files.update(files)
+        return b""
 
-    monkeypatch.setattr(build, "write_engine", write_engine)
+    # Pyodide would have to be downloaded and run.
+    monkeypatch.setattr(engine, "pyodide_files", lambda _: defaultdict(bytes))
+    for name in ("msgspec_files", "unzip", "compile_modules", "empty_lock", "http_bundle"):
+        monkeypatch.setattr(engine, name, lambda *_: {})
+    monkeypatch.setattr(engine, "license_notices", lambda *_: "")
+    monkeypatch.setattr(engine, "archive", archive)
     monkeypatch.setattr(build, "check_tools", lambda _: None)
     monkeypatch.setattr(build, "lecture_engine", lambda _: "")
     out = tmp_path / "site"

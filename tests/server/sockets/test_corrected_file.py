@@ -37,8 +37,14 @@ def test_notes_and_answers_change_together_with_the_text(tmp_path):
             assert "revision" not in rejoin(teacher, welcome)["class"]
 
             save(source(*CORRECTED))
-            assert student.open(room=welcome["room"])["class"]["question"]["id"] == poll["id"]
+            seen = student.open(room=welcome["room"])
+            assert seen["class"]["question"]["id"] == poll["id"]
+            assert seen["session"]["outdated"], "a page must not fetch answers from the new file"
             assert "Private." in first_note()
+
+            teacher.request_ok("detour", {"number": 1, "sandbox": {"nodes": 3}})
+            assert "detour" in rejoin(teacher, welcome)["class"], "a correction waits for a detour"
+            teacher.request_ok("return", {"number": 1})
 
             state = rejoin(teacher, welcome)["class"]
             assert (state["progress"]["step"], state["question"]["right"]) == (1, 1)

@@ -142,6 +142,19 @@ def test_translated_poll_keeps_its_votes_and_its_language(tmp_path):
     assert (poll.open, poll.votes, poll.definition["text"]) == (True, {"Ann": 0}, "有几个节点？")
 
 
+def test_served_file_asks_again_if_a_choice_is_rewritten(tmp_path):
+    file = tmp_path / "mine.yaml"
+    stored = StoredRooms(tmp_path / "first", LIBRARY)
+    room = stored.rooms.create(serve(file, ELECT, asking("Who?", "a", "b")).start("mine"), "a", 0.0)
+    send(stored, room, Teach(True, "1234567"))
+    go(stored, room, 1)
+    send(stored, room, Reply(1, 0, "Ann"))
+    corrected = serve(file, ELECT, asking("Who?", "a", "c")).start("mine")
+    corrected.session["revision"] = "second"
+    move(stored, room, corrected)
+    assert place(room) == (1, {1: {}})
+
+
 def test_draft_notes_follow_each_correction_through_a_restart(tmp_path):
     stored = StoredRooms(tmp_path / "first", LIBRARY)
     room = stored.rooms.create(draft({**ELECT, "notes": "Old"}), "a", 0.0)
