@@ -278,3 +278,13 @@ def test_slide_stays_until_the_challenge_is_drawn_as_large_as_a_lesson(open_room
     assert after is not None
     assert after["width"] == pytest.approx(before["width"], rel=0.05)
     assert after["height"] == pytest.approx(before["height"], rel=0.15)
+
+
+def test_question_waits_until_its_step_has_played(open_room: Open) -> None:
+    path = "/lesson/textbook-paxos?step=2&screen=projector"
+    room = open_room(path, viewport=FOUR_BY_THREE, reduced_motion="no-preference")
+    expect_activity(room, "watch")
+    room.page.keyboard.press("PageDown")
+    choice = room.page.locator(".lesson .choice").first
+    expect(choice).to_be_attached()
+    assert not choice.is_visible()
