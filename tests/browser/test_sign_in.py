@@ -135,3 +135,13 @@ def test_draft_page_without_a_lesson_does_not_blame_the_connection(context, serv
     page.goto(f"{server.url}/draft")
     expect(page.get_by_text("No draft lesson is saved").first).to_be_visible()
     expect(page.locator(".connection")).to_have_text("unavailable")
+
+
+def test_sign_out_has_a_row_of_its_own_on_a_phone(context, personal):
+    page = context(cold=True, **PHONE).new_page()
+    page.goto(token_url(personal))
+    page.goto(f"{personal.url}/teach")
+    button = page.get_by_role("button", name="Sign out").bounding_box()
+    lead = page.locator(".teach-page > header > p").first.bounding_box()
+    assert lead["y"] - (button["y"] + button["height"]) >= 8
+    assert button["x"] + button["width"] == pytest.approx(lead["x"] + lead["width"], abs=1)
