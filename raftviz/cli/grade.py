@@ -1,13 +1,18 @@
 """The `grade` command, which replays a folder of challenge solutions and writes the results as CSV."""
 
 import argparse
-import math
 import os
-import sys
-from collections.abc import Iterable, Iterator
-from contextlib import ExitStack, contextmanager
+from collections.abc import Iterable
+from contextlib import AbstractContextManager, nullcontext, suppress
 from functools import partial
 
+from raftviz.cli.class_work import (
+    check_class_folders,
+    check_gradebook_options,
+    gradebook_csv,
+    open_submissions,
+    warn,
+)
 from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import add_output
@@ -15,18 +20,18 @@ from raftviz.cli.outputs import Source, TableOutput
 from raftviz.cli.progress import showing_progress
 from raftviz.course import challenges, lessons
 from raftviz.course.challenges.authoring import as_written
-from raftviz.course.challenges.downloads import open_download
 from raftviz.course.challenges.exercises import check_exercise, is_exercise
-from raftviz.course.challenges.gradebook import PLATFORMS, Homework, canvas_csv, homework_by_student
-from raftviz.course.challenges.grading import Grade, grade, grades_to_csv, printable
-from raftviz.course.challenges.students import Student, ambiguous_paths, class_folders
-from raftviz.course.challenges.submissions import Submission, find_submissions, is_single_solution
+from raftviz.course.challenges.gradebook import PLATFORMS, homework_by_student
+from raftviz.course.challenges.grading import Grade, grade, grades_to_csv
+from raftviz.course.challenges.students import ambiguous_paths
+from raftviz.course.challenges.submissions import Submission, is_single_solution
 from raftviz.course.challenges.worksheet import Worksheet, read_worksheet
 from raftviz.course.lessons.chapters import CHALLENGE_ORDER
 from raftviz.course.lessons.loader import load_builtin
 from raftviz.errors import Error, LessonError, Part, format_user_value
 from raftviz.i18n.console import console_text
 from raftviz.utils import files
+from raftviz.utils.program_name import program_name
 from raftviz.utils.validation import hint_with_suggestion
 
 
@@ -61,7 +66,9 @@ def configure(command: argparse.ArgumentParser) -> None:
 
 def _grade(arguments: argparse.Namespace) -> int:
     lang, output = output_language(arguments), arguments.output or files.STDIO
-    _check_gradebook_options(arguments)
+    if arguments.gradebook and arguments.challenge is None:
+        raise Error(kind="grade.gradebook.challenge")
+    check_gradebook_options(arguments)
     names = arguments.challenge or []
     assigned = _load_challenges(names)
     if arguments.gradebook and (ids := _showing_completion(assigned)):
@@ -81,6 +88,8 @@ def _grade(arguments: argparse.Namespace) -> int:
                 partial(console_text, "grade.progress", lang, done=str(done), total=total)
             )
             grades += grade(submission, *assigned)
+    if any(each.details and each.details.kind == "grade.program" for each in grades):
+        warn("grade.programs", lang, program=program_name())
     if arguments.gradebook:
         table, summary = _gradebook(grades, arguments, assigned, worksheet, lang)
     else:
@@ -88,19 +97,6 @@ def _grade(arguments: argparse.Namespace) -> int:
     csv.write(table)
     print(summary, file=files.status_stream(output))
     return OK
-
-
-def _check_gradebook_options(arguments: argparse.Namespace) -> None:
-    """Raise Error unless a gradebook has exactly the options that its platform needs."""
-    platform, points = arguments.gradebook, arguments.points
-    if platform and arguments.challenge is None:
-        raise Error(kind="grade.gradebook.challenge")
-    if (platform == "moodle") != bool(arguments.worksheet):
-        raise Error(kind="grade.worksheet")
-    if (platform == "canvas") != (points is not None):
-        raise Error(kind="grade.points")
-    if points is not None and not 0 < points < math.inf:
-        raise Error(kind="grade.points")
 
 
 def _showing_completion(assigned: Iterable[lessons.Lesson]) -> list[str]:
@@ -113,7 +109,7 @@ def _results(grades: list[Grade], assigned: list[lessons.Lesson], lang: str) -> 
     graded = {each.challenge for each in grades}
     for name in _showing_completion(assigned or challenges.builtin().values()):
         if name in graded:
-            _warn("grade.completion", lang, id=name)
+            warn("grade.completion", lang, id=name)
     solved = sum(each.result == "solved" for each in grades)
     rejected = sum(each.verdict is None for each in grades)
     summary = console_text(
@@ -137,65 +133,29 @@ def _gradebook(
     platform = arguments.gradebook.title()
     paths = [each.file for each in grades]
     if worksheet is None:  # A worksheet confirms each student's name and id.
-        _check_class_folders(paths)
+        check_class_folders(paths)
     by_student, unmatched = homework_by_student(grades, arguments.gradebook, len(assigned))
     if not by_student:
         raise Error(kind="grade.gradebook.students", where=arguments.folder, platform=platform)
     if worksheet and not any(map(worksheet.find, by_student)):
         raise Error(kind="grade.worksheet.nobody", where=arguments.worksheet)
     for path in unmatched:
-        _warn("grade.unmatched", lang, file=path, platform=platform)
+        warn("grade.unmatched", lang, file=path, platform=platform)
     _note_ambiguous_paths(paths, arguments.gradebook, lang)
     for name in sorted({each.other_challenge for each in grades} - {""}):
-        _warn("grade.ignored", lang, id=format_user_value(name))
+        warn("grade.ignored", lang, id=format_user_value(name))
     for homework in by_student.values():
         for each in homework.to_review():
             why = each.details.localize(lang) if each.details else each.result
-            _warn("grade.blank", lang, file=each.file, why=why)
-    if worksheet:
-        scores = _moodle_scores(by_student, worksheet, lang)
-        table = worksheet.to_csv(scores)
-    else:
-        possible = {student: each.score(arguments.points) for student, each in by_student.items()}
-        scores = {student: score for student, score in possible.items() if score is not None}
-        table = canvas_csv(scores, " + ".join(each.title for each in assigned))
-    graded, ungraded = str(len(scores)), str(len(by_student) - len(scores))
-    return table, console_text("grade.done.students", lang, graded=graded, ungraded=ungraded)
-
-
-def _moodle_scores(
-    by_student: dict[Student, Homework], worksheet: Worksheet, lang: str
-) -> dict[Student, float]:
-    """Return the participants' scores, and list on stderr those that may not reach Moodle."""
-    scores = {}
-    for student, homework in by_student.items():
-        participant = worksheet.find(student)
-        if participant is None:
-            _warn("grade.unlisted", lang, name=student.name, id=student.id)
-        elif (score := homework.score(participant.maximum)) is not None:
-            scores[student] = score
-            if participant.grade not in (None, score):
-                old, new = f"{participant.grade:g}", f"{score:g}"
-                _warn("grade.kept", lang, name=student.name, id=student.id, old=old, new=new)
-            elif participant.grade is None and score == 0:
-                _warn("grade.zero", lang, name=student.name, id=student.id)
-    return scores
-
-
-def _check_class_folders(paths: list[str]) -> None:
-    """Raise Error for a folder that may be one student's, although its files name other students."""
-    for folder, is_certain in class_folders(paths).items():
-        if not is_certain:
-            raise Error(kind="grade.gradebook.folder", where=printable(folder))
+            warn("grade.blank", lang, file=each.file, why=why)
+    scorers = {student: each.score for student, each in by_student.items()}
+    title = " + ".join(each.title for each in assigned)
+    return gradebook_csv(scorers, worksheet or arguments.points, title, lang)
 
 
 def _note_ambiguous_paths(paths: list[str], platform: str, lang: str) -> None:
     for path, student in ambiguous_paths(paths, platform).items():
-        _warn("grade.ambiguous", lang, file=path, name=student.name, id=student.id)
-
-
-def _warn(key: str, lang: str, **params: str) -> None:
-    print(printable(console_text(key, lang, **params)), file=sys.stderr)
+        warn("grade.ambiguous", lang, file=path, name=student.name, id=student.id)
 
 
 def _load_challenges(names: list[str]) -> list[lessons.Lesson]:
@@ -224,24 +184,11 @@ def _load_challenge(name: str) -> lessons.Lesson:
     return lesson
 
 
-@contextmanager
-def _open_submissions(folder: str, own_files: list[str], lang: str) -> Iterator[list[Submission]]:
-    """List a folder or archive without the teacher's `own_files`. Raise Error if nothing is left."""
-    own = {os.path.abspath(name) for name in own_files}
-    with ExitStack() as stack:
-        try:
-            if os.path.isfile(folder) and is_single_solution(folder):
-                found = [Submission(os.path.basename(folder), folder)]
-            elif os.path.isfile(folder):
-                members = stack.enter_context(open_download(folder))
-                found = [Submission(each.name, each) for each in members]
-                if garbled := [each.name for each in members if each.unicode_name is None]:
-                    _warn("grade.encoding", lang, file=garbled[0])
-            else:
-                listed = find_submissions(folder)
-                found = [each for each in listed if os.path.abspath(str(each.path)) not in own]
-        except OSError as error:
-            raise Error(kind="grade.folder", where=folder, why=error.strerror) from None
-        if not found:
-            raise Error(kind="grade.nothing", where=folder)
-        yield found
+def _open_submissions(
+    folder: str, own_files: list[str], lang: str
+) -> AbstractContextManager[list[Submission]]:
+    """List the files of a download, or a single solution. Raise Error if there is none."""
+    with suppress(OSError):  # `open_submissions` reports it.
+        if os.path.isfile(folder) and is_single_solution(folder):
+            return nullcontext([Submission(os.path.basename(folder), folder)])
+    return open_submissions(folder, own_files, lang)

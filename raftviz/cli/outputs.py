@@ -66,6 +66,13 @@ class Output:
         """Raise Error if writing would replace a file that must stay. Call this before any long work."""
         files.check_overwrite(self.name, self.force, self._is_own)
 
+    def is_unedited(self) -> bool:
+        """Return whether the file exists, was written from this source, and has not changed."""
+        try:
+            return self._is_own(Path(self.name).read_text("utf-8"))
+        except OSError, UnicodeDecodeError:
+            return False
+
     def write(self, text: str | Iterable[str]) -> None:
         """Sign and write a text, given whole or in pieces. Raise Error as `files.write` does."""
         pieces = [text] if isinstance(text, str) else text

@@ -12,7 +12,7 @@ from raftviz.utils.shell import as_operand, quote
 WRAPPER = "RAFTVIZ_LAB_WRAPPER"
 """The setting for a command through which all of the user's code runs, such as `setpriv`."""
 
-_INTERPRETERS = {".js": "node", ".mjs": "node", ".cjs": "node", ".sh": "sh", ".rb": "ruby"}
+INTERPRETERS = {".js": "node", ".mjs": "node", ".cjs": "node", ".sh": "sh", ".rb": "ruby"}
 
 
 def resolve_command(command: Sequence[str]) -> tuple[str, ...]:
@@ -57,6 +57,6 @@ def _explain(name: str) -> Error:
         return Error(kind="program.source", where=name, name=file)
     if os.access(name, os.X_OK) and os.name == "posix":
         return Error(kind="program.local", where=name, name=quote(name))
-    if suffix in _INTERPRETERS:
-        return Error(kind="program.script", where=name, command=f"{_INTERPRETERS[suffix]} {file}")
+    if suffix in INTERPRETERS:
+        return Error(kind="program.script", where=name, command=f"{INTERPRETERS[suffix]} {file}")
     return Error(kind="program.mode", where=name, name=file)

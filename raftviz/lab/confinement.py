@@ -54,6 +54,11 @@ class Paths(NamedTuple):
     is_in_home: bool = False
     """Whether the program was denied its folder, because that would expose the home folder."""
 
+    def can_read(self, folder: Path) -> bool:
+        """Return whether a program that is confined to these paths can read `folder`."""
+        allowed = map(os.path.realpath, (*_SYSTEM, *self.readable, *self.writable))
+        return any(map(folder.resolve().is_relative_to, allowed))
+
 
 def exposes_home(folder: Path) -> bool:
     """Return whether `folder` is the user's home folder, or a folder above it."""
@@ -62,19 +67,20 @@ def exposes_home(folder: Path) -> bool:
 
 def can_confine() -> bool:
     """Return whether this system has Landlock, and no wrapper takes its place."""
-    return not _has_wrapper() and _landlock_abi() > 0
+    return not has_wrapper() and _landlock_abi() > 0
 
 
 def confinement_warning(access: Access) -> str | None:
     """Return the key of the line that says how a run falls short of full confinement, if it does."""
-    if _has_wrapper():
+    if has_wrapper():
         return None
     if not access.is_confined:
         return "lab.unconfined.option" if _landlock_abi() else "lab.unconfined.system"
     return "lab.unconfined.partly" if _landlock_abi() < _TRUNCATE_ABI else None
 
 
-def _has_wrapper() -> bool:
+def has_wrapper() -> bool:
+    """Return whether the user has set a command that confines the program in place of Landlock."""
     return bool(os.environ.get(WRAPPER, "").strip())
 
 

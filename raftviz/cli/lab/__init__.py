@@ -6,13 +6,14 @@ Each subcommand imports the lab only when it runs, so that other commands start 
 import argparse
 from types import ModuleType
 
-from raftviz.cli.lab import explore, gradescope, new, open, test
+from raftviz.cli.lab import explore, grade, gradescope, new, open, test
 
 SUBCOMMANDS: tuple[ModuleType, ...] = (
     new,
     open,
     test,
     explore,
+    grade,
     gradescope,
 )
 """The subcommand modules, in the order of the help text."""

@@ -28,6 +28,11 @@ def add_program(command: argparse.ArgumentParser) -> None:
         help="instead of a command: the folder of your Raft for MIT 6.5840 (6.824), such as "
         "src/raft1; needs Go 1.25 or later",
     )  # fmt: skip
+    add_run_options(command)
+
+
+def add_run_options(command: argparse.ArgumentParser) -> None:
+    """Add the `--timeout`, `--ordered` and `--lang` options."""
     command.add_argument(
         "--timeout", type=_timeout, default=DEFAULT_TIMEOUT, metavar="SECONDS",
         help=f"time limit for one answer, or off while debugging (default: "

@@ -15,7 +15,7 @@ from typing import Any, Self
 
 from raftviz.cli.exit_codes import FAILED, OK, UNCHECKED
 from raftviz.cli.lab.arguments import access_from, program_from, solution_from, timeouts
-from raftviz.cli.lab.failure_outputs import write_failure_run
+from raftviz.cli.lab.failure_outputs import put_away_fixed, write_failure_run
 from raftviz.cli.lab.next_commands import retry_command, stages_command, student_command
 from raftviz.cli.lab.search_options import FAILURES_FOLDER
 from raftviz.cli.language import diagnostic_language, output_language
@@ -47,10 +47,11 @@ class Reporter:
     """Reports results as the command line asks. Raises Error at once for an unusable path.
 
     Use it as a context manager while tests run, so that it clears its progress line.
+    `redact` is applied to a failure's saved run, from which its page is made.
     """
 
-    def __init__(self, arguments: argparse.Namespace) -> None:
-        self._arguments = arguments
+    def __init__(self, arguments: argparse.Namespace, redact: Callable[[str], str] = str) -> None:
+        self._arguments, self._redact = arguments, redact
         self._machine_readable = arguments.json or arguments.junit == files.STDIO
         self._lang = output_language(arguments, human_readable=not self._machine_readable)
         self._diagnostic_lang = diagnostic_language(arguments)
@@ -133,6 +134,9 @@ class Reporter:
         """Report the result of a stage."""
         self._print(reports.stage_line(result, self._lang))
         self._add(result, settings)
+        is_passed = result.outcome == "passed"
+        if is_passed and (folder := put_away_fixed(self._arguments, result, settings.seed)):
+            self._print(console_text("lab.earlier", self._lang, path=folder), indent=True)
 
     def add_limit(self, stage: int, skip: Skip) -> None:
         """Report that a search stops at `stage`, because the next one has to be skipped."""
@@ -317,7 +321,7 @@ class Reporter:
         where = {"stage": failure.stage, "name": name, "text": text}
         title = reports.printable(" ".join(console_text("lab.title", self._lang, **where).split()))
         title = title if len(title) <= MAX_TITLE else f"{title[: MAX_TITLE - 1]}…"
-        content = failure_file.dumps(found, title, seed, schedule)
+        content = self._redact(failure_file.dumps(found, title, seed, schedule))
         paths["run"], page = write_failure_run(self._arguments, failure_file.stem(found), content)
         page.write_page(session_page(content, self._lang, []))
         paths["page"] = page.name

@@ -1,4 +1,4 @@
-"""The options that `lab test` and `lab explore` share."""
+"""The options that `lab test`, `lab explore` and `lab grade` share."""
 
 import argparse
 
@@ -12,6 +12,19 @@ FAILURES_FOLDER = "lab-failures"
 
 def add_search_options(command: argparse.ArgumentParser, schedules: str, workers: str) -> None:
     """Add the options for the search and its reports. The texts describe their defaults."""
+    add_test_options(command, schedules, workers)
+    command.add_argument("--json", action="store_true", help="print the results as JSON")
+    command.add_argument(
+        "--junit", default=None, metavar="FILE", help="also write the results as JUnit XML"
+    )
+    command.add_argument(
+        "-o", "--output", default=FAILURES_FOLDER, metavar="FOLDER",
+        help=f"folder for each failure's saved run and page (default: {FAILURES_FOLDER})",
+    )  # fmt: skip
+
+
+def add_test_options(command: argparse.ArgumentParser, schedules: str, workers: str) -> None:
+    """Add the options that say how to test a program. The texts describe their defaults."""
     command.add_argument(
         "--seed", type=int_in_range(0, MAX_SEED), default=None, metavar="N",
         help="seed for all timeouts, latencies and schedules (default: 1)",
@@ -29,14 +42,6 @@ def add_search_options(command: argparse.ArgumentParser, schedules: str, workers
         help="fail on a warning too, such as a departure from Figure 2 that did no harm",
     )  # fmt: skip
     add_access(command)
-    command.add_argument("--json", action="store_true", help="print the results as JSON")
-    command.add_argument(
-        "--junit", default=None, metavar="FILE", help="also write the results as JUnit XML"
-    )
-    command.add_argument(
-        "-o", "--output", default=FAILURES_FOLDER, metavar="FOLDER",
-        help=f"folder for each failure's saved run and page (default: {FAILURES_FOLDER})",
-    )  # fmt: skip
 
 
 def worker_count(arguments: argparse.Namespace, limit: int = MAX_WORKERS) -> int:

@@ -1,7 +1,8 @@
-"""The ZIP archive in which Moodle or Canvas delivers a class's work. It is never extracted."""
+"""The ZIP archive in which Moodle or Canvas delivers a class's work."""
 
 import os
 import re
+import stat
 import struct
 import zipfile
 import zlib
@@ -48,6 +49,11 @@ class Member:
             return (_unicode_path(self.info.extra, stored) or stored).decode()
         except UnicodeDecodeError:
             return None
+
+    @property
+    def is_symlink(self) -> bool:
+        """Whether the file is a symbolic link, whose content is the path of its target."""
+        return stat.S_ISLNK(self.info.external_attr >> 16)
 
     def read(self, size: int) -> bytes:
         """Return at most `size` bytes of the file. Raise Error if it cannot be unpacked."""

@@ -24,9 +24,7 @@ class Homework:
         """Return the solved challenges' share of `points`, or None if a file needs a review."""
         if self.to_review():
             return None
-        share = len(self._solved()) / self.assigned
-        score = points if share == 1 else round(points * share, 2)
-        return int(score) if score % 1 == 0 else score
+        return share_of(points, len(self._solved()) / self.assigned)
 
     def to_review(self) -> list[Grade]:
         """Return the files that could raise the grade but were not judged, or all if none was."""
@@ -39,6 +37,12 @@ class Homework:
 
     def _solved(self) -> set[str]:
         return {each.challenge for each in self.grades if each.result == "solved"}
+
+
+def share_of(points: float, share: float) -> float:
+    """Return a share of `points`, rounded as a grade."""
+    score = points if share == 1 else round(points * share, 2)
+    return int(score) if score % 1 == 0 else score
 
 
 def _may_hold_solution(grade: Grade) -> bool:

@@ -36,6 +36,9 @@ _DATED = re.compile(
 )
 """A name such as vote_12_30_26 or vote_1230_1415_a, whose numbers may be a date instead of ids."""
 
+_MOODLE_PLUGIN = re.compile(r"\A(?:file|onlinetext)(?:_|\Z)")
+"""The kind of submission, which Moodle puts between the student's id and the file's name."""
+
 
 class Student(NamedTuple):
     """A student's name, and their id in the learning management system `platform`."""
@@ -51,6 +54,15 @@ def _student_of(name: str) -> Student | None:
         if match := pattern.match(name):
             return Student(match["name"], match["id"], platform)
     return None
+
+
+def submitted_name(name: str) -> str:
+    """Return a file's name without the student's, which a platform has put before it."""
+    for platform, pattern in _PATTERNS.items():
+        if match := pattern.match(name):
+            rest = name[match.end() :]
+            return _MOODLE_PLUGIN.sub("", rest) if platform == "moodle" else rest
+    return name
 
 
 def _students_by_prefix(path: str) -> dict[str, Student]:

@@ -34,6 +34,8 @@ MAX_DEPTH = 8
 _DOCUMENT_PART = re.compile(r"(?:\.xml|\.rels|\.rdf|mimetype)\Z")
 """A part of an office document, which is an archive too."""
 
+_PROGRAM = re.compile(r"\.(?:py|[cm]?js|ts|rb|sh|go|java|rs|c|cpp)\Z")
+
 
 @dataclass(frozen=True, slots=True)
 class Submission:
@@ -56,7 +58,7 @@ class Attempt:
     is_exercise: bool = False
 
 
-def find_submissions(folder: str, prefix: str = "") -> Iterator[Submission]:
+def find_submissions(folder: str, prefix: str = "", depth: int = MAX_DEPTH) -> Iterator[Submission]:
     """Yield the contents of `folder` and its subfolders by name, without following links.
 
     Raise OSError if `folder` itself cannot be listed.
@@ -65,10 +67,10 @@ def find_submissions(folder: str, prefix: str = "") -> Iterator[Submission]:
         entries = sorted(listing, key=lambda entry: (entry.name.casefold(), entry.name))
     for entry in entries:
         if not extraction.SYSTEM_FILE.fullmatch(entry.name):
-            yield from _submissions_at(entry, prefix + entry.name)
+            yield from _submissions_at(entry, prefix + entry.name, depth)
 
 
-def _submissions_at(entry: os.DirEntry[str], name: str) -> list[Submission]:
+def _submissions_at(entry: os.DirEntry[str], name: str, depth: int) -> list[Submission]:
     try:
         if entry.is_symlink():
             error = Error(kind="grade.symlink")
@@ -76,9 +78,9 @@ def _submissions_at(entry: os.DirEntry[str], name: str) -> list[Submission]:
             return [Submission(name, entry.path)]
         elif not entry.is_dir():
             error = Error(kind="grade.special")  # Opening a named pipe would block.
-        elif name.count("/") >= MAX_DEPTH:
-            error = Error(kind="grade.deep", most=MAX_DEPTH)
-        elif found := list(find_submissions(entry.path, f"{name}/")):
+        elif name.count("/") >= depth:
+            error = Error(kind="grade.deep", most=depth)
+        elif found := list(find_submissions(entry.path, f"{name}/", depth)):
             return found
         else:
             error = Error(kind="grade.empty.folder")
@@ -109,6 +111,8 @@ def read_attempts(path: str | Member) -> tuple[list[Attempt | Error], Error | No
             raise Error(kind="grade.empty.file")
         if any(lessons.is_lesson_file(name) for name, _ in members):
             raise Error(kind="grade.exercise")
+        if not links and any(_PROGRAM.search(name) for name, _ in members):
+            raise Error(kind="grade.program")
         raise room_link or next(iter(links), SolutionError(kind="solution.format"))
     distinct = list({repr(each): each for each in found}.values())
     runs = [each.run for each in distinct if isinstance(each, Attempt) and each.run]
@@ -147,7 +151,7 @@ def is_single_solution(path: str) -> bool:
     try:
         count = len(read_attempts(path)[0])
     except Error as error:
-        if error.kind in ("grade.size", "grade.solutions", "solution.bytes"):
+        if error.kind in ("grade.size", "grade.solutions", "grade.program", "solution.bytes"):
             raise Error.of(error, path) from None
         return False
     if count > 1:
