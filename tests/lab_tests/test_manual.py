@@ -1,20 +1,17 @@
 """The examples in the lab's manual that need a student's node, which tests/docs cannot run."""
 
 import json
-import os
 import re
 import runpy
 import shlex
-import subprocess
-import sys
 import textwrap
 from pathlib import Path
-from xml.etree import ElementTree
 
 import pytest
 
 from raftviz.cli import main
 from raftviz.simulation import programs
+from tests.cli.submissions import zipped
 from tests.conventions.files import ROOT
 from tests.lab_tests import nodes
 
@@ -99,21 +96,19 @@ def test_failure_is_reported_and_retried_as_shown(capsys: pytest.CaptureFixture[
 
 
 @pytest.mark.slow
-def test_grading_loop_runs_every_named_stage_and_keeps_students_apart() -> None:
+def test_grading_example_runs_every_named_stage_and_keeps_students_apart() -> None:
     students = ("Ann Lee_7", "Bob O'Neil_8")
-    for student in students:
-        Path("download", student).mkdir(parents=True)
-        Path("download", student, "my_raft.py").write_text("raise SystemExit(1)")
-    raftviz = f'raftviz() {{ {shlex.quote(sys.executable)} -m raftviz "$@" --workers 1; }}'
-    script = f"{raftviz}\n{indented_block('for folder in')}"
-    subprocess.run(["sh", "-c", script], env={**os.environ, "PYTHONPATH": str(ROOT)}, check=False)
-    for student in students:
+    members = {f"{each}/my_raft.py": f"raise SystemExit({each!r})" for each in students}
+    Path("download.zip").write_bytes(zipped(members))
+    (line,) = re.findall(r"^raftviz (lab grade .*)$", TEXT, re.MULTILINE)
+    assert main([*shlex.split(line), "--lang", "en"]) == 0
+    for student, other in (students, students[::-1]):
         folder = Path("results", student)
-        failures = ElementTree.parse(folder / "report.xml").findall(".//failure")
-        pages = sorted(folder.glob("*.html"))
-        assert len(failures) == 2
-        for page, failure in zip(pages, failures, strict=True):
-            assert str(page) in failure.text and str(page) in (folder / "report.txt").read_text()
+        report = (folder / "report.txt").read_text("utf-8")
+        assert report.count("FAILED") == 2
+        assert other not in report
+        (page,) = folder.glob("*.html")
+        assert f" {page.name} " in report
 
 
 @pytest.mark.slow
