@@ -164,7 +164,7 @@ def test_server_exits_if_its_given_port_is_busy() -> None:
             timeout=DEADLINE,
             check=False,
         )
-    assert (ended.returncode, ended.stdout) == (1, "")
+    assert (ended.returncode, ended.stdout) == (2, "")
     (line,) = ended.stderr.splitlines()
     assert port in line
     assert "RAFTVIZ_PORT" not in line
