@@ -412,3 +412,22 @@ test.slow('after a reload and an Undo, leaving an experiment returns to its step
   await page.act('forward');
   assert.deepEqual([page.model().seq, page.model().step], [seq, step]);
 });
+
+for (const roundTrip of [40, 240]) {
+  test.slow(
+    `one press of Restart brings all nodes back together, with a round trip of ${roundTrip} ms`,
+    async (context) => {
+      const room = await startPages(context, { roundTrip });
+      const page = await room.open({ lesson: 'what-is-consensus' });
+      await room.until(() => page.model().room);
+      await page.act('lessonStep', { index: page.model().lesson.steps.length - 1 });
+      await page.act('command', { command: { crash: 'node1' } });
+      await room.until(() => runningNodes(page).length === 1 && page.model().live);
+      await page.act('pause');
+      await page.act('task', { index: 1 });
+      page.dispatch({ type: 'gesture', commands: [{ restart: 'node1' }, { restart: 'node2' }] });
+      await room.until(() => runningNodes(page).length > 1);
+      await room.until(() => runningNodes(page).length === 3, roundTrip + 400);
+    },
+  );
+}
