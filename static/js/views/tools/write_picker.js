@@ -79,8 +79,20 @@ export function requestCommands(model, count, { kind, body, to, client, retries 
   return isUsual ? [...usual.slice(0, -1), request(route.client)] : [...setup, request(sender)];
 }
 
+/** Returns a key that no node stores or has in its log. @param {Model} model */
+function unusedKey({ view }) {
+  const used = Object.values(view.nodes).flatMap(({ stateMachine, log }) => [
+    ...Object.keys(stateMachine ?? {}),
+    ...(log ?? []).flatMap(({ set = {}, cas }) => (cas ? [cas.key] : Object.keys(set))),
+  ]);
+  let key = 'lock';
+  for (let number = 2; used.includes(key); number += 1) key = `lock${number}`;
+  return key;
+}
+
 /**
  * Creates the fields for a request's arguments. Until the key is edited, a read suggests the one that was used last.
+ * A compare-and-set suggests an unused one, because it starts out expecting no value.
  * @param {Model} model
  * @param {{key: string, value: number}} next The write that the button would send.
  */
@@ -98,12 +110,14 @@ function argumentFields(model, next) {
     value: field(t('form.value'), value),
     mode: field(t('form.how'), mode),
   };
+  /** @type {Partial<Record<Kind, string>>} */
+  const suggestedKeys = { write: next.key, cas: unusedKey(model) };
   return {
     fields: Object.values(fields),
     /** @param {Kind} kind */
     show(kind) {
       for (const [name, each] of Object.entries(fields)) hide(each, !ARGUMENTS[kind].includes(name));
-      attr(key, 'value', kind === 'write' ? next.key : latestKey(model));
+      attr(key, 'value', suggestedKeys[kind] ?? latestKey(model));
     },
     /** @param {Kind} kind @returns {object|string} The arguments, or an error message. */
     read(kind) {

@@ -201,3 +201,19 @@ test.slow("the form reads locally by default in ZAB, and in the cluster's mode e
     assert.equal(sent.at(-1).read.mode, mode);
   }
 });
+
+test.slow('a compare-and-set suggests a key that is neither stored nor in a log', async () => {
+  const room = await openRoom({ sandbox: { nodes: 3, seed: 1 } });
+  await room.run({ advance: 1000 });
+  await room.run({ write: { key: 'lock', value: 1 } });
+  const sent = [];
+  const send = (commands) => sent.push(...commands);
+  for (let count = 0; count < 2; count += 1) {
+    createWritePicker(room.model, () => 0, send, { command: 'cas' }).dispatchEvent(new window.Event('submit'));
+    await room.run(sent.at(-1));
+  }
+  assert.deepEqual(
+    sent.map(({ cas }) => cas.key),
+    ['lock2', 'lock3'],
+  );
+});
