@@ -92,9 +92,9 @@ export function createStage(root, dispatch) {
     async () => (await import('./answer_arrows.js')).createAnswerArrows(root),
     (/** @type {Model} */ model, /** @type {Layout} */ _layout) => model.question !== null,
   );
-  const answerNodes = createWhenIdle(
-    async () => (await import('./answer_nodes.js')).createAnswerNodes(root),
-    (/** @type {Model} */ model, /** @type {Layout} */ _layout) => model.question !== null,
+  const nodesInView = createWhenIdle(
+    async () => (await import('./nodes_in_view.js')).createNodesInView(root),
+    (/** @type {Model} */ model, /** @type {Layout} */ _layout) => model.question !== null || model.task !== null,
   );
   /** @type {import('../../stage/sides.js').Partition} */
   let partition = { wall: null, button: null, boxes: [], wallAreas: [] };
@@ -160,7 +160,7 @@ export function createStage(root, dispatch) {
     if (layout !== previous) updateVisibility(layout);
     placeHealButton(partition.button);
     answerArrows.update(model, layout);
-    answerNodes.update(model, layout);
+    nodesInView.update(model, layout);
     keyboard.update(model, layout);
     if (
       layout !== previous ||

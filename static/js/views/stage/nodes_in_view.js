@@ -1,6 +1,8 @@
-/** Keeps the nodes that Why? is about in view, where its answer leaves the stage too little height for all of them. */
+/** Keeps the nodes that Why? or a lesson's task is about in view, where the stage is too low for all of them. */
 
 import { nextFrame } from '../../lib/frame_loop.js';
+import { closingTask } from '../../queries/lesson/experiment.js';
+import { latestMoment } from '../../queries/run/moments.js';
 import { sourceEvent } from '../../queries/why/why_question.js';
 
 /** @import { Model, Question } from '../../types.js' */
@@ -22,19 +24,33 @@ function subjectsOf(model, question) {
 }
 
 /**
- * Creates the view that scrolls the stage to the nodes of an answer.
+ * Lists the nodes to keep in view, ending with the most important one. A task's text has its nodes marked as links.
+ * @param {Model} model
+ * @param {Question|null} question The question whose answer is shown, if any.
+ * @returns {string[]}
+ */
+function nodesToShow(model, question) {
+  if (question) return [...model.nodes, ...subjectsOf(model, question)];
+  if (closingTask(model) === null) return [];
+  const links = [...document.querySelectorAll('#lesson .lesson-text [data-link]')];
+  return [...(latestMoment(model)?.nodes ?? []), ...links.flatMap((link) => link.getAttribute('data-link') ?? [])];
+}
+
+/**
+ * Creates the view that scrolls the stage to the nodes of an answer or a task.
  * @param {HTMLElement} stage
  * @returns {{update: (model: Model, layout: Layout) => void}}
  */
-export function createAnswerNodes(stage) {
+export function createNodesInView(stage) {
   const scroller = /** @type {HTMLElement} */ (stage.parentElement);
   const foot = /** @type {HTMLElement} */ (scroller.querySelector('.stage-foot'));
-  /** The cards to show. If they do not all fit, the later ones win. @type {Array<{y: number, height: number}>} */
-  let boxes = [];
+  /** Lists the cards to show. If they do not all fit, the later ones win. @type {() => Array<{y: number, height: number}>} */
+  let listCards = () => [];
   /** @type {unknown[]} */
   let shown = [];
 
   function scroll() {
+    const boxes = listCards();
     if (boxes.length === 0) return;
     const visibleHeight =
       scroller.clientHeight - (getComputedStyle(foot).position === 'sticky' ? foot.offsetHeight : 0);
@@ -48,13 +64,15 @@ export function createAnswerNodes(stage) {
   return {
     update(model, layout) {
       const question = model.inspect && model.tab === 'panel-why' ? model.question : null;
+      const task = closingTask(model);
+      const moment = task === null ? null : latestMoment(model);
       // Playback must not undo the user's own scrolling at each event.
-      const inputs = [question, layout, model.playing || model.seq];
+      const inputs = [question, layout, task, moment, question && (model.playing || model.seq)];
       if (inputs.every((each, index) => each === shown[index])) return;
       shown = inputs;
-      const nodes = question ? [...model.nodes, ...subjectsOf(model, question)] : [];
-      boxes = nodes.flatMap((id) => layout.boxes[id] ?? []);
-      if (question) nextFrame(scroll); // A banner above the stage may appear in this frame.
+      listCards = () => nodesToShow(model, question).flatMap((id) => layout.boxes[id] ?? []);
+      // A banner above the stage may appear in this frame, and the task's text is drawn after the stage.
+      if (question || task !== null) nextFrame(scroll);
     },
   };
 }
