@@ -30,7 +30,7 @@ import { downloadLecture } from '../share/lecture_download.js';
  * @property {string} [source] Any other lesson.
  * @property {string} [sandbox] A sandbox's settings, as in the query of its URL.
  * @property {number} [first] The first step, counting from 1.
- * @property {number} [last] Without it, the run goes on to the lesson's end.
+ * @property {number} [last] Without it, the run continues to the lesson's end.
  */
 
 /** @typedef {{pages: DeckPage[], runs: DeckRun[]}} Deck */
