@@ -63,15 +63,19 @@ def stem(found: Reproduction) -> str:
 
 
 def to_session(found: Reproduction, title: str) -> session.Session:
-    """Return a failure's run as a session that opens at the first wrong step, or at the failure."""
+    """Return a failure's run as a session that opens after the first wrong step, or at the failure.
+
+    In the middle of a step, the picture would lack some of the node's response, such as the election
+    that a stale vote wins, and the caption would still describe an earlier step.
+    """
     saved = session.Session.of(found.simulation, title)
-    return replace(saved, moment=session.Moment(saved.lines[0].id, _first_event(found)))
+    opening = found.end_of_first_wrong_step if found.mistake else _first_event(found)
+    return replace(saved, moment=session.Moment(saved.lines[0].id, opening))
 
 
 def _first_event(found: Reproduction) -> int:
-    """Return the first event after which the cluster shows what the page's banner says."""
-    mistake = found.mistake
-    seq = (mistake.visible_from or mistake.seq) if mistake else found.failure.seq
+    """Return the event that the page's banner is about, and from which it is shown."""
+    seq = found.mistake.seq if found.mistake else found.failure.seq
     return min(seq, len(found.simulation.event_log))
 
 

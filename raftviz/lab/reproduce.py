@@ -90,14 +90,26 @@ class Reproduction:
         return bool(mistake and mistake.is_departure and departure and departure.is_warning)
 
     @property
+    def end_of_first_wrong_step(self) -> int:
+        """The last event of the node's response to the input that led to the first wrong step."""
+        assert self.mistake
+        events, last = self.simulation.event_log, self.mistake.seq
+        # One command can deliver several messages in a single step of the engine.
+        for event in events[last:]:
+            if event.step != events[last - 1].step or event.kind in INPUTS:
+                break
+            last = event.seq
+        return last
+
+    @property
     def fails_in_first_wrong_step(self) -> bool:
-        """Whether the input that led to the first wrong step also caused the violation or fault."""
+        """Whether the input that led to the first wrong step also caused the violation."""
         if self.mistake is None:
             return False
-        later = self.simulation.event_log[self.mistake.seq : self.failure.seq]
-        if not later or later[-1].kind not in (ev.INVARIANT_VIOLATED, ev.PROGRAM_FAILED):
+        if not self.mistake.seq < self.failure.seq <= self.end_of_first_wrong_step:
             return False
-        return not any(event.kind in (*INPUTS, ev.COMMAND) for event in later)
+        # A missed deadline is reported at the latest event, whatever that is.
+        return self.simulation.event_log[self.failure.seq - 1].kind == ev.INVARIANT_VIOLATED
 
     @property
     def fault(self) -> str | None:

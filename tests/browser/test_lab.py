@@ -124,7 +124,7 @@ def test_failure_page_opens_at_the_wrong_step_and_why_agrees(
     page.goto(file.as_uri())
     banner = page.locator("#violation")
     expect(banner).to_contain_text(mistake + consequence)
-    assert room.model("seq") == found.mistake.seq
+    assert room.model("seq") == found.end_of_first_wrong_step
     banner.get_by_role("button").click()
     expect(page.locator(".why-answer")).to_have_text(mistake)
     page.evaluate(f"raftviz.seekSeq({found.mistake.seq - 1})")

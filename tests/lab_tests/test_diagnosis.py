@@ -240,7 +240,9 @@ def test_reports_and_the_saved_run_give_the_same_diagnosis() -> None:
     result = StageResult(2, {found.failure.scene: "failed"}, finding=found)
     content = failure_file.dumps(found, "title", 1, 0)
     diagnosis = opened(content)["diagnosis"]
-    assert diagnosis["event"] == json.loads(content)["moment"]["event"] == found.mistake.seq
+    assert diagnosis["event"] == found.mistake.seq
+    opening = found.simulation.event_log[json.loads(content)["moment"]["event"] - 1]
+    assert (opening.kind, opening.node) == ("message_sent", found.mistake.sentence.params["node"])
     for lang, (mistake, consequence) in diagnosis["paragraphs"].items():
         assert mistake == found.mistake.sentence.localize(lang)
         assert found.failure.text(lang) in consequence

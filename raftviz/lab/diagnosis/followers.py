@@ -1,7 +1,5 @@
 """Mistakes in handling AppendEntries and InstallSnapshot."""
 
-from dataclasses import replace
-
 from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
 from raftviz.lab.diagnosis.history import Fields, History, Mistake, holds, mistake, term_at
@@ -23,7 +21,9 @@ class FollowerRules:
         """Return the leader of a follower's term, unless the step only restores the follower."""
         if step.after.role == LEADER or step.input.kind == ev.RESTARTED or step.after.crashed:
             return None
-        return self._history.leaders.get(step.after.term)
+        leader = self._history.leaders.get(step.after.term)
+        # A leader that has stepped down within its term has no other log to be compared with.
+        return leader if leader and leader[0] != step.node else None
 
     def acknowledgment(self, step: NodeStep) -> Mistake | None:
         """Blame a successful reply from a node that lacks the entries that it acknowledges."""
@@ -55,8 +55,7 @@ class FollowerRules:
         is_deferred = installs and step.message_type != APPEND_ENTRIES
         if step.message_type == INSTALL_SNAPSHOT or is_deferred:
             case = "snapshot.one" if len(lost) == 1 else "snapshot"
-            deleted = mistake("deleted", events[0], case, **facts)
-            return replace(deleted, visible_from=events[-1].seq)
+            return mistake("deleted", events[0], case, **facts)
         case = "one" if len(lost) == 1 else ""
         return mistake("deleted", events[0], case, advice=advice("deleted", step), **facts)
 

@@ -24,8 +24,6 @@ class Mistake:
     """The kind of mistake, such as "deleted". Graders' scripts depend on it."""
     is_departure: bool = field(default=False, kw_only=True)
     """Whether the step is the failure's `departure`, which no rule of the diagnosis found."""
-    visible_from: int | None = field(default=None, kw_only=True)
-    """A later event of the step, if the cluster does not show all that the sentence says before it."""
 
 
 Rule = Callable[[NodeStep], Mistake | None]

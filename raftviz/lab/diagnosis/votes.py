@@ -1,7 +1,6 @@
 """Mistakes in requesting, granting and counting votes."""
 
 from collections import defaultdict
-from dataclasses import replace
 
 from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
@@ -92,8 +91,7 @@ class VoteRules:
             return None
         if request["term"] < term:
             facts = {"other": voter.node, "term": term, "sent": request["term"]}
-            victory = self._history.events(step, ev.ROLE_CHANGED)[-1]
-            return replace(mistake("stale_vote", step.input, **facts), visible_from=victory.seq)
+            return mistake("stale_vote", step.input, **facts)
         if voter.after.term < term:
             event, _ = self._history.sent(voter, "RequestVote", reply=True)[-1]
             return mistake("kept_term", event, other=step.node, term=term, own=voter.after.term)

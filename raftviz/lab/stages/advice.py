@@ -12,7 +12,7 @@ APPEND_ENTRIES, APPEND_REPLY = "AppendEntries", "AppendEntriesReply"
 INSTALL_SNAPSHOT, SNAPSHOT_REPLY = "InstallSnapshot", "InstallSnapshotReply"
 REQUEST_VOTE, VOTE_REPLY = "RequestVote", "RequestVoteReply"
 
-_ADVICE = {
+_ADVICE: dict[str, dict[str, str]] = {
     "candidate": {APPEND_ENTRIES: "advice.candidate"},
     "commit_lowered": {
         APPEND_ENTRIES: "advice.commit_lowered",
