@@ -27,6 +27,7 @@ def write_failure_run(
     if arguments.json or arguments.junit or getattr(arguments, "gradescope", None):
         # A grader may copy one submission after another to the same path. A report names these
         # files, so only the same failure may replace them.
+        _remove_if_same(Path(arguments.output, f"{stem}.json"), source, content)
         source = Source(source.paths, [_checksum(content.encode())])
     try:
         return _write_run(Path(arguments.output), stem, source, content)
@@ -44,20 +45,36 @@ def put_away_fixed(arguments: argparse.Namespace, result: StageResult, seed: int
     source, target, has_moved = _source(arguments), Path(arguments.output, _EARLIER), False
     for folder in (Path(arguments.output), _subfolder(arguments, source)):
         for run in sorted(folder.glob(f"stage{result.stage}-*.json")):
-            if not SessionOutput(str(run), source).is_unedited():
+            if not (own := _own_files(run, source)):
                 continue
-            content, page = run.read_bytes(), run.with_suffix(".html")
+            content = run.read_bytes()
             failure = json.loads(content)["failure"]
             is_stricter = failure["exploring"] or (failure.get("strict") and not arguments.strict)
             if is_stricter or failure["seed"] != seed or failure["schedule"] > result.schedules:
                 continue  # This test did not try it again.
-            own = [run, page] if PageOutput(str(page), source).is_unedited() else [run]
             with suppress(OSError):  # The pass matters more than the old files.
                 target.mkdir(exist_ok=True)
                 for file in own:
                     file.replace(target / f"{run.stem}-{_checksum(content)[:8]}{file.suffix}")
                 has_moved = True
     return target if has_moved else None
+
+
+def _remove_if_same(run: Path, source: Source, content: str) -> None:
+    """Make way for a report's files, if a test without a report has saved this very failure."""
+    own = _own_files(run, source)
+    if own and run.read_text("utf-8").startswith(content.removesuffix(SessionOutput.ending)):
+        with suppress(OSError):  # The new files then go into a subfolder.
+            for file in own:
+                file.unlink()
+
+
+def _own_files(run: Path, source: Source) -> list[Path]:
+    """Return a saved run if it is this program's and unedited, with its page if that is too."""
+    if not SessionOutput(str(run), source).is_unedited():
+        return []
+    page = run.with_suffix(".html")
+    return [run, page] if PageOutput(str(page), source).is_unedited() else [run]
 
 
 def _words(arguments: argparse.Namespace) -> list[str]:

@@ -5,7 +5,6 @@ import hashlib
 import os
 import posixpath
 import shutil
-import subprocess
 import tempfile
 from collections import deque
 from collections.abc import Sequence
@@ -34,9 +33,9 @@ from raftviz.errors import Error, format_user_value
 from raftviz.i18n.console import console_text
 from raftviz.lab.command import wrap_command
 from raftviz.lab.confinement import Paths, confinement_warning, has_wrapper
-from raftviz.lab.environment import inherited_variables
 from raftviz.lab.mit.toolchain import find_go
 from raftviz.lab.submissions.entry_point import EntryPoint, find_entry_point
+from raftviz.lab.submissions.go_cache import fill_go_cache
 from raftviz.lab.submissions.owners import Work, work_by_student
 from raftviz.lab.submissions.unpacking import Files, read_files
 from raftviz.utils.version import VERSION
@@ -49,8 +48,6 @@ _SETTINGS = (
     "mit",
 )  # fmt: skip
 """The options that can change a grade."""
-
-_USUAL_GO_PACKAGES = ("bufio", "encoding/json", "fmt", "log", "math/rand", "slices", "time")
 
 
 def grade_download(arguments: argparse.Namespace) -> int:
@@ -187,7 +184,7 @@ class _Grader:
                 scratch.chmod(0o711)
             if works and self._arguments.command[:1] == ["go"]:
                 _say("lab.grade.go", self._lang)
-                self._go_cache = _fill_go_cache(scratch / "go-cache")
+                self._go_cache = fill_go_cache(scratch / "go-cache")
             try:
                 doubtful = self._test_all(works, scratch, workers)
                 self._test_all(doubtful, scratch, 1)
@@ -264,19 +261,6 @@ class _Grader:
         print(f"[{self._done}/{self._total}] {_grade_line(row, lang)}", flush=True)
         for path in edited:
             warn("lab.grade.edited", lang, path=str(path))
-
-
-def _fill_go_cache(folder: Path) -> Path:
-    """Compile the usual part of Go's standard library, which would outlast a node's time limit."""
-    folder.mkdir()
-    subprocess.run(
-        ["go", "build", *_USUAL_GO_PACKAGES],
-        cwd=folder,
-        env={**inherited_variables(), "GOCACHE": str(folder)},
-        capture_output=True,
-        check=False,  # Each submission's report would show what is wrong with Go.
-    )
-    return folder
 
 
 def _grade_line(row: Row, lang: str) -> str:
