@@ -37,7 +37,7 @@ def lecture_room(protocol: str, theme: str, seed: int) -> RoomHarness:
 def lecture_run(protocol: str, theme: str, seed: int) -> Simulation:
     """Return a sandbox's run, in which a theme adds its own moves to the everyday ones.
 
-    The themes are `everyday`, `wipes`, `bugs`, `members` and `waits`.
+    The themes are `everyday`, `wipes`, `bugs`, `members`, `snapshots` and `waits`.
     """
     rng = random.Random(f"{protocol} {theme} {seed}")
     usual = Simulation(protocol=protocol)
@@ -68,6 +68,7 @@ class _Lecturer:
             "wipes": [self.wipe] * 3,
             "bugs": [self.depose] * 3,
             "members": [self.change_members] * 4,
+            "snapshots": [self.snapshot] * 4,
             "waits": [self.wait],
         }
         moves = everyday * 2 + [self.tinker, *special[theme]]
@@ -162,6 +163,16 @@ class _Lecturer:
         node = self.rng.choice((self.target(), self.node()))
         yield from ({"wipe": node}, {"advance": self.rng.choice(PAUSES_MS)})
         if self.rng.random() < 0.8:
+            yield {"restart": node}
+
+    def snapshot(self) -> Iterator[Command]:
+        """Compact a log while a node lags behind, and then often crash or wipe a node."""
+        node, lagging = self.rng.choice((self.target(), self.node())), self.node()
+        yield {"isolate": lagging}
+        yield from self.write()
+        yield from ({"advance": 200}, {"snapshot": node}, {"heal": True}, {"advance": 200})
+        if self.rng.random() < 0.7:
+            yield {self.rng.choice(("crash", "wipe")): node}
             yield {"restart": node}
 
     def change_members(self) -> Iterator[Command]:

@@ -267,6 +267,15 @@ def applied(sim, event, said):
     return message["from"] == said["peer"] and announced >= event.data["index"]
 
 
+def learned(sim, event, said):
+    """The last message was from that peer, and reported the slot as chosen or carried its value."""
+    message, index = received(sim, event)[-1], event.data.get("index") or event.data["to"]
+    slots = [message.get("chosen") or 0]
+    if message["type"] != "Accept":
+        slots += [each["index"] for each in message["entries"]]
+    return message["from"] == said["peer"] and max(slots) >= index
+
+
 def confirmed(sim, event, said):
     """The node has committed and applied the write that it answers."""
     node, asked = (
@@ -297,6 +306,8 @@ CLAIMS = {
     "deposed.partition": [overtaken, election_in, elected_across_partition],
     "cutOff": [cut_off],
     "applied": [applied],
+    "applied.chosen": [learned],
+    "learned": [learned],
     "committed": [stored],
     "committed.earlier": [stored, is_earlier],
     "committed.joint": [stored],
@@ -351,6 +362,7 @@ def test_every_summary_occurs_and_is_true():
     second = ({"timeout": "node2"}, SETTLE, {"write": {"key": "y", "value": 2, "to": "node2"}})
     runs += [
         failover("raft", fault="pause"),
+        scripted(WRITE, SETTLE, protocol="paxos"),
         scripted(*ELECT, {"timeout": "node2"}, SETTLE),
         scripted(*ELECT, WRITE, {"deliver": {"to": "node2"}}, {"crash": "node1"}, *second, SETTLE),
         scripted(*ELECT, {"remove_node": "node5"}, SETTLE, options={"membership": "joint"}),

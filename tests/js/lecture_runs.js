@@ -5,12 +5,13 @@ import { openBareRoom } from './room_page.js';
 
 /** @typedef {{protocol: string, theme: string, seed: number}} LectureRun */
 
-const THEMES = ['everyday', 'shorthand', 'wipes', 'bugs', 'members', 'waits'];
+const THEMES = ['everyday', 'shorthand', 'wipes', 'bugs', 'members', 'snapshots', 'waits'];
 
 const SEEDS = [1, 2, 3, 4];
 
 function hasTheme({ orders, mistakes }, theme) {
   if (theme === 'members') return orders.includes('add_node');
+  if (theme === 'snapshots') return orders.includes('snapshot');
   return theme !== 'bugs' || Object.keys(mistakes).length > 0;
 }
 
@@ -31,6 +32,7 @@ export const LECTURE_RUNS = Object.values(PROTOCOLS).flatMap((protocol) =>
 export const SAMPLE_RUNS = [
   { protocol: 'raft', theme: 'members', seed: 1 },
   { protocol: 'multipaxos', theme: 'shorthand', seed: 1 },
+  { protocol: 'multipaxos', theme: 'snapshots', seed: 1 },
   { protocol: 'zab', theme: 'everyday', seed: 1 },
   { protocol: 'paxos', theme: 'bugs', seed: 1 },
   { protocol: 'primary-backup', theme: 'wipes', seed: 1 },

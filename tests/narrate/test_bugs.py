@@ -65,8 +65,8 @@ LOG: dict[str, tuple[str, str]] = {
     ),
     "trust-chosen-index": (
         "This is an injected bug: not all of them are from this leader's ballot.",
-        "node1 learns from the leader that all slots through 1 are chosen. It accepted their values "
-        "in this same ballot",
+        "node1 learns from the leader that all slots through 1 are chosen. It accepted the newly "
+        "chosen values in this same ballot",
     ),
     "apply-over-gap": (
         "node1 applies all slots through 2 even though some are not known to be chosen.",

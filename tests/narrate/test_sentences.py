@@ -253,7 +253,7 @@ def test_election() -> None:
         "node1 becomes a candidate for term 1.",
         "node1 votes for itself in term 1.",
         "node1 requests node2's vote for term 1. node1's log is empty.",
-        "node2 sees term 1 in a message from node1. It adopts the higher term and is free to vote in it.",
+        "node2 sees term 1 in a message from node1. It adopts the higher term, which resets its vote.",
         "node2 votes for node1 in term 1: it has not voted for any other candidate in this term, "
         "and node1's log is at least as up to date as its own.",
         "node1 receives node2's vote for term 1.",

@@ -5,6 +5,7 @@
 
 import { changesRule, differsFromRaft } from '../run/changed_rules.js';
 import { entryLabel, nodeList } from '../words/format.js';
+import { entryAt } from '../cluster/log.js';
 import { isAsking, kindOf, supportersOf } from '../cluster/protocol.js';
 import { quorumSize } from '../cluster/quorums.js';
 import { COUNTING_EVENTS, causesOf, inOrder } from '../run/causes.js';
@@ -12,7 +13,7 @@ import { decisionsBehind, withRuleUses } from './rule_causes.js';
 import { explainCommit } from './commit_answer.js';
 import { timersRun } from '../cluster/timers.js';
 import { requestText } from '../words/request_text.js';
-import { electorateOf, faultBehind, isSilenced } from './run_facts.js';
+import { electorateOf, faultBehind, isCopy, isSilenced } from './run_facts.js';
 import { explainStepDown } from './step_down_answer.js';
 
 /** @import { Model, WireEvent } from '../../types.js' */
@@ -42,6 +43,9 @@ const MAX_LOOKAHEAD = 1000;
 
 /** Events that only carry news from one step to the next. */
 const ROUTINE = new Set(['message_sent', 'message_delivered', 'leader_known']);
+
+/** The reasons for which a node advances its commit index on another node's word. */
+const TOLD = new Set(['leader_commit', 'leader_chosen', 'learned']);
 
 /** @param {WireEvent} event */
 export const isElectionTimer = ({ kind, data }) => kind === 'timer_fired' && data.name === 'election';
@@ -132,16 +136,26 @@ function summarizeElection(run, { seq, node, data }, leader) {
 }
 
 /**
- * Summarizes why a follower applied an entry.
+ * Summarizes from whom a node learned that an entry is committed or chosen.
+ * @param {Run} run
  * @param {WireEvent[]} causes The event and its causes.
  * @returns {Summary|null}
  */
-function summarizeApplied(causes) {
-  const [{ kind, data, node }] = causes;
+function summarizeLearning(run, causes) {
+  const [{ seq, kind, data, node }] = causes;
+  const isApplied = kind === 'applied' && !data.duplicate;
+  if (!isApplied && !(kind === 'index_changed' && data.why === 'learned')) return null;
   const input = causes.findIndex((each) => each.kind === 'message_delivered');
-  if (input < 0 || kind !== 'applied' || data.duplicate) return null;
-  if (!causes.slice(1, input).some((each) => each.data.why === 'leader_commit')) return null;
-  return ['why.answer.applied', { node: String(node), peer: causes[input].data.from, entry: entryLabel(data.entry) }];
+  if (input < 0 || !causes.slice(0, input).some((each) => TOLD.has(each.data.why))) return null;
+  const { nodes } = run.viewAt(seq);
+  const peer = causes[input].data.from;
+  const entry = isApplied ? data.entry : entryAt(nodes[String(node)], data.to);
+  // With an injected bug, the peer may have meant another entry at that index.
+  const meant = entry && nodes[peer] && entryAt(nodes[peer], entry.index);
+  if (!entry || (meant && !isCopy(run, entry, meant))) return null;
+  const params = { node: String(node), peer, entry: entryLabel(entry) };
+  if (!isApplied) return ['why.answer.learned', params];
+  return [run.protocol.owned ? 'why.answer.applied.chosen' : 'why.answer.applied', params];
 }
 
 /**
@@ -193,7 +207,7 @@ function answerByProtocol(run, event) {
     (isAsking(event.data.to) || kindOf(event.data.to) === 'leading');
   const { summary, voters } = isElection
     ? summarizeElection(run, event, timer?.node === event.node ? leader : null)
-    : { summary: summarizeApplied(causes), voters: [] };
+    : { summary: summarizeLearning(run, causes), voters: [] };
   const votes = votesFor(run, event, voters);
   const own = votes.length > 0 ? steps.filter(({ node }) => node === null || node === event.node) : steps;
   return { summary, steps: inOrder([...fault, ...own, ...votes]), votes };

@@ -10,9 +10,6 @@ import { causesOf } from '../run/causes.js';
 /** @typedef {{conclusion: string, sources: string[]}} Conclusion */
 /** @typedef {Conclusion & {event: WireEvent, title: string}} Rejection */
 
-/** Number of causes to search for a rejection. Its effects follow closely. */
-const MAX_CAUSE_DEPTH = 7;
-
 /**
  * For each reason, the rules that lead to it. Its conclusion may be false if one of them is changed.
  * @type {Record<string, string[]>}
@@ -75,13 +72,24 @@ function explainAppend(reason) {
 }
 
 /**
- * Explains a denied vote or rejected AppendEntries request in an event's causal chain.
+ * Returns an event's causes back to the sending of the message that it responds to. An earlier rejection is beside the
+ * point: a follower's commitIndex rises on the leader's retry, and not on the rejection that led to that retry.
+ * @param {WireEvent[]} chain The event and its causes.
+ */
+function directCauses(chain) {
+  const input = chain.findIndex(({ kind }) => kind === 'message_delivered');
+  const end = chain.findIndex(({ kind }, at) => kind === 'timer_fired' || (kind === 'message_delivered' && at > input));
+  return end < 0 ? chain : chain.slice(0, end);
+}
+
+/**
+ * Explains a denied vote or rejected AppendEntries request that an event is, or responds to.
  * @param {Pick<Model, 'event'|'viewAt'>} model
  * @param {WireEvent[]} chain The event in question and its causes.
  * @returns {Rejection|null} Null if nothing was rejected.
  */
 export function explainRejection(model, chain) {
-  for (const event of chain.slice(0, MAX_CAUSE_DEPTH)) {
+  for (const event of directCauses(chain)) {
     const { kind, data } = event;
     const node = String(event.node);
     const rules = RULES_USED[data.why ?? data.reason];

@@ -1,6 +1,6 @@
 /** Defines the questions of "why?" in one table, and finds the event that answers a question. */
 
-import { entryLabel, isBareValue, value as printed } from '../words/format.js';
+import { entryLabel, isBareValue, milliseconds, value as printed } from '../words/format.js';
 import { t } from '../../lib/i18n.js';
 import { entryAt, snapshotIndex } from '../cluster/log.js';
 import { fieldLabel, hasLog, isAsking, kindOf } from '../cluster/protocol.js';
@@ -95,8 +95,32 @@ function latestVote(run, event, question) {
 /** @type {Lead} */
 const ownSentence = (model, source) => model.explain(source)?.text;
 
+/**
+ * Tells a cut in the past tense. The command's own sentence is about other links too, which may have changed since.
+ * @type {Lead}
+ */
+function cutSentence(model, source) {
+  const { command = {} } = commandBehind(model, source).data;
+  if (command.isolate) return t('why.link.isolated', { node: command.isolate });
+  if (command.partition || command.split) return t('why.link.partitioned');
+  return t('why.link.severed', { time: milliseconds(source.time) });
+}
+
 /** @type {Lead} */
-const commandSentence = (model, source) => model.explain(commandBehind(model, source))?.text;
+function healedSentence({ viewAt }, { seq, time }, { from, to }) {
+  const wasCut = viewAt(seq - 1).links[`${from}>${to}`]?.cut;
+  return wasCut ? t('why.link.healed', { time: milliseconds(time) }) : undefined;
+}
+
+/**
+ * Dates a request's failure, because its reason may have ended: a node that "is not the leader" can be elected.
+ * @type {Lead}
+ */
+function replySentence(model, source, params) {
+  const sentence = ownSentence(model, source, params);
+  if (!sentence || source.data.outcome === 'ok') return sentence;
+  return t('why.dated', { time: milliseconds(source.time), sentence });
+}
 
 /**
  * A wipe's own sentence is only about the disk, because it also explains values long after the restart.
@@ -134,16 +158,17 @@ const QUESTIONS = {
   store: { wording: 'why.whole', fact: askedField, unchanged: 'why.start', lead: resetSentence },
   vote: { wording: 'why.field', fact: latestVote, unchanged: 'why.start' },
   scalarField: { wording: 'why.field', fact: askedField, unchanged: 'why.start' },
+  log: { wording: 'why.whole', fact: nodeFields('log', 'snapshot'), unchanged: 'why.start' },
   otherField: { wording: 'why.whole', fact: askedField, unchanged: 'why.start' },
   entry: { wording: 'why.entry', fact: logEntry, unchanged: 'why.start' },
   gap: { wording: 'why.gap', fact: () => false, unchanged: 'why.gap.start' },
   pair: { wording: 'why.pair', fact: storedValue, unchanged: 'why.start', lead: resetSentence },
   bareValue: { wording: 'why.pair.bare', fact: storedValue, unchanged: 'why.start', lead: resetSentence },
   missingKey: { wording: 'why.pair.none', fact: storedValue, unchanged: 'why.pair.none.start', lead: resetSentence },
-  cutLink: { wording: 'why.link.cut', fact: linkCut, unchanged: 'why.start', lead: commandSentence },
-  link: { wording: 'why.link', fact: linkSettings, unchanged: 'why.link.start', lead: commandSentence },
+  cutLink: { wording: 'why.link.cut', fact: linkCut, unchanged: 'why.start', lead: cutSentence },
+  link: { wording: 'why.link', fact: linkSettings, unchanged: 'why.link.start', lead: healedSentence },
   waitingClient: { wording: 'why.waiting', fact: latestRequest, unchanged: 'why.before' },
-  answeredClient: { wording: 'why.client', fact: latestRequest, unchanged: 'why.before', lead: ownSentence },
+  answeredClient: { wording: 'why.client', fact: latestRequest, unchanged: 'why.before', lead: replySentence },
   newClient: { wording: 'why.client.none', fact: () => false, unchanged: 'why.client.start' },
   win: { wording: 'why.won', fact: askedEvent, unchanged: 'why.before' },
   event: { wording: 'why.event', fact: askedEvent, unchanged: 'why.before' },
@@ -177,6 +202,7 @@ function lookUpField({ viewAt, protocol }, { node: id, field, at }) {
   }
   const params = { node: id, field: fieldLabel(protocol, field) };
   if (node?.crashed && VOLATILE_FIELDS.has(field)) return [QUESTIONS.lostField, params];
+  if (field === 'log') return [QUESTIONS.log, params];
   if (!SCALAR_FIELDS.has(field)) return [field === 'stateMachine' ? QUESTIONS.store : QUESTIONS.otherField, params];
   const withValue = { ...params, value: node?.[field] ?? 'null' };
   if (field === 'vote' || field === 'votedFor') return [QUESTIONS.vote, withValue];
@@ -269,6 +295,8 @@ export function traceQuestion(model, question) {
   const [{ unchanged, lead }, params] = lookUp(model, question);
   const source = sourceEvent(model, question);
   if (!source && model.first > 1 && 'at' in question) return { origin: null, lead: t('why.unloaded') };
+  if (source?.kind === 'node_added' && question.kind === 'field')
+    return { origin: source, lead: t('why.added', params) };
   const createsNode = source && 'node' in question && !model.viewAt(source.seq - 1).nodes[question.node];
   if (!source || createsNode) return { origin: null, lead: t(unchanged, params) };
   return { origin: source, lead: lead?.(model, source, params) };

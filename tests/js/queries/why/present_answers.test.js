@@ -121,3 +121,39 @@ test('an election that the user forced at once is not blamed on the silence of a
   );
   assert.equal((await waited.ask(field(leader, 'state'))).keys.sentence, 'why.answer.votes.silence');
 });
+
+const link = (id) => ({ kind: 'link', id });
+
+test('a link is explained by what happened to it, and not by a state of the network that has ended', async () => {
+  const { ask } = await play(
+    { seed: 1, nodes: 5 },
+    ...[advance(600), { isolate: 'node1' }, { partition: [nodesNumbered(1, 3, 4), nodesNumbered(2, 5)] }],
+    { heal: 'node5' },
+  );
+  assert.equal((await ask(link('node1>node3'))).keys.sentence, 'why.link.healed');
+  assert.equal((await ask(link('node2>node3'))).keys.sentence, 'why.link.partitioned');
+  assert.match((await ask(link('node1>node2'))).sentence, /node1 was isolated/);
+});
+
+test('the link of an isolated leader names the node', async () => {
+  const { ask } = await play({ seed: 1 }, advance(600), { isolate: 'leader' });
+  assert.match((await ask(link('node1>node2'))).sentence, /node2 was isolated/);
+});
+
+test("an added node's first values are explained by its addition", async () => {
+  const { ask } = await play({ seed: 1 }, advance(600), write('x', 1), advance(200), { add_node: 'node4' });
+  for (const name of ['term', 'log']) assert.equal((await ask(field('node4', name))).keys.sentence, 'why.added');
+});
+
+test('a wiped log is explained by the wipe, although a snapshot had emptied it', async () => {
+  const commands = [advance(600), write('x', 1), advance(200), { snapshot: 'node1' }, { wipe: 'node1' }];
+  const { ask } = await play({ seed: 1 }, ...commands);
+  assert.ok((await ask(field('node1', 'log'))).origin.data.wiped);
+});
+
+for (const protocol of ['paxos', 'multipaxos']) {
+  test(`in ${protocol}, a value is explained by the node from which it was learned`, async () => {
+    const { ask } = await play({ protocol, seed: 1 }, advance(600), write('x', 1, { to: 'node2' }), advance(200));
+    assert.match((await ask({ kind: 'pair', node: 'node1', key: 'x' })).sentence, /from node2/);
+  });
+}

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 
 import { t } from '../../../../static/js/lib/i18n.js';
+import { milliseconds } from '../../../../static/js/queries/words/format.js';
 import { openBareRoom } from '../../room_page.js';
 import { test } from '../../suite.js';
 import { createAsker } from '../../views/inspect/why/questioning.js';
@@ -62,14 +63,15 @@ test('what never changed has no cause, and a run that is partly loaded cannot te
 
 test('a command explains a link that was cut or healed', async () => {
   const ask = await askerAfter({ isolate: 'node1' }, { heal: ['node1', 'node3'] });
-  assert.equal((await ask({ kind: 'link', id: 'node1>node2' })).keys.sentence, 'command.isolate');
-  assert.equal((await ask({ kind: 'link', id: 'node1>node3' })).keys.sentence, 'command.heal.link');
+  assert.equal((await ask({ kind: 'link', id: 'node1>node2' })).keys.sentence, 'why.link.isolated');
+  assert.equal((await ask({ kind: 'link', id: 'node1>node3' })).keys.sentence, 'why.link.healed');
 });
 
 test("a client's answer starts with the outcome, and then says why its leader stepped down", async () => {
   const ask = await askerAfter({ isolate: 'node2' }, WRITE, { advance: 600 }, { heal: true }, { advance: 200 });
   const { sentence, detail, origin, model, keys } = await ask({ kind: 'client', id: 'client' });
-  assert.deepEqual([origin.data.outcome, sentence], ['unknown', model.explain(origin).text]);
+  const dated = t('why.dated', { time: milliseconds(origin.time), sentence: model.explain(origin).text });
+  assert.deepEqual([origin.data.outcome, sentence], ['unknown', dated]);
   assert.equal(keys.detail, 'why.answer.deposed.partition', detail);
 });
 

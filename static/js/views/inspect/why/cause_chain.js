@@ -35,6 +35,19 @@ function foldCauses({ protocol }, { kind }, steps, adoption) {
   return needsRoom && steps.length > 2 ? steps.slice(-3, -1) : steps;
 }
 
+/** Events whose sentence says all that their command's does. */
+const RETOLD = new Set(['crashed', 'restarted', 'paused', 'resumed', 'message_dropped', 'message_delayed']);
+
+/**
+ * Removes each command that the next event only retells, as "node2 crashes." before "node2 crashes. It loses…".
+ * @param {WireEvent[]} events
+ */
+const withoutRetoldCommands = (events) =>
+  events.filter(({ kind, seq }, at) => {
+    const next = events[at + 1];
+    return !(kind === 'command' && next?.cause === seq && RETOLD.has(next.kind));
+  });
+
 /** Finds the story's moment for the step that contains an event. @param {Model} model @param {WireEvent} event */
 function momentOfStep(model, event) {
   const end = findStep(model, event.seq, -1)?.end ?? event.seq;
@@ -64,11 +77,11 @@ export function createCauseChain(dispatch, cursorSeq, redraw) {
   function history(model, question, origin, { steps, faults, intro: { heading, summary } }) {
     const causes = causesOf(model, origin);
     const adoption = adoptionCauses(model, origin);
-    const all = inOrder(withRuleUses(model, [...causes, ...steps, ...adoption.keys()]));
+    const all = withoutRetoldCommands(inOrder(withRuleUses(model, [...causes, ...steps, ...adoption.keys()])));
     const isRoot = isFromOutside(origin, steps);
     const folded = foldCauses(model, question, steps, [...adoption.keys()]);
     const shown = isRoot ? effectsOf(model, origin, revealLimit(model)) : expanded === question ? all : folded;
-    const chain = inOrder([...faults, ...shown]);
+    const chain = withoutRetoldCommands(inOrder([...faults, ...shown]));
     const isTruncated = (causes.at(-1)?.cause ?? model.first) < model.first && chain[0] === all[0];
     const { program } = model.session;
     const citing = inOrder([...chain, ...steps]); // The event in question may be folded away.

@@ -1,5 +1,6 @@
 // Asks every question that the page offers in seeded runs, and allows only the pairs of question and answer that
-// allowed_answers.txt lists. A true sentence about the wrong event is therefore a new pair.
+// allowed_answers.txt lists. A true sentence about the wrong event is therefore a new pair. Each answer's claims are
+// also checked against the replayed run (claims.js).
 //
 // To regenerate the list, run this file with UPDATE=yes. Then read the example of each new pair: is it true, and does
 // it answer the question?
@@ -11,6 +12,7 @@ import { isAsking } from '../../../../../static/js/queries/cluster/protocol.js';
 import { findStep } from '../../../../../static/js/queries/run/steps.js';
 import { LECTURE_RUNS, SAMPLE_RUNS, openLectureRun, runName } from '../../../lecture_runs.js';
 import { sampleOf, test } from '../../../suite.js';
+import { falseClaims } from './claims.js';
 import { iterAnswers, iterStateAnswers } from './questioning.js';
 
 const LIST = new URL('allowed_answers.txt', import.meta.url);
@@ -62,6 +64,7 @@ async function collectPairs(runs, question = iterAnswers) {
   for (const run of runs) {
     for await (const answer of question(await openLectureRun(run))) {
       assertSameSubject(answer, run);
+      assert.deepEqual(falseClaims(answer), [], `event ${answer.model.seq}:${exampleOf(answer, run)}`);
       const pair = pairOf(answer);
       if (!pairs.has(pair)) pairs.set(pair, exampleOf(answer, run));
     }

@@ -41,7 +41,7 @@ function stopsOf({ events, lesson, last }) {
 /** Composes an answer with each sentence's catalog key in place of its text. */
 function composeKeys(model, ...rest) {
   const explain = ({ say }) => (say ? { text: reasonsOf(say)[0][0], sources: [] } : null);
-  setLanguage('en', {});
+  setLanguage('en', { 'why.dated': '{sentence}' });
   try {
     return composeAnswer({ ...model, explain }, ...rest);
   } finally {
