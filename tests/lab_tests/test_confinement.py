@@ -239,7 +239,7 @@ def python_project(folder: str) -> None:
     venv.create(f"{folder}/.venv", symlinks=True)
     (packages,) = Path(folder, ".venv/lib").glob("*/site-packages")
     (packages / "myraft.pth").write_text(os.path.abspath(f"{folder}/src"))
-    node = f"import myraft.settings, os; os.system('cat {os.path.abspath('grades.csv')}')"
+    node = f"import myraft.settings, os; os.system('cat {os.path.abspath('grades.csv')} >&2')"
     write(
         {
             f"{folder}/pyproject.toml": "",
@@ -272,7 +272,9 @@ def test_command_from_a_venv_reads_its_project(folder: str, command: str) -> Non
 def test_venv_gives_no_folder_that_is_not_the_programs_project(obstacle: str, monkeypatch) -> None:
     python_project("course")
     file = "ann/node.py" if obstacle == "borrowed" else "course/ann/node.py"
-    write({"course/key": SECRET, file: "import os; os.system('echo started >&2; cat course/key')"})
+    write(
+        {"course/key": SECRET, file: "import os; os.system('echo started >&2; cat course/key >&2')"}
+    )
     if obstacle == "home":
         monkeypatch.setenv("HOME", os.path.abspath("course"))
     elif obstacle == "no pyproject.toml":
