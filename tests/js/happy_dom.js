@@ -22,7 +22,7 @@ export const closeWindows = () => Promise.all(openWindows.splice(0).map((window)
 export function useHappyDom() {
   const window = new Window({ url: 'http://localhost/' });
   openWindows.push(window);
-  const names = 'document location innerWidth innerHeight CSS MutationObserver Node Element HTMLElement';
+  const names = 'document location innerWidth innerHeight CSS MutationObserver Node Element HTMLElement PointerEvent';
   for (const name of `${names} HTMLInputElement SVGElement SVGGElement SVGRectElement`.split(' ')) {
     globalThis[name] = window[name];
   }
