@@ -214,7 +214,7 @@ class Room:
         button = self.button(name).and_(self.page.locator(":not(.tab-views *)"))
         if may_be_hidden and not button.is_visible():
             if name in OVERFLOW_ITEMS:
-                self.press("More options")
+                self.open_overflow()
             elif name in JUMP_ITEMS:
                 self.show_stepping()
                 self.press("Jump")
@@ -263,11 +263,27 @@ class Room:
             self.page.locator(".tab-bar > button:visible").click()
             self.settle()
 
+    def unfold(self, name: str) -> Locator:
+        """Wait for a dialog or a menu, show all of its folded choices, and return it."""
+        dialog = self.page.get_by_role("dialog", name=name, exact=True)
+        expect(dialog).to_be_visible()
+        while (folded := dialog.locator("details:not([open]) > summary")).count():
+            folded.first.click()
+        return dialog
+
+    def open_overflow(self) -> Locator:
+        """Open the header's overflow menu with its submenus, and return it."""
+        self.press("More options")
+        return self.unfold("More options")
+
+    def share(self) -> Locator:
+        """Open Share with the choices under More, and return it."""
+        self.press("Share")
+        return self.unfold("Share")
+
     def overflow(self, item: str) -> None:
         """Choose an item from the header's overflow menu."""
-        self.press("More options")
-        menu = self.page.get_by_role("dialog", name="More options")
-        menu.get_by_text(item, exact=True).click()
+        self.open_overflow().get_by_text(item, exact=True).click()
         self.settle()
 
     def arrange(self, name: str) -> None:

@@ -28,10 +28,9 @@ PLAYED = """async (data) => {
 
 
 def dialog(room: Room) -> Locator:
+    """Open Export with all of its choices, and return it."""
     room.page.keyboard.press("s")
-    found = room.page.get_by_role("dialog", name="Export")
-    expect(found).to_be_visible()
-    return found
+    return room.unfold("Export")
 
 
 def choose(sheet: Locator, group: str, name: str) -> None:

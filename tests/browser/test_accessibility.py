@@ -139,11 +139,10 @@ def check_dialogs(room: Room, _: Open) -> None:
     page = room.page
     for key, name in (("?", "Shortcuts"), ("s", "Export")):
         page.keyboard.press(key)
-        expect(page.get_by_role("dialog", name=name)).to_be_visible()
+        room.unfold(name)
         assert axe_violations(page, "dialog[open]", phone=True) == [], name
         page.keyboard.press("Escape")
-    room.press("Share")
-    expect(page.get_by_role("dialog", name="Share")).to_be_visible()
+    room.share()
     assert axe_violations(page, ":popover-open") == []
     page.keyboard.press("Escape")
 
@@ -177,7 +176,7 @@ def check_actions(room: Room, _: Open) -> None:
     assert axe_violations(page, "#tabs, #stage") == []
     page.keyboard.press("Escape")
     page.keyboard.press("p")
-    room.press("More options")
+    room.open_overflow()
     expect(room.button("Predict")).to_have_attribute("aria-pressed", "true")
     assert axe_violations(page, ":popover-open") == []
     page.keyboard.press("Escape")

@@ -121,7 +121,7 @@ def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
 
     # The link to this moment includes the comparison, and a branch can be compared instead.
     room.press("Share")
-    link = room.page.get_by_role("textbox", name="Current event")
+    link = room.page.get_by_role("textbox", name="Link to this step")
     expect(link).to_have_value(re.compile(r"/lesson/partition\?step=\d+&event=86&compare=paper$"))
     room.page.keyboard.press("Escape")
     room.tools()

@@ -41,8 +41,7 @@ def test_class_returns_to_its_poll_after_detours_and_a_restart(
             screen.wait_for(f"model.step === {step} && model.classroom.question?.open")
 
     expect_poll()
-    teacher.page.locator("#more-button").click()
-    teacher.button("Change a rule…").click()
+    teacher.open_overflow().get_by_role("button", name="Change a rule…").click()
     expect_everywhere("data-detour", "1")
     teacher.page.locator(".rules-pane textarea").fill("votes >= 2")
     teacher.page.keyboard.press("Enter")

@@ -128,7 +128,7 @@ def widths(page: Page, text: str, font: str) -> list[float]:
 def test_png_export_respects_size_theme_and_legend(open_room: Open, tmp_path: Path) -> None:
     room = open_room("/lesson/partition?step=9", viewport={"width": 390, "height": 844})
     room.press("Export")
-    sheet = room.page.get_by_role("dialog", name="Export")
+    sheet = room.unfold("Export")
     choose(sheet, "Content", "Space-time diagram")
     choose(sheet, "Format", "PNG")
     choose(sheet, "Size", "3×")
@@ -371,8 +371,7 @@ def test_long_session_opens_from_its_file(
 
 def links(room: Room) -> dict[str, str]:
     """Open the Share dialog and return its links by label."""
-    room.press("Share")
-    sheet = room.page.get_by_role("dialog", name="Share")
+    sheet = room.share()
     run = sheet.get_by_role("textbox", name="Permanent link to this run")
     expect(run).to_have_value(re.compile("/run#s="))
     found = {
@@ -398,7 +397,7 @@ def test_links_open_the_same_moment(
     room = open_room("/lesson/partition?step=9")
     room.page.keyboard.press("Shift+ArrowLeft")
     seq, view = room.model("seq"), room.model("view")
-    moment = links(room)["Current event"]
+    moment = links(room)["Link to this step"]
     assert moment.endswith(f"/lesson/partition?step=9&event={seq}")
     guest = context()
     other = open_link(guest, moment)
@@ -428,6 +427,24 @@ def test_links_open_the_same_moment(
     alone.wait_for(f"model.branch === 'b1' && model.seq === {seq}")
     assert alone.model("view") == view
     assert alone.model("role") == "presenter"
+
+
+def test_sandbox_shares_one_link_and_a_page_that_needs_no_server(
+    open_room: Open, context: Callable[..., BrowserContext], tmp_path: Path
+) -> None:
+    room = open_room("/sandbox?nodes=3&seed=1&play=no")
+    room.do("run_until: {leader: true}", "crash: 'node2'")
+    room.press("Share")
+    sheet = room.page.get_by_role("dialog", name="Share")
+    expect(sheet.get_by_role("textbox")).to_have_value(re.compile("/run#s="))
+    expect(sheet.get_by_role("button")).to_have_text(["Download HTML", "Copy"])
+    with room.page.expect_download() as download:
+        room.page.keyboard.press("Enter")
+    download.value.save_as(tmp_path / "run.html")
+    reader = Room(context(offline=True).new_page())
+    reader.page.goto((tmp_path / "run.html").as_uri())
+    expect(reader.node("node2", "crashed")).to_be_visible()
+    assert reader.model("view") == room.model("view")
 
 
 def test_damaged_link_shows_an_error(
@@ -472,6 +489,8 @@ def test_menu_and_download_record_a_step_for_each_turning_point(open_room: Open)
 
     room.press("Export")
     expect(dialog.get_by_role("radio", name="SVG")).to_be_checked()
+    expect(dialog.get_by_role("group").locator("legend:visible")).to_have_text(["Format"])
+    expect(dialog.locator(".takeaway-form").get_by_role("button")).to_have_text(["Save SVG"])
     room.page.keyboard.press("Escape")
     room.evaluate("localStorage.removeItem('raftviz:lessons')")  # A listed text needs no space.
     room.evaluate("void (Storage.prototype.setItem = () => { throw new Error('full'); })")

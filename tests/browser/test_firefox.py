@@ -52,6 +52,7 @@ def test_lesson_plays_and_its_downloads_open(window: Firefox, server: Server) ->
 
     window.press("More options")
     window.press("Export")
+    unfold_export(window)
     window.press("Run on one slide")
     slide = download(window, "SVG")
     window.press("Cluster")
@@ -83,8 +84,10 @@ def test_lesson_plays_and_its_downloads_open(window: Firefox, server: Server) ->
 def test_each_slide_is_one_wide_page(window: Firefox, server: Server, path: str) -> None:
     window.open(server.url + path)
     window.expect("window.raftviz?.model().connection", "open")
-    for name in ("More options", "Export", "Handout"):
-        window.press(name)
+    window.press("More options")
+    window.press("Export")
+    unfold_export(window)
+    window.press("Handout")
     window.expect("document.querySelector('.handout-preview section') !== null", True)
     window.evaluate("document.querySelector('[name=handout-format][value=slides]').click()")
     window.expect("document.querySelector('.handout-preview > *').dataset.format", "slides")
@@ -92,6 +95,12 @@ def test_each_slide_is_one_wide_page(window: Firefox, server: Server, path: str)
     assert slides > 1
     aspects = [width / height for width, height in page_sizes(window.print())]
     assert aspects == [pytest.approx(16 / 9, abs=0.01)] * slides
+
+
+def unfold_export(window: Firefox) -> None:
+    """Show the choices under More in the Export dialog."""
+    window.expect("document.querySelector('.takeaway[open]') !== null", True)
+    window.evaluate("document.querySelector('.takeaway summary').click()")
 
 
 def download(window: Firefox, kind: str) -> Path:

@@ -212,8 +212,10 @@ def test_printout_of_a_question_has_its_choices_and_its_step(open_room):
 
 
 def test_export_keeps_its_close_button_beside_the_title_on_a_phone(open_room):
-    sheet = dialog(open_room("/lesson/partition", viewport=PHONE, has_touch=True))
+    room = open_room("/lesson/partition", viewport=PHONE, has_touch=True)
+    room.press("Export")
+    sheet = room.page.get_by_role("dialog", name="Export")
     title = sheet.get_by_role("heading", name="Export").bounding_box()
     close = sheet.locator("header .icon.quiet").bounding_box()
     assert close["y"] < title["y"] + title["height"] and close["x"] > PHONE["width"] / 2
-    expect(sheet.get_by_role("button", name="Handout")).to_be_in_viewport(ratio=1)
+    expect(sheet.get_by_role("button", name="Save SVG")).to_be_in_viewport(ratio=1)

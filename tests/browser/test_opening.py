@@ -76,7 +76,8 @@ class Opening:
         self.page.evaluate(
             """() => {
               const sheet = new CSSStyleSheet();
-              sheet.replaceSync('#scrub *, .arrange, #teach-button, #share-button { visibility: hidden }');
+              const late = '#scrub *, .arrange, #present-button, #teach-button, #share-button';
+              sheet.replaceSync(`${late} { visibility: hidden }`);
               document.adoptedStyleSheets = [sheet];
             }"""
         )

@@ -96,7 +96,7 @@ def test_recorded_lesson_is_published_and_read_on_another_server(
         reader.next_step()
         reader.expect_step(number)
     answer_question(reader.page)
-    reader.press("Share")
+    reader.share()
     with reader.page.context.expect_page() as opened:
         reader.page.get_by_role("link", name="Open a copy in the editor").click()
     expect(opened.value.get_by_text("All checks passed")).to_be_visible()
@@ -136,10 +136,10 @@ def test_share_links_of_a_draft_work_in_another_browser(context: Contexts, serve
     author.page.reload()
     author.wait_until_open()
     author.press("Share")
-    moment = link_in(author.page, "Current event")
+    moment = link_in(author.page, "Link to this step")
     author.page.keyboard.press("Escape")
     author.do("crash: 'node2'")
-    author.press("Share")
+    author.share()
     run = link_in(author.page, "Permanent link to this run")
     author.press("Publish…")
     assert (

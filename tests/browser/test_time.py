@@ -232,7 +232,7 @@ def test_late_joiner_can_load_earlier_events(open_room: Open) -> None:
     expect(why.get_by_role("listitem")).not_to_have_count(0)
     expect(why).to_contain_text("The cause is an earlier event that has not been loaded yet.")
     room.press("Export")
-    sheet = room.page.get_by_role("dialog", name="Export")
+    sheet = room.unfold("Export")
     span = sheet.get_by_role("group", name="Diagram time range")
     span.get_by_role("radio", name="Custom").check()
     sheet.get_by_role("spinbutton", name="From").fill("0")

@@ -183,7 +183,7 @@ def test_bad_link_opens_the_lesson_with_a_message(visit: Visit, query: str) -> N
 
 def test_share_offers_only_links_that_need_no_server(visit: Visit, site_url: str) -> None:
     room = visit("/lesson/partition/?step=3&screen=remote&class=abc")
-    room.press("Share")
+    room.share()
     expect(room.page.locator("#teach-button:visible, .connection")).to_have_count(0)
     expect(room.button("Teach")).to_have_count(0)
     fields = room.page.locator("#share input:visible")

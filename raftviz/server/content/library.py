@@ -329,6 +329,8 @@ class LessonLibrary:
         session = describe_session("lesson", lesson.title, run.simulation)
         if lesson.id in self._editions:
             session["fileDigest"] = edition(lesson)
+        if not any(step.notes for step in lesson.steps):
+            session["lacksNotes"] = True
         warning = fallback_warning(lesson)
         # The page already names an earlier rule that is an injected bug, as ZAB's is.
         if warning and run.simulation.without_fixes:

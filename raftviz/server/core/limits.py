@@ -74,6 +74,9 @@ class Limits(Immutable):
     variant_events_followed: int = 100_000  # for a variant that a client follows live
     search_seconds: float = 60.0  # work time to search for a failure under changed rules
 
+    page_events: int = 100_000  # of a run that is downloaded as an offline page
+    page_seconds: float = 30.0  # work time to make that page
+
     draft_events: int = 20_000
     draft_seconds: float = 5.0  # work time to run a draft lesson
     cached_drafts: int = 32  # for rooms, and as many for the editor and embedded lessons

@@ -80,6 +80,8 @@ class SessionInfo(TypedDict):
     challengeKey: NotRequired[ChallengeKey]
     """Stored with the room, and removed by `public_session` before a client sees it."""
     draft: NotRequired[bool]
+    lacksNotes: NotRequired[bool]
+    """Present if the lesson has no presenter notes, as when it is published."""
     revision: NotRequired[str]
     """A digest of the source, if a class has switched to a draft or to a corrected file."""
     fileDigest: NotRequired[str]

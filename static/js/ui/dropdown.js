@@ -179,6 +179,20 @@ export function dropdownItem(label, target, note = '', attributes = {}) {
 }
 
 /**
+ * Creates a row that unfolds into more items.
+ * @param {string} label
+ * @param {Element[]} items A single item needs no submenu, and is returned as it is.
+ */
+export function dropdownSubmenu(label, items) {
+  if (items.length < 2) return items.at(0);
+  const summary = html('summary', { class: 'dropdown-item', text: label });
+  const submenu = html('details', { class: 'dropdown-submenu' }, [summary, ...items]);
+  // At the end of a phone's menu, the items would unfold out of sight.
+  submenu.addEventListener('toggle', () => submenu.scrollIntoView({ block: 'nearest' }));
+  return submenu;
+}
+
+/**
  * Creates a section of a menu.
  * @param {Array<Element|null|false|undefined>} children
  * @param {string} [title]

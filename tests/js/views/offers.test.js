@@ -137,6 +137,7 @@ async function listOffers({ model, draw }) {
     menu.showPopover();
     await flush();
     add(menu.id, controlsIn(menu));
+    if (button.id === 'more-button') assert.ok(all('.dropdown-group > *', menu).length <= 9, menu.textContent);
     add(
       menu.id,
       texts('.settings fieldset label', menu).flatMap((label) => /^(Timers|Latency)/.exec(label)?.[0] ?? []),

@@ -1,7 +1,9 @@
 """The routes from which a browser builds a lecture's offline file."""
 
+import base64
 import json
 import time
+import zlib
 from html.parser import HTMLParser
 from typing import Any
 
@@ -15,6 +17,7 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.proxy import Deployment
 from raftviz.server.manager.registry import RoomRegistry
+from raftviz.simulation import Simulation, session
 from tests.conventions.files import ROOT
 from tests.server.offline_files import baked, lecture_file, only_page, pages, sources
 from tests.server.publishing_helpers import SAMPLE, browser, post
@@ -110,6 +113,64 @@ def test_students_cannot_download_a_lesson_during_its_poll(monkeypatch: pytest.M
     )
     assert post(client, path, "")["error"]["kind"] == "answer.ahead"
     assert client.post(path, headers={"Authorization": "Bearer sesame"}).status_code == 200
+
+
+def run_page(client: FlaskClient, saved: object) -> Any:
+    """Request the offline page of a saved session."""
+    body = base64.b64encode(zlib.compress(json.dumps(saved).encode())).decode()
+    return post(client, "/api/lecture/run?lang=zh", body)
+
+
+def sandbox_session() -> Any:
+    simulation = Simulation(nodes=3, seed=1)
+    for command in ({"timeout": "node1"}, {"settle": True}):
+        simulation.do(command)
+    return session.save(session.Session.of(simulation))
+
+
+def test_run_becomes_a_page_with_all_of_its_events() -> None:
+    saved = sandbox_session()
+    page = only_page(run_page(browser(events_without_snapshot=2), saved)["page"])
+    events = baked(page)["branches"]["main"]["events"]
+    assert '<html lang="zh"' in page and len(events) == saved["branches"][0]["events"]
+
+
+def test_page_of_a_run_is_limited() -> None:
+    saved = sandbox_session()
+    assert run_page(browser(page_events=2), saved)["error"]["kind"] == "export.long"
+    assert post(browser(), "/api/lecture/run", "{")["error"]["kind"] == "session.damaged"
+    client = browser(address_drafts_burst=1, address_drafts_per_second=1e-9)
+    assert run_page(client, {})["ok"] is False
+    assert run_page(client, saved)["error"]["kind"] == "drafts.fast"
+    saved["branches"][0]["events"] = 1
+    assert run_page(browser(page_events=2), saved)["error"]["kind"] == "session.events"
+
+
+@pytest.mark.slow
+def test_page_of_a_lessons_run_has_its_text_except_during_a_poll(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    rooms = RoomRegistry(Limits(), time.perf_counter)
+    client = course(rooms, "sesame")
+    simulation = lessons.run(lessons.find("election")).simulation
+    saved = {**session.save(session.Session.of(simulation)), "lesson": "election"}
+    for _ in range(2):  # The first page must leave the server's own run of the lesson intact.
+        recording = baked(only_page(run_page(client, saved)["page"]))
+        assert recording["open"]["session"]["lesson"]["course"] is None and "notes" not in recording
+    monkeypatch.setattr(type(rooms.open_polls), "withholds_lesson", lambda *_: True)
+    assert run_page(client, saved)["error"]["kind"] == "answer.ahead"
+
+
+def test_only_a_lesson_with_notes_says_that_it_has_them() -> None:
+    client = browser()
+    for text, query, has_notes in (
+        (WITH_NOTES, "notes=1", True),
+        (WITH_NOTES, "", False),
+        (SAMPLE, "notes=1", False),
+    ):
+        page = only_page(lecture_file(client, [text], query))
+        assert ('data-baked="notes"' in page) == has_notes
+        assert ("lacksNotes" in baked(page)["open"]["session"]) == (text == SAMPLE)
 
 
 def test_unknown_lesson_is_rejected() -> None:

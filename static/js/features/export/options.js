@@ -132,10 +132,7 @@ export function createOptions(changed) {
     ...VIDEO_RATES.map((each) => html('option', { value: String(each), text: speedText(each) })),
   ]);
   const length = html('p', { class: 'takeaway-length', id: 'takeaway-length', 'aria-live': 'polite' });
-  const pace = html('div', { class: 'takeaway-pace' }, [
-    html('label', {}, [html('span', { text: t('takeaway.speed') }), rate]),
-    length,
-  ]);
+  const pace = html('label', { class: 'takeaway-pace' }, [html('span', { text: t('takeaway.speed') }), rate]);
 
   /** @param {string} label */
   const timeField = (label) =>
@@ -159,12 +156,15 @@ export function createOptions(changed) {
   });
   const legend = html('label', { class: 'tick' }, [withLegend, html('span', { text: t('takeaway.legend') })]);
 
-  const fields = [as, what, layout, span, extent, take, between, pace, pngScale, videoScale, theme, legend];
+  const settings = [what, layout, span, extent, take, between, pace, pngScale, videoScale, theme, legend];
   const radios = () =>
-    /** @type {HTMLInputElement[]} */ (fields.flatMap((each) => [...each.querySelectorAll('input[type=radio]')]));
+    /** @type {HTMLInputElement[]} */ (
+      [as, ...settings].flatMap((each) => [...each.querySelectorAll('input[type=radio]')])
+    );
 
   return {
-    fields,
+    format: [as, length],
+    settings,
     /**
      * Displays the selected options, and hides those that do not apply.
      * @param {import('../../types.js').Model} model
@@ -193,7 +193,7 @@ export function createOptions(changed) {
       take.hidden = !isVideo();
       between.hidden = !((!span.hidden && chosen.span === 'between') || (!take.hidden && chosen.take === 'between'));
       pngScale.hidden = chosen.as !== 'png';
-      videoScale.hidden = pace.hidden = !isVideo();
+      videoScale.hidden = pace.hidden = length.hidden = !isVideo();
       rate.value = chosen.speed;
       text(pageSpeed, t('takeaway.speed.page', { rate: speedText(model.rate) }));
     },

@@ -1,20 +1,17 @@
-/**
- * The Share popover: a way to Export, and three links, each with a description and a copy button.
- * If the links would work only on this computer, a file comes before them.
- */
+/** The Share popover: one link and one file for what is on screen. The other ways to share are under More. */
 
 import { createButton, hide, html } from '../../lib/dom.js';
 import { messageOf } from '../../lib/error_text.js';
-import { isLocalOnly, isSite, sharedBaseUrl } from '../../lib/urls.js';
+import { hasEngine, isLocalOnly, isSite, sharedBaseUrl } from '../../lib/urls.js';
 import { t } from '../../lib/i18n.js';
 import { editionToLink } from '../../queries/lesson/lesson_editions.js';
 import { createCopyRow } from './copy_row.js';
-import { createFileRow } from './file_row.js';
+import { createPageRow, createSessionRow } from './file_row.js';
 import { MAX_LINK_LENGTH, liveLink, positionLink, runLink, withVerdict, targetInSavedRun } from './links.js';
 import { pack } from './packing.js';
-import { downloadSession } from './session_file.js';
 
 /** @import { Model } from '../../types.js' */
+/** @import { LinkTarget } from './links.js' */
 
 /**
  * @typedef {object} DraftSharing The actions for a room whose lesson is a draft or a published one.
@@ -25,127 +22,149 @@ import { downloadSession } from './session_file.js';
  *   link, with the given query parameters.
  */
 
+/** Returns what the links point to. @param {Model} model @returns {LinkTarget} */
+function targetOf({ room, branch, seq, compare, lesson, step }) {
+  // A lesson's own link opens a new room, which lacks the branch of such a comparison.
+  const isAtStep = lesson && !compare?.startsWith('branch:');
+  return {
+    origin: sharedBaseUrl(),
+    room,
+    branch,
+    event: seq,
+    compare,
+    lesson: isAtStep ? { id: lesson.id, step: Math.max(0, step), edition: editionToLink(lesson) } : null,
+  };
+}
+
+/** Creates the row with the link to watch the room. @param {LinkTarget} target */
+function createLiveRow(target) {
+  const row = createCopyRow('live', t('share.live'), t('share.live.hint'));
+  const url = liveLink(target);
+  hide(row.root, url === null);
+  row.fill(url);
+  return row;
+}
+
 /**
- * Creates the Share popover with links to the current run.
+ * Creates the row with the link to a lesson's step, or else to an event in this room.
+ * @param {Model} model
+ * @param {LinkTarget} target
+ * @param {DraftSharing|null} draft
+ */
+function createPositionRow({ session }, target, draft) {
+  const { lesson, event, compare = null } = target;
+  const row = createCopyRow('moment', t(lesson ? 'share.step' : 'share.moment'), t('share.run.making'));
+  const plain = positionLink(session.draft ? { ...target, lesson: null } : target);
+
+  /** @param {string|null} published */
+  function fill(published) {
+    const url = published ?? plain;
+    const opensLesson = published !== null || (lesson !== null && !session.draft);
+    hide(row.root, url === null);
+    row.fill(url);
+    row.describe(t(opensLesson ? 'share.moment.lesson' : 'share.moment.room', { event }));
+  }
+
+  row.fill(null);
+  // If publishing fails, the link to the room still works.
+  if (draft && lesson) draft.link({ step: lesson.step + 1, event, compare }).then(fill, () => fill(null));
+  else fill(null);
+  return row;
+}
+
+/**
+ * Creates the row with the link that contains the whole run.
+ * @param {Model} model
+ * @param {DraftSharing|null} draft
+ * @param {() => Promise<any>} saveRun
+ * @param {() => void} onFilled Called once the link is there, or the reason why it is not.
+ */
+function createRunRow(model, draft, saveRun, onFilled) {
+  const { session } = model;
+  const row = createCopyRow('run', t('share.run'), t('share.run.making'));
+
+  async function fill() {
+    const saved = await saveRun();
+    const packed = await pack(saved);
+    const compare = targetInSavedRun(model.compare, saved);
+    const plain = withVerdict(runLink(sharedBaseUrl(), packed, compare), model);
+    if (plain.length > MAX_LINK_LENGTH) throw new Error(t('share.run.long'));
+    const withText = draft && session.lesson ? await draft.link({ compare }).catch(() => null) : null;
+    row.fill(withText ? `${withText}&s=${packed}` : plain);
+    row.describe(t(session.draft && session.lesson && !withText ? 'share.run.bare' : 'share.run.hint'));
+  }
+
+  row.fill(null);
+  void fill()
+    .catch((error) => row.describe(messageOf(error)))
+    .then(onFilled);
+  return row;
+}
+
+/**
+ * Creates the Share popover.
  * @param {{
  *   model: () => Model,
  *   ask: (name: 'save', request: Record<string, any>) => Promise<any>,
  *   draft: DraftSharing|null,
  *   openExport: () => void,
- *   teach: () => void,
  * }} source
  * @returns {{show: (anchor: Element|null) => void}}
  */
-export function createShare({ model, ask, draft, openExport, teach }) {
+export function createShare({ model, ask, draft, openExport }) {
   const root = html('div', {
     class: 'share',
     id: 'share',
     popover: 'auto',
     role: 'dialog',
+    tabindex: -1,
     'aria-labelledby': 'share-title',
   });
-
-  const fileSlot = html('div');
-  const live = createCopyRow('live', t('share.live'), t('share.live.hint'));
-  const moment = createCopyRow('moment', t('share.moment'));
-  const run = createCopyRow('run', t('share.run'));
-  const file = html('button', { type: 'button', text: t('share.run.file'), hidden: true });
-  run.root.append(file);
-  const exportButton = html('button', {
-    type: 'button',
-    text: t('share.more'),
-    onclick: () => {
-      root.hidePopover();
-      openExport();
-    },
-  });
-  const teachButton = html('button', {
-    type: 'button',
-    text: t('teach.button'),
-    title: t('teach.button.hint'),
-    onclick: () => {
-      root.hidePopover();
-      teach();
-    },
-  });
-  root.append(
-    html('h2', { class: 'visually-hidden', id: 'share-title', text: t('header.share') }),
-    html('div', { class: 'share-actions wrap-row' }, [
-      exportButton,
-      teachButton,
-      ...(draft ? createDraftActions(draft) : []),
-    ]),
-    fileSlot,
-    live.root,
-    moment.root,
-    run.root,
-  );
+  const heading = html('h2', { class: 'visually-hidden', id: 'share-title', text: t('header.share') });
   document.body.append(root);
 
-  /** @type {any} */
-  let saved = null;
-  file.addEventListener('click', () => {
-    if (saved) downloadSession(saved, model().session.title);
-  });
-
-  /** @param {DraftSharing} sharing */
-  function createDraftActions({ publish, editorLink }) {
-    const edit = html('a', { class: 'button', target: '_blank', rel: 'noopener', text: t('publish.edit') });
-    void editorLink().then((url) => (edit.href = url));
-    function openDialog() {
+  /** Creates a button that leaves the popover. @param {string} label @param {() => void} action */
+  const leavingButton = (label, action) =>
+    createButton(label, () => {
       root.hidePopover();
-      publish();
-    }
-    return [createButton(t('publish.menu'), openDialog), edit];
+      action();
+    });
+
+  const actions = html('div', { class: 'share-row wrap-row' }, [leavingButton(t('share.more'), openExport)]);
+  if (draft) {
+    const edit = html('a', { class: 'button', target: '_blank', rel: 'noopener', text: t('publish.edit') });
+    void draft.editorLink().then((url) => (edit.href = url));
+    actions.append(leavingButton(t('publish.menu'), draft.publish), edit);
   }
 
-  /** Counts the openings, so that a slow link from an earlier one is discarded. */
-  let opening = 0;
-
-  /** @param {Model} now @param {import('./links.js').LinkTarget} target */
-  async function fillPosition(now, target) {
-    const { lesson, event, compare = null } = target;
-    const isLessonLink = lesson !== null && !compare?.startsWith('branch:');
-    const id = opening;
-    let url = positionLink(now.session.draft ? { ...target, lesson: null } : target);
-    let opensLesson = isLessonLink && !now.session.draft;
-    if (draft && isLessonLink) {
-      moment.fill(null);
-      moment.describe(t('share.run.making'));
-      // If publishing fails, the link to the room still works.
-      const published = await draft.link({ step: lesson.step + 1, event, compare }).catch(() => null);
-      opensLesson = published !== null;
-      url = published ?? url;
-    }
-    if (id !== opening) return;
-    hide(moment.root, url === null);
-    moment.fill(url);
-    moment.describe(t(opensLesson ? 'share.moment.lesson' : 'share.moment.room', { event }));
-  }
-
-  /** @param {Model} now */
-  async function fillRun(now) {
-    const { branch, seq, session } = now;
-    const id = opening;
-    run.fill(null);
-    file.hidden = true;
-    run.describe(t('share.run.making'));
-    try {
-      const response = await ask('save', { moment: { branch, seq } });
-      const packed = await pack(response.session);
-      const compare = targetInSavedRun(now.compare, response.session);
-      const plain = withVerdict(runLink(sharedBaseUrl(), packed, compare), now);
-      const withText = draft && session.lesson ? await draft.link({ compare }).catch(() => null) : null;
-      if (id !== opening) return;
-      saved = response.session;
-      const short = plain.length <= MAX_LINK_LENGTH;
-      run.fill(short ? (withText ? `${withText}&s=${packed}` : plain) : null);
-      file.hidden = short;
-      const lacksText = session.draft && session.lesson && !withText;
-      run.describe(t(short ? (lacksText ? 'share.run.bare' : 'share.run.hint') : 'share.run.long'));
-    } catch (error) {
-      if (id === opening) run.describe(messageOf(error));
-    }
+  /**
+   * Builds new rows at each opening, so that a slow link from an earlier one cannot reach them.
+   * @param {Model} now
+   * @returns {HTMLButtonElement} The button that the user most likely wants.
+   */
+  function fill(now) {
+    const target = targetOf(now);
+    const saveRun = async () => (await ask('save', { moment: { branch: now.branch, seq: now.seq } })).session;
+    const position = createPositionRow(now, target, draft);
+    const run = createRunRow(now, draft, saveRun, () => document.activeElement === root && first.focus());
+    const session = createSessionRow(now.session.title, saveRun);
+    const link = target.lesson ? position : run;
+    // A website without the engine cannot make a page.
+    const file = isSite() && !hasEngine() ? session : createPageRow(now, draft?.source, saveRun);
+    const others = [run, createLiveRow(target), position, session].filter((row) => row !== link && row !== file);
+    const notice = html('p', { class: 'share-local', role: 'note', text: t('share.local') });
+    const first = (isLocalOnly() ? file : link).button;
+    first.classList.add('primary');
+    root.replaceChildren(
+      heading,
+      ...(isLocalOnly() ? [file.root, notice, link.root] : [link.root, file.root]),
+      html('details', { class: 'fold' }, [
+        html('summary', { text: t('fold.more') }),
+        ...others.map((row) => row.root),
+        actions,
+      ]),
+    );
+    return first;
   }
 
   return {
@@ -154,29 +173,9 @@ export function createShare({ model, ask, draft, openExport, teach }) {
         root.hidePopover();
         return;
       }
-      const now = model();
-      teachButton.hidden = isSite() || now.role === 'viewer' || now.session.program?.source === 'live';
-      const target = {
-        origin: sharedBaseUrl(),
-        room: now.room,
-        branch: now.branch,
-        event: now.seq,
-        compare: now.compare,
-        lesson: now.lesson
-          ? { id: now.lesson.id, step: Math.max(0, now.step), edition: editionToLink(now.lesson) }
-          : null,
-      };
-      opening += 1;
-      const saveRun = async () => (await ask('save', { moment: { branch: now.branch, seq: now.seq } })).session;
-      fileSlot.replaceChildren(isLocalOnly() ? createFileRow(now, draft?.source, saveRun) : '');
-      const liveUrl = liveLink(target);
-      hide(live.root, liveUrl === null);
-      live.fill(liveUrl);
-      void fillPosition(now, target);
-      void fillRun(now);
+      const first = fill(model());
       root.showPopover();
-      const first = root.querySelector('.share-file button, .share-line:not([hidden]) > button');
-      /** @type {HTMLElement} */ (first ?? exportButton).focus();
+      (first.disabled ? root : first).focus();
       root.addEventListener(
         'toggle',
         () => {

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { inflateSync } from 'node:zlib';
 import { createShare } from '../../../../static/js/features/share/share.js';
 import { t } from '../../../../static/js/lib/i18n.js';
 import { setNetworkUrl } from '../../../../static/js/lib/urls.js';
@@ -13,19 +14,34 @@ const OWN = { ...LESSON, session: { title: 'A', draft: true } };
 const never = () => new Promise(() => {});
 
 /** Opens Share on a page at localhost. Its links stay in the making. */
-function openShare(model, { networkUrl = '' } = {}) {
+function openShare(model, { networkUrl = '', ask = never } = {}) {
   useHappyDom();
   setNetworkUrl(networkUrl);
   const draft = model.session.draft ? { source: SOURCE, editorLink: never, link: never } : null;
-  createShare({ model: () => model, ask: never, draft }).show(null);
+  createShare({ model: () => model, ask, draft }).show(null);
 }
 
 test('Share offers a file before its links, and says why, only if they are local', () => {
   openShare(LESSON);
   const [first] = document.querySelectorAll('#share section');
-  assert.ok(first.contains(document.activeElement) && first.textContent.includes(t('share.local')));
+  assert.ok(first.contains(document.activeElement) && first.nextElementSibling.textContent === t('share.local'));
   openShare(LESSON, { networkUrl: 'http://laptop.test:5000' });
-  assert.equal(document.querySelector('.share-file'), null);
+  assert.equal(document.querySelector('.share-local'), null);
+  assert.ok(document.querySelector('#share section[data-link]').contains(document.activeElement));
+});
+
+test("Share opens on one link and one file: a lesson's step, or else the whole run", () => {
+  const rows = (selector) =>
+    [...document.querySelectorAll(selector)].map(({ dataset }) => dataset.link ?? dataset.file);
+  for (const [model, link, other] of [
+    [LESSON, 'moment', 'run'],
+    [{ ...LESSON, compare: 'branch:b1' }, 'run', 'moment'],
+    [SANDBOX, 'run', 'moment'],
+  ]) {
+    openShare(model, { networkUrl: 'http://laptop.test:5000' });
+    assert.deepEqual(rows('#share > section'), [link, 'page']);
+    assert.deepEqual(rows('#share details:not([open]) section').sort(), ['live', other, 'session']);
+  }
 });
 
 test('the file has the lesson on display, without its notes', async (context) => {
@@ -44,9 +60,17 @@ test('the file has the lesson on display, without its notes', async (context) =>
   }
 });
 
-test('a sandbox, and an own lesson in a class, are saved as a run', () => {
+test('a sandbox, and an own lesson in a class, are saved as the page of their run', async (context) => {
+  const session = { format: 'raftviz-session', title: '???>>>' };
   for (const model of [SANDBOX, { ...OWN, classroom: { taught: true } }]) {
-    openShare(model);
-    assert.equal(document.activeElement.textContent, t('share.run.file'));
+    openShare(model, { ask: async () => ({ session }) });
+    const [url, body] = await new Promise((resolve) => {
+      context.mock.method(globalThis, 'fetch', (path, request) => never(resolve([path, request.body])));
+      document.activeElement.click();
+    });
+    assert.equal(url, '/api/lecture/run?lang=en');
+    const bytes = Buffer.from(body, 'base64');
+    assert.equal(bytes.toString('base64'), body);
+    assert.deepEqual(JSON.parse(inflateSync(bytes)), session);
   }
 });
