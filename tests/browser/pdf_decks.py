@@ -10,6 +10,12 @@ RED_JPEG_2000 = base64.b64decode(
 )
 """A red square of 8 by 8 pixels."""
 
+BLACK_JBIG2 = bytes.fromhex(
+    "00000000 30 00 01 00000013  00000008 00000008 00000000 00000000 00 0000"  # The page's header
+    "00000001 26 00 01 00000016  00000008 00000008 00000000 00000000 00 01 26a2fffe"  # Its region
+)
+"""A black square of 8 by 8 pixels, in the format that scanners write."""
+
 ENCRYPTION = (
     f"/Encrypt <</Filter/Standard/V 1/R 2/P -4/O <{'ab' * 32}>/U <{'cd' * 32}>>>/ID[<00><00>]"
 )
@@ -47,7 +53,7 @@ class Slide:
     text: str
     links: Sequence[str] = ()
     picture: bytes = b""
-    """JPEG 2000 data, which fills the lower right quarter."""
+    """JBIG2 or JPEG 2000 data, which fills the lower right quarter."""
 
 
 def _draw(slide: Slide, number: int) -> str:
@@ -79,10 +85,13 @@ def make_pdf(slides: Sequence[Slide], trailer: str = "") -> bytes:
     def add_stream(entries: str, data: bytes) -> str:
         return add(f"<<{entries}/Length {len(data)}>>stream\n".encode() + data + b"\nendstream")
 
-    image = (
-        "/Subtype/Image/Width 8/Height 8/ColorSpace/DeviceRGB/BitsPerComponent 8/Filter/JPXDecode"
-    )
-    pictures = {each.picture: add_stream(image, each.picture) for each in slides if each.picture}
+    def add_picture(data: bytes) -> str:
+        jbig2 = "/DeviceGray/BitsPerComponent 1/Filter/JBIG2Decode"
+        jpeg_2000 = "/DeviceRGB/BitsPerComponent 8/Filter/JPXDecode"
+        coding = jbig2 if data.startswith(BLACK_JBIG2[:5]) else jpeg_2000
+        return add_stream(f"/Subtype/Image/Width 8/Height 8/ColorSpace{coding}", data)
+
+    pictures = {each.picture: add_picture(each.picture) for each in slides if each.picture}
     pages = []
     for number, slide in enumerate(slides, 1):
         links = "".join(

@@ -7,7 +7,15 @@ from pathlib import Path
 
 from playwright.sync_api import BrowserContext, Page, expect
 
-from tests.browser.pdf_decks import CORNER_COLOR, DROP, ENCRYPTION, RED_JPEG_2000, Slide, make_pdf
+from tests.browser.pdf_decks import (
+    BLACK_JBIG2,
+    CORNER_COLOR,
+    DROP,
+    ENCRYPTION,
+    RED_JPEG_2000,
+    Slide,
+    make_pdf,
+)
 from tests.server.process import Server
 
 SLIDES = [
@@ -30,15 +38,21 @@ def drop(page: Page, content: bytes) -> None:
     page.evaluate(DROP, base64.b64encode(content).decode())
 
 
-def test_placed_run_is_scrolled_into_view(
+def test_first_run_comes_into_view_and_the_pages_keep_their_columns(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:
     page = open_teach_page(context(viewport={"width": 1366, "height": 650}), server)
     drop(page, make_pdf([Slide(f"Slide {number}") for number in range(13)]))
+    expect(page.locator("#deck-no-runs")).to_be_visible()
+    columns = "(pages) => getComputedStyle(pages).gridTemplateColumns"
+    before = page.locator("#deck-pages").evaluate(columns)
     page.get_by_role("button", name="Page 13").click()
     page.locator("#run-menu").select_option(label="Sandbox")
     page.locator("#run-save").click()
     expect(page.locator("#deck-pages ul > li")).to_be_in_viewport(ratio=0.9)
+    assert page.locator("#deck-pages").evaluate(columns) == before
+    expect(page.locator("#deck-no-runs")).to_be_hidden()
+    expect(page.locator("#deck-status")).to_contain_text("1 run")
 
 
 def test_placements_survive_the_teachers_copy_and_a_corrected_pdf(
@@ -86,11 +100,14 @@ def test_what_cannot_be_read_or_drawn_is_reported(
 ) -> None:
     page = open_teach_page(context(may_log="Dependent image"), server)
     broken = [Slide("Broken", picture=b"not a picture")] * 4
-    drop(page, make_pdf([Slide("选举", picture=RED_JPEG_2000), *broken, Slide("Fine")]))
+    broken[-1] = Slide("Broken scan", picture=BLACK_JBIG2[:20])
+    scan = Slide("Scan", picture=BLACK_JBIG2)
+    drop(page, make_pdf([Slide("选举", picture=RED_JPEG_2000), *broken, scan]))
     tiles = page.locator("#deck-pages > li")
     expect(tiles).to_have_count(6)
     expect(tiles.locator(".teach-warning")).to_have_text([f"Page {each}" for each in range(2, 6)])
     assert tiles.first.locator("img").evaluate(CORNER_COLOR) == [1, 0, 0]
+    assert tiles.last.locator("img").evaluate(CORNER_COLOR) == [0, 0, 0]
 
     whole = make_pdf(SLIDES)
     for content, cause in [

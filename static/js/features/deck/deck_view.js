@@ -116,6 +116,7 @@ export function createDeckView(actions) {
       part('runs').replaceChildren(...inOrder.map((run) => createRow(run, model, actions)));
       text(part('removed'), removed ? t('deck.removed', { title: removed.title }) : '');
       hide(part('undo'), !removed);
+      hide(part('no-runs'), layout.runs.length > 0 || Boolean(removed));
     },
     /** Focuses a page, and scrolls to it and the runs below it. @param {number} number */
     focusPage(number) {
