@@ -7,6 +7,7 @@ from playwright.sync_api import BrowserContext, expect
 
 from tests.browser.classroom import join, project, start_class
 from tests.browser.editor_bar import latest_draft
+from tests.browser.pdf_decks import CORNER_COLOR
 from tests.browser.room import Room
 from tests.lessons.slide_lessons import WITH_QUESTION
 from tests.server.process import Server
@@ -28,6 +29,7 @@ DIAGRAM = """<svg xmlns="http://www.w3.org/2000/svg" width="100%" viewBox="0 0 3
   <foreignObject width="320" height="160">
     <p xmlns="http://www.w3.org/1999/xhtml" style="color: {color}">Leader</p>
   </foreignObject>
+  {more}
 </svg>"""
 """An SVG as diagram tools write it: transparent, with HTML labels and without a size."""
 
@@ -46,17 +48,24 @@ def test_slide_that_the_editor_accepts_fits_a_projector(
     page.evaluate(PASTE_NOISE, [160, 90])
     expect(page.frame_locator("#preview").get_by_role("img", name="Quorums")).to_be_visible()
 
-    def choose_diagram(color: str) -> None:
-        content = DIAGRAM.format(color=color).encode()
+    def choose_diagram(color: str, more: str = "") -> None:
+        content = DIAGRAM.format(color=color, more=more).encode()
         file = {"name": "diagram.svg", "mimeType": "image/svg+xml", "buffer": content}
         page.locator(".steps-form input[type=file]").set_input_files(file)
 
     choose_diagram("black")
     picture = page.frame_locator("#preview").get_by_role("img", name="Quorums")
     expect(picture).to_have_js_property("naturalWidth", 1280)
+    assert picture.evaluate(CORNER_COLOR) == [1, 1, 1]
+    on_white = picture.get_attribute("src") or ""
+    choose_diagram("white", '<circle cx="260" cy="40" r="30" fill="orange"/>')
+    expect(picture).not_to_have_attribute("src", on_white)
+    assert picture.evaluate(CORNER_COLOR) == [0, 0, 0]
 
     saved = latest_draft(page)
-    choose_diagram("white")
+    choose_diagram("white", '<text x="10" y="100">Follower</text>')
+    expect(page.get_by_role("alert").filter(has_text="light and dark")).to_be_visible()
+    choose_diagram("transparent")
     expect(page.get_by_role("alert").filter(has_text="blank")).to_be_visible()
     page.evaluate(PASTE_NOISE, [640, 360])
     expect(page.get_by_role("alert").filter(has_text="does not fit in the lesson")).to_be_visible()
@@ -94,3 +103,16 @@ def test_slide_stays_in_view_while_the_class_answers_its_question(
         expect(page.locator("#stage")).to_be_hidden()
     teacher.page.keyboard.press("PageDown")
     expect(teacher.page.locator(".projector-note")).to_contain_text("Terms never decrease")
+
+
+def test_preview_offers_a_summary_only_with_a_recap_or_a_task(
+    context: Callable[..., BrowserContext], server: Server
+) -> None:
+    for ending, label in [("", "Last step"), ("try: Crash a node.", "Summary")]:
+        page = context().new_page()
+        page.goto(f"{server.url}/edit#yaml={quote(WITH_QUESTION + ending)}")
+        preview = page.frame_locator("#preview")
+        preview.get_by_role("button", name="Next").click()
+        expect(preview.locator("#transport .primary")).to_have_text(label)
+    preview.get_by_role("button", name="Summary").click()
+    expect(preview.get_by_text("Crash a node.")).to_be_visible()
