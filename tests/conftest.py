@@ -80,8 +80,7 @@ MAX_WORKERS = 8
 
 def pytest_xdist_auto_num_workers() -> int:
     """Use one worker per core. More are slower, because each starts its own browser and server."""
-    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
-    return min(cores or 1, MAX_WORKERS)
+    return min(os.process_cpu_count() or 1, MAX_WORKERS)
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:

@@ -20,8 +20,7 @@ MAX_WORKERS = 64
 
 def available_cores() -> int:
     """Return the number of cores that this process may use, up to `MAX_WORKERS`."""
-    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
-    return min(cores or 1, MAX_WORKERS)
+    return min(os.process_cpu_count() or 1, MAX_WORKERS)
 
 
 def int_in_range(low: int, high: int) -> Callable[[str], int]:

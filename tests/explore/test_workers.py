@@ -13,7 +13,7 @@ from raftviz.explore.workers import map_in_order
 @pytest.mark.parametrize(("allowed", "expected"), [(3, 3), (128, MAX_WORKERS)])
 def test_default_follows_the_cores_that_the_process_may_use(monkeypatch, allowed, expected):
     monkeypatch.setattr(os, "cpu_count", lambda: 128)
-    monkeypatch.setattr(os, "sched_getaffinity", lambda _: set(range(allowed)), raising=False)
+    monkeypatch.setattr(os, "process_cpu_count", lambda: allowed)
     assert available_cores() == expected
 
 
