@@ -69,10 +69,11 @@ def lecture_file(pair: Pair) -> Iterator[Result]:
 def _open_lesson(page: Page, file: Path) -> Frame:
     """Open the lesson, and return its frame once the cluster is drawn."""
     page.goto(f"{file.as_uri()}{LESSON}", wait_until="commit")
-    frame = page.wait_for_selector("iframe", state="attached", timeout=60_000)
+    # `wait_for_selector` may look only every 500 ms, and Python's start would then count too.
+    frame = page.wait_for_function("document.querySelector('iframe')", timeout=60_000).as_element()
     lesson = frame.content_frame() if frame else None
     assert lesson
-    lesson.wait_for_selector("#stage [data-node]", state="attached", timeout=60_000)
+    lesson.wait_for_function("document.querySelector('#stage [data-node]')", timeout=60_000)
     return lesson
 
 
