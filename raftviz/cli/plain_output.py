@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 WIDTH = 88
 
-_RESTATED_COMMANDS = {
+_RESTATED_COMMANDS: dict[str, set[str]] = {
     ev.TIMER_FIRED: {"timeout", "heartbeat", "timer"},
     ev.CLIENT_REQUEST: {"write", "read", "cas", "delete", "sync"},
     ev.CRASHED: {"crash", "wipe"},
