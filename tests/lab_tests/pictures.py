@@ -1,4 +1,4 @@
-"""What the first picture of a failure's page must show, for each sentence that its banner can have."""
+"""Checks that a failure's page opens on a picture that shows what its banner says."""
 
 import json
 from collections.abc import Callable, Sequence
