@@ -295,7 +295,7 @@ export function traceQuestion(model, question) {
   const [{ unchanged, lead }, params] = lookUp(model, question);
   const source = sourceEvent(model, question);
   if (!source && model.first > 1 && 'at' in question) return { origin: null, lead: t('why.unloaded') };
-  if (source?.kind === 'node_added' && question.kind === 'field')
+  if (source?.kind === 'node_added' && unchanged === 'why.start')
     return { origin: source, lead: t('why.added', params) };
   const createsNode = source && 'node' in question && !model.viewAt(source.seq - 1).nodes[question.node];
   if (!source || createsNode) return { origin: null, lead: t(unchanged, params) };

@@ -113,7 +113,10 @@ const CLAIMS = [
   [/takes a snapshot|with a snapshot of|fell back on its snapshot/, ({ node }) => node.snapshot?.index > 0],
   [/has not applied a write that sets (\w+)/, ({ node }, key) => !(key in node.stateMachine)],
   [/state machine is now \{(.*)\}/, holdsPairs],
-  [/(?:^|so )(\w+) knows (?:that it is chosen|the chosen value)/, ({ view }, id) => view.nodes[id].commitIndex > 0],
+  [
+    /(?:^|so )(\w+) knows (?:that it is chosen|the chosen value)/,
+    ({ view }, id) => !view.nodes[id].crashed && view.nodes[id].commitIndex > 0,
+  ],
   [
     /through (\d+) are chosen\. [^.]*(?:their values|for them)[^.]* same ballot/,
     (facts, last) => isInOneBallot(facts, 1, last),
