@@ -1,5 +1,6 @@
 /** Sends commands to the room one at a time, and waits for their events. */
 
+import { wasAbandoned } from '../lib/error_text.js';
 import { RequestError } from '../net/protocol.js';
 import { appliesAtCursor } from '../store/command_target.js';
 import { MAX_EVENT_TIME } from '../store/lesson_player.js';
@@ -36,6 +37,8 @@ export function createCommandQueue({ store, player, lessonPlayer, uiState, room,
    * @type {{branch: string, seq: number}|null}
    */
   let forkAt = null;
+  /** Whether the user has left that position while the engine was starting. The queued commands are then dropped. */
+  let isAbandoned = false;
   /** @type {Array<{done: Pick<CommandResult, 'branch'|'last'>, resolve: () => void}>} */
   let awaited = [];
 
@@ -84,6 +87,7 @@ export function createCommandQueue({ store, player, lessonPlayer, uiState, room,
    */
   function send(command, { onIdle, continues = false } = {}) {
     const isFirst = pending === 0;
+    if (isFirst) isAbandoned = false;
     pending += 1;
     maxDuration = 'step' in command ? MAX_EVENT_TIME : MAX_COMMAND_TIME;
     uiState.error = null;
@@ -91,12 +95,14 @@ export function createCommandQueue({ store, player, lessonPlayer, uiState, room,
     onSend(command);
 
     latest = latest.then(async () => {
+      if (isAbandoned) return null;
       try {
         const done = await room.ask('do', forkAt ? { command, at: forkAt } : { command });
         forkAt = null;
         uiState.duel = 'duel' in command ? done : null;
         return done;
       } catch (error) {
+        isAbandoned = wasAbandoned(error);
         if (onIdle && error instanceof RequestError && ['run_until', 'step'].includes(String(error.where))) onIdle();
         else if (isFirst || !uiState.error) showError(error); // The first rejection may have caused the later ones.
         return null;

@@ -55,7 +55,7 @@ function createProblemReport(problem, { uiState, changed }) {
 }
 
 /**
- * Returns why the page has no engine, if it has to say so. A file's list says so for all of its lessons, and a notebook's
+ * Returns why the page has no engine, if it has to say so. A file with a list decides that itself, and a notebook's
  * player, which has no address, never had an engine to miss.
  * @param {DOMStringMap} page
  */
@@ -101,9 +101,10 @@ export async function openFilePage(page) {
      * Returns the link of a lesson that has the engine; null on any other page.
      * @param {Link} engineLink
      * @param {() => boolean} hasSavedRun
+     * @param {() => Promise<void>} whenLeft
      */
-    createLessonLink(engineLink, hasSavedRun) {
-      const link = recorded ? createFileLessonLink(engineLink, recorded, hasSavedRun) : null;
+    createLessonLink(engineLink, hasSavedRun, whenLeft) {
+      const link = recorded ? createFileLessonLink(engineLink, recorded, hasSavedRun, whenLeft) : null;
       openRequest = link?.openRequest;
       return link;
     },

@@ -31,6 +31,9 @@ export function messageOf(error) {
   return error.name === 'ChunkLoadError' ? t('error.unreached') : error.message;
 }
 
+/** Returns whether a request was never sent, because the user had moved on (net/lesson_link.js). @param {unknown} error */
+export const wasAbandoned = (error) => error instanceof Error && 'code' in error && error.code === 'abandoned';
+
 /**
  * Creates a function that shows a caught error in the page's banner.
  * @param {Pick<import('../types.js').Model, 'error'|'refusal'>} uiState
@@ -38,6 +41,7 @@ export function messageOf(error) {
  * @returns {(error: unknown) => void}
  */
 export const errorReporter = (uiState, changed) => (error) => {
+  if (wasAbandoned(error)) return;
   uiState.error = messageOf(error);
   uiState.refusal = error instanceof Error && 'kind' in error ? error : null;
   changed();

@@ -26,7 +26,15 @@ function linkWithEngine(hasSavedRun = false) {
       return { ok: true, room: 'real' };
     },
   };
-  return { engine, link: createLessonLink(engine, RUN, () => hasSavedRun) };
+  return {
+    engine,
+    link: createLessonLink(
+      engine,
+      RUN,
+      () => hasSavedRun,
+      () => new Promise(() => {}),
+    ),
+  };
 }
 
 test('reading, comparing, presenting and saving a lesson leave the engine off', async () => {

@@ -1,5 +1,6 @@
 // A room's page, with the views that make claims and those that have buttons.
 
+import { createDepartures } from '../../../static/js/controllers/departures.js';
 import { createPresence } from '../../../static/js/controllers/presence.js';
 import { createRunAutosave } from '../../../static/js/controllers/run_autosave.js';
 import { createSituationFetcher } from '../../../static/js/controllers/situation_fetcher.js';
@@ -52,8 +53,8 @@ function mountViews(dispatch) {
  * @param {{sandbox?: object, lesson?: string, draft?: string, room?: string, token?: string, position?: object,
  *   session?: object, tab?: object}} address A new sandbox, a lesson, a lesson's source, a saved run or an open room.
  *   After a reload, it has the page's saved position and its tab.
- * @param {{speed?: object|null, reducesMotion?: boolean, inactivityTimeout?: number}} [settings] Without a speed, the
- *   page chooses its own.
+ * @param {{speed?: object|null, reducesMotion?: boolean, inactivityTimeout?: number, adaptLink?: Function}} [settings]
+ *   Without a speed, the page chooses its own. `adaptLink` takes the network's link and `whenLeft`, and returns the room's.
  */
 export function openPage(network, name, { tab = createTab(), ...address }, settings = {}) {
   const page = tab.run(() => loadPage(network, name, { ...address, tab }, settings));
@@ -67,7 +68,12 @@ function loadPage(
   { sandbox, lesson: lessonId, draft, session, position = null, tab, ...address },
   settings,
 ) {
-  const { speed = position, reducesMotion = false, inactivityTimeout = Infinity } = settings;
+  const {
+    speed = position,
+    reducesMotion = false,
+    inactivityTimeout = Infinity,
+    adaptLink = (link) => link,
+  } = settings;
   const store = createStore();
   const uiState = createUiState();
   const protocol = () => protocolNamed(store.session()?.cluster?.protocol);
@@ -99,7 +105,9 @@ function loadPage(
   });
   let { token } = address;
   const fresh = sandbox ? { sandbox } : draft ? { draft } : session ? { session } : lessonId && { lesson: lessonId };
-  const { room, createActions, advance } = wireRoom(context, link, { ...address, fresh }, followed, (follow) => ({
+  const departures = createDepartures(context);
+  const roomLink = adaptLink(link, departures.whenLeft);
+  const { room, createActions, advance } = wireRoom(context, roomLink, { ...address, fresh }, followed, (follow) => ({
     opened(answer, again) {
       token ??= answer.token;
       follow.opened(answer, again);
@@ -119,7 +127,8 @@ function loadPage(
   const dispatch = (action) => tab.run(() => handle(action));
   const { root, views } = mountViews(dispatch);
   const presence = createPresence({ ...context, room }, root, inactivityTimeout);
-  const parts = [...views, lesson.part, createSituationFetcher({ ...context, room }), classroom.part, presence];
+  const situationFetcher = createSituationFetcher({ ...context, room });
+  const parts = [...views, lesson.part, departures, situationFetcher, classroom.part, presence];
   room.start();
 
   return {
