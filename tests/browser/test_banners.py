@@ -23,6 +23,15 @@ def test_banner_covers_no_header_control(open_room: Open) -> None:
         assert other["x"] + other["width"] <= box["x"] or box["x"] + box["width"] <= other["x"]
 
 
+def test_banner_on_a_phone_leaves_the_way_back_to_the_lesson(open_room: Open) -> None:
+    room = open_room("/lesson/election?step=2", viewport={"width": 390, "height": 664})
+    room.do_to_node("node1", "Crash")
+    room.evaluate("raftviz.dispatch({type: 'undo'})")
+    banner = room.page.get_by_role("alert").filter(has_text="Action undone").bounding_box()
+    back = room.button("Back to lesson").bounding_box()
+    assert back["x"] + back["width"] <= banner["x"] and banner["x"] + banner["width"] <= 390
+
+
 def test_finished_transaction_shows_no_banner(open_room: Open) -> None:
     room = open_room("/sandbox?protocol=2pc&nodes=3")
     room.speed(6)

@@ -15,13 +15,18 @@ export function widestGap(boxes) {
   return widest && widest.right - widest.left >= MIN_GAP ? widest : null;
 }
 
-/** Limits the banners to the header's gap. Without one, they use the whole width. @param {HTMLElement} root */
+/**
+ * Limits the banners to the header's gap. Without one, they cover all of the header but *Back to lesson*, which is a phone's
+ * only way out of an experiment.
+ * @param {HTMLElement} root
+ */
 export function fitIntoHeader(root) {
   const boxes = [...document.querySelectorAll('#header :is(a, button, summary)')].map((each) =>
     each.getBoundingClientRect(),
   );
   const bottom = document.getElementById('header')?.getBoundingClientRect().bottom ?? 0;
   const gap = widestGap(boxes.filter((box) => box.width > 0 && box.top < bottom));
-  root.style.left = gap ? `${gap.left}px` : '';
+  const left = gap?.left ?? document.querySelector('#header .header-return')?.getBoundingClientRect().right;
+  root.style.left = left ? `${left}px` : '';
   root.style.width = gap ? `${gap.right - gap.left}px` : '';
 }
