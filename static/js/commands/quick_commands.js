@@ -18,6 +18,9 @@ const CLIENTS = ['client', 'client2', 'client3', 'client4'];
 /** Values wrap around after this one, so that they fit the button and a log cell. */
 const MAX_VALUE = 999;
 
+/** The values that one-click proposals take where a lesson's clients order drinks. Its tasks name them in this order. */
+const DRINKS = ['tea', 'coffee', 'milk', 'juice', 'water', 'cocoa', 'soda'];
+
 /** The most attempts that the simulator allows a client: about five seconds of rejections. */
 export const MAX_TRIES = 100;
 
@@ -62,16 +65,37 @@ function nextRecipient(model, count) {
 export const requestCount = ({ view }) => Object.values(view.clients).reduce((sum, { serial }) => sum + serial, 0);
 
 /**
- * Returns the next write in the sequence x=1, y=2, z=3, x=4. Proposals for a single decision all use the same key.
+ * Picks a drink that would be a new proposal: no node holds it, and no client waits for it or has ordered it in the
+ * lesson. So if tea was chosen and milk came too late, milk is offered again.
+ * @param {Model} model
+ * @param {string} key
+ * @param {number} count The number of earlier requests, which includes those that the picture does not show yet.
+ * @returns {string|undefined}
+ */
+function nextDrink(model, key, count) {
+  const { clients, nodes } = model.view;
+  const orders = Object.entries(clients).filter(([id, { outcome }]) => outcome === 'waiting' || !CLIENTS.includes(id));
+  const taken = [
+    ...orders.map(([, { request }]) => request.value),
+    ...Object.values(nodes).flatMap(({ log }) => log.map((entry) => entry.set?.[key])),
+  ];
+  return DRINKS.filter((drink) => !taken.includes(drink))[count - requestCount(model)];
+}
+
+/**
+ * Returns the next write in the sequence x=1, y=2, z=3, x=4. Proposals for a single decision all use the same key, and
+ * compete with a drink as another drink.
  * @param {Model} model
  * @param {number} [count] The number of earlier requests.
- * @returns {{key: string, value: number}}
+ * @returns {{key: string, value: any}}
  */
 export function nextWrite(model, count = requestCount(model)) {
   const value = (count % MAX_VALUE) + 1;
   if (!model.protocol.oneDecision) return { key: KEYS[count % KEYS.length], value };
   const rival = Object.values(model.view.clients).find(({ request }) => request.value !== undefined)?.request;
-  return { key: rival && !isBareValue(rival.key, rival.value) ? rival.key : KEYS[0], value };
+  if (!rival || isBareValue(rival.key, rival.value)) return { key: KEYS[0], value };
+  const drink = DRINKS.includes(rival.value) ? nextDrink(model, rival.key, count) : undefined;
+  return { key: rival.key, value: drink ?? value };
 }
 
 /**
