@@ -7,11 +7,15 @@ import { setRoutinePrefixes } from '../queries/run/routine.js';
 import { createJournal, stateBefore } from './journal.js';
 import { withAnswers, withTranslation } from './lesson_texts.js';
 import { savedRun } from './saved_run.js';
+import { lastScriptedEvent } from './undo_groups.js';
 
 /** @import { Branch, Frame, LessonInfo, Opened, Playing, Session } from '../types.js' */
 /** @import { Journal } from './journal.js' */
 
-/** @typedef {Pick<Opened, 'session'|'events'|'snapshot'> & {isLesson?: boolean}} Preview */
+/**
+ * A run that is shown before its room opens. An experiment has `forkedAt`, the event at which it left the lesson's run.
+ * @typedef {Pick<Opened, 'session'|'events'|'snapshot'> & {isLesson?: boolean, forkedAt?: number}} Preview
+ */
 
 /** @typedef {Parameters<Store['loaded']>[1] & {lesson: LessonInfo, branch: string, now: number}} MoreSteps */
 
@@ -143,9 +147,11 @@ export function createStore(texts = null) {
   }
 
   /** @type {Store['preview']} */
-  function preview({ session, events, snapshot, isLesson: lesson = Boolean(session.lesson) }, role) {
+  function preview({ session, events, snapshot, isLesson: lesson = Boolean(session.lesson), forkedAt }, role) {
     const main = { id: 'main', name: '', parent: null, at: null, last: events.length, now: 0, lesson };
-    opened({ ok: true, room: '', role, session, events, snapshot, branch: main.id, playing, branches: [main] });
+    const experiment = { ...main, id: 'experiment', parent: main.id, at: forkedAt ?? null };
+    const [branch, shown] = forkedAt ? [experiment.id, [{ ...main, lesson: true }, experiment]] : [main.id, [main]];
+    opened({ ok: true, room: '', role, session, events, snapshot, branch, playing, branches: shown });
     isExcerpt = Boolean(snapshot);
   }
 
@@ -154,11 +160,14 @@ export function createStore(texts = null) {
     const journal = journals.get(active);
     if (!rawSession || !journal) return null;
     const seq = Math.max(from, journal.first - 1);
+    const isLesson = Boolean(branchOf(active)?.lesson);
+    const isExperiment = !isLesson && !rawSession.challenge && branches.some(({ lesson }) => lesson);
     return {
       session: rawSession,
       snapshot: { view: journal.viewAt(seq), seq, moments: journal.story.recap(seq) },
       events: journal.events.filter((event) => event.seq > seq && event.seq <= to),
-      isLesson: Boolean(branchOf(active)?.lesson),
+      isLesson,
+      ...(isExperiment && { forkedAt: lastScriptedEvent(branches, active) }),
     };
   }
 

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { createLastPicture } from '../../../static/js/controllers/last_picture.js';
+import { branchOrigin } from '../../../static/js/store/branch_origin.js';
 import { createCursors } from '../../../static/js/store/cursors.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { createUiState } from '../../../static/js/store/model.js';
@@ -31,12 +32,12 @@ function openPage() {
   return { store, player, join, picture: createLastPicture({ store, player, lessonPlayer, uiState }, cursors) };
 }
 
-/** Leaves a sandbox at an event, and returns its state there and the next page of the same tab. */
-function reloadAt(seq) {
+/** Leaves a room at an event, and returns its state there and the next page of the same tab. */
+function reloadAt(seq, room = SANDBOX) {
   const stored = new Map();
   globalThis.sessionStorage = { getItem: (key) => stored.get(key) ?? null, setItem: stored.set.bind(stored) };
   const first = openPage();
-  first.join(SANDBOX);
+  first.join(room);
   first.player.seekSeq(seq);
   first.picture.save(seq, null);
   return { view: first.store.journal().viewAt(seq), ...openPage() };
@@ -87,4 +88,15 @@ test('commands wait for the room in order, but a selection does not', () => {
   assert.equal(picture.hasHeldActions(), false);
   dispatch({ type: 'play' });
   assert.deepEqual(handled, ['select', 'command', 'undo', 'play']);
+});
+
+test('the picture of an experiment knows its step, and that there is a lesson to return to', () => {
+  const step = LESSON.session.lesson.steps.at(-1);
+  const [main] = LESSON.branches;
+  const branches = [main, { ...main, id: 'b1', parent: main.id, at: step.end, lesson: false }];
+  const { store, picture } = reloadAt(LAST, { ...LESSON, room: 'old', branch: 'b1', branches });
+  picture.show({ ...POSITION, step: step.index });
+  assert.equal(store.lesson(), null);
+  assert.equal(branchOrigin(store.branches(), store.active(), store.session().lesson, -1).seq, step.end);
+  assert.ok(store.branches().some(({ lesson }) => lesson));
 });
