@@ -63,6 +63,13 @@ def test_only_a_question_hides_that_a_leader_is_outdated() -> None:
 
 
 @pytest.mark.slow
+def test_link_of_a_lesson_leads_to_its_text() -> None:
+    markup = own_item()["markup"]
+    target = re.findall(r'<a href="#([^"]+)"><strong>Own', markup)
+    assert target and target == re.findall(r'<section class="readable" id="([^"]+)"', markup)
+
+
+@pytest.mark.slow
 def test_answer_is_folded() -> None:
     _, asking = steps_of(own_item()["markup"])
     assert "No timer has fired." in asking and "No timer has fired." not in unfolded(asking)
