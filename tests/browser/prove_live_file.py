@@ -12,7 +12,7 @@ import pytest
 from playwright.sync_api import BrowserContext, expect
 
 from tests.browser.firefox import Firefox
-from tests.browser.live_page import open_item, shown_room
+from tests.browser.live_page import open_item, shown_frame, shown_room
 from tests.browser.webkit import WebKit
 from tests.live_file import write_live_file
 
@@ -86,6 +86,42 @@ def test_experiment_and_bug_run_survive_a_reload(
     page.go_back()
     lesson = page.frame_locator("iframe:only-of-type")
     expect(lesson.get_by_role("button", name=re.compile("^node1 .*crashed"))).to_be_visible()
+
+
+def test_closing_task_survives_a_reload(context: Callable[..., BrowserContext], file: Path) -> None:
+    page = context(offline=True, cold=True, may_log="rejected open: gone").new_page()
+    page.goto(f"{file.as_uri()}#2.99")
+    room = shown_room(page)
+    room.evaluate("raftviz.dispatch({type: 'tryOut'})")
+    task = room.page.locator(".lesson-task").text_content()
+
+    page.reload()
+    frame = shown_frame(page)
+    expect(frame.locator(".lesson-task")).to_have_text(task)
+    expect(frame.get_by_role("button", name="Back to lesson")).to_be_visible()
+    expect(frame.locator("[data-engine=loading]")).to_be_visible()
+    room = shown_room(page)
+    expect(frame.locator(".lesson-task")).to_have_text(task)
+    room.press("Back to lesson")
+    room.wait_for("model.lesson")
+
+
+def test_clicker_with_arrow_keys_passes_through_a_sandbox(
+    context: Callable[..., BrowserContext], file: Path, tmp_path: Path
+) -> None:
+    sandbox = '<li data-place="0-1" data-sandbox="nodes=3"><a><strong>Run</strong></a></li>'
+    second = re.search(r'<li [^>]*data-lesson="election"', text := file.read_text("utf-8"))[0]
+    (tmp_path / "deck.html").write_text(text.replace(second, sandbox + second), "utf-8")
+    page = context(offline=True).new_page()
+    page.goto(f"{(tmp_path / 'deck.html').as_uri()}#0-1p")
+    shown_room(page)
+    for _ in range(3):  # The last two arrive while the lesson loads.
+        page.keyboard.press("ArrowRight")
+    expect(page).to_have_url(re.compile(r"#3\.3p$"))
+    assert shown_room(page).model("step") == 2
+    for _ in range(3):
+        page.keyboard.press("ArrowLeft")
+    expect(page).to_have_url(re.compile(r"#0-1p"))
 
 
 def test_chinese_file_has_tasks_and_licenses(

@@ -107,7 +107,7 @@ def test_sandbox_has_no_toolbar_until_python_has_started(
     expect(frame.locator("#bar").get_by_role("button")).to_have_count(0)
 
 
-def test_long_list_says_at_once_that_it_is_a_recording(
+def test_long_recording_says_at_once_what_it_is_and_lists_its_lessons(
     context: Callable[..., BrowserContext], tmp_path: Path
 ) -> None:
     names = [tmp_path / f"short-{number}.yaml" for number in range(15)]
@@ -120,3 +120,14 @@ def test_long_list_says_at_once_that_it_is_a_recording(
     expect(page.locator("[data-problem=missing]")).to_be_in_viewport()
     expect(page.get_by_role("link", name="Short").last).not_to_be_in_viewport()
     expect(page.get_by_role("link", name="Sandbox")).to_have_count(0)
+
+    linked = page.context.new_page()
+    linked.goto(f"{recording.as_uri()}#2")
+    expect(shown_room(linked).page.locator(".warning-bar:visible")).to_be_visible()
+
+    readable = context(cold=True, java_script_enabled=False).new_page()
+    readable.goto(recording.as_uri())
+    texts = readable.locator(".readable > h2")
+    expect(texts.first).not_to_be_in_viewport()  # The table of contents comes first.
+    readable.get_by_role("link", name="Short").last.click()
+    expect(texts.last).to_be_in_viewport()

@@ -1,4 +1,4 @@
-"""What a lesson's item gives the engine of a lecture file."""
+"""The source that a lesson's item gives to the engine of a lecture file."""
 
 import pytest
 

@@ -29,10 +29,13 @@ export function createFileEngine() {
   const worker = prepareWorker();
   /** @type {EngineProblem|null} */
   let problem = null;
+  /** Whether the user has been shown the problem, in the list or in a lesson. */
+  let isReported = false;
 
   /** Makes the file a recording until it is reloaded. @param {EngineProblem} cause */
   function giveUp(cause) {
     problem = cause;
+    isReported = false;
     drawProblem(cause);
   }
 
@@ -41,6 +44,8 @@ export function createFileEngine() {
   return {
     problem: () => problem,
     giveUp,
+    isReported: () => isReported,
+    markReported: () => void (isReported = true),
     /** @param {MessagePort} port */
     connect: (port) => void worker.connect(port),
     warmUp() {

@@ -15,17 +15,28 @@ const BASE = '<base href="about:srcdoc">';
  * @param {HTMLElement} list The element after which the frames go.
  * @param {(message: FrameMessage, port: MessagePort) => void} onMessage Receives the messages of the newest frame, and of
  *   no other window.
+ * @param {(message: FrameMessage) => void} onCoveringMessage Receives those of the frame that covers it.
  */
-export function createFrames(list, onMessage) {
-  /** @type {HTMLIFrameElement|null} */
+export function createFrames(list, onMessage, onCoveringMessage) {
+  /** The newest frame. @type {HTMLIFrameElement|null} */
   let frame = null;
+  /** The frame on screen. @type {HTMLIFrameElement|null} */
+  let revealed = null;
 
   addEventListener('message', ({ source, data, ports }) => {
     if (frame && source === frame.contentWindow) onMessage(data, ports[0]);
+    else if (revealed && source === revealed.contentWindow) onCoveringMessage(data);
   });
 
-  function removeOthers() {
-    for (const each of document.querySelectorAll('iframe')) if (each !== frame) each.remove();
+  function removeCover() {
+    if (revealed !== frame) revealed?.remove();
+    revealed = frame;
+  }
+
+  /** Replaces the newest frame, which stops loading unless it is on screen. @param {HTMLIFrameElement|null} next */
+  function setNewest(next) {
+    if (frame !== revealed) frame?.remove();
+    frame = next;
   }
 
   return {
@@ -33,25 +44,25 @@ export function createFrames(list, onMessage) {
     async open(item, settings) {
       const json = JSON.stringify(settings).replaceAll('<', '\\u003c');
       const own = Object.assign(document.createElement('iframe'), { title: item.title, allow: PERMISSIONS });
-      frame = own;
+      setNewest(own);
       own.srcdoc = await pageOf(item, `${BASE}<script type="application/json" id="lecture-frame">${json}</script>`);
       if (frame === own) list.after(own);
     },
     reveal() {
-      removeOthers();
+      removeCover();
       if (document.activeElement !== frame) frame?.focus(); // The clicker's keys must reach the lesson.
     },
     close() {
-      frame = null;
-      removeOthers();
+      setNewest(null);
+      removeCover();
     },
   };
 }
 
-/** Replaces the whole document with an item's page, for a file that needs no list. @param {Item} item */
+/** Replaces the file's own page with an item's page, for a file that needs no list. @param {Item} item */
 export async function replaceDocument(item) {
   const page = await pageOf(item, location.protocol === 'about:' ? BASE : '');
-  // Opening the document again would cancel its loading.
+  // `document.open` would cancel the loading of the file.
   if (document.readyState !== 'complete') await new Promise((resume) => addEventListener('load', resume));
   document.open();
   document.write(page);

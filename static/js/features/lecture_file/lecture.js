@@ -66,12 +66,13 @@ export function startLecture(opensOnList) {
   let showsNotes = false;
   const engine = createFileEngine();
   const wakeLock = createWakeLock();
-  const frames = createFrames(byId('lecture'), onMessage);
+  const loading = byId('loading');
+  const frames = createFrames(byId('lecture'), onMessage, onCoveringMessage);
   const list = createList(byId('lecture'), { visit, present });
-  const pages = createPages({ turn, leave: leavePage, onNotes: (isOpen) => (showsNotes = isOpen) });
+  const pages = createPages({ turn, pressEarly, leave: leavePage, onNotes: (isOpen) => (showsNotes = isOpen) });
 
-  /** @param {Target} target @param {boolean} reportsProblem */
-  function openFrame({ item, step, isPresenting = false, url: movedTo }, reportsProblem) {
+  /** @param {Target} target */
+  function openFrame({ item, step, isPresenting = false, url: movedTo }) {
     const problem = engine.problem();
     const url = problem ? undefined : (movedTo ?? item.url);
     pages.release();
@@ -86,35 +87,39 @@ export function startLecture(opensOnList) {
       turnsPages: Boolean(item.url) && item !== sandbox,
       lessons: linkableLessons.flatMap(({ lesson }) => lesson ?? []),
       problem,
-      reportsProblem,
+      reportsProblem: !engine.isReported(),
     });
   }
 
   /** @param {Item} item */
   async function openPage(item) {
     if (!(await pages.open(item, showsNotes))) return;
-    byId('loading').hidden = true;
+    loading.hidden = true;
     frames.close();
   }
 
-  function show(reportsProblem = false) {
+  function show() {
     const target = currentTarget();
     const isListed = target?.item.isPage && !target.isPresenting; // A reader scrolls through a deck's pages.
     const left = isListed ? target.item : shown?.item;
     shown = isListed ? null : target;
-    byId('loading').hidden = !shown;
+    loading.hidden = !shown;
     wakeLock.update({ classroom: { projecting: Boolean(shown?.item.isPage) } }); // A run's frame has its own.
     if (shown) {
       list.hide();
-      if (shown.isPresenting) engine.warmUp(); // The first what-if must not keep a room waiting.
+      if (shown.isPresenting) {
+        engine.warmUp(); // The first what-if must not keep a room waiting.
+        loading.focus({ preventScroll: true }); // Otherwise, the clicker's keys would go to the previous frame.
+      }
       if (shown.item.isPage) void openPage(shown.item);
-      else openFrame(shown, reportsProblem);
+      else openFrame(shown);
     } else {
       showsNotes = false;
       frames.close();
       pages.close();
       exitFullScreen();
       list.show(left);
+      engine.markReported();
     }
   }
 
@@ -136,6 +141,19 @@ export function startLecture(opensOnList) {
     if (item) replace({ item, step: direction > 0 ? 1 : item.steps, isPresenting: shown?.isPresenting });
     else if (shown && !shown.isPresenting) visit(null);
     else if (shown && direction > 0) showEnd();
+  }
+
+  /**
+   * Handles a clicker's press while the item is still loading, by opening the step or item to which the press leads.
+   * @param {1|-1} direction
+   * @returns {boolean} Whether an item is loading, so that the press is used up.
+   */
+  function pressEarly(direction) {
+    if (!shown?.isPresenting || loading.hidden) return false;
+    const step = (shown.step ?? 1) + direction;
+    if (step >= 1 && step <= shown.item.steps) replace({ item: shown.item, step, isPresenting: true });
+    else turn(direction);
+    return true;
   }
 
   /** Returns from a presented page to its place in the list. */
@@ -164,9 +182,10 @@ export function startLecture(opensOnList) {
     if (shown.isPresenting && !isPresenting) exitFullScreen();
     shown = { ...shown, step, isPresenting };
     document.documentElement.dataset.theme = theme;
-    byId('loading').hidden = true;
+    loading.hidden = true;
     pages.close();
     frames.reveal();
+    engine.markReported();
     history.replaceState(history.state, '', addressOf(shown));
   }
 
@@ -178,11 +197,11 @@ export function startLecture(opensOnList) {
     else history.replaceState(history.state, '', addressOf(shown));
   }
 
-  /** Shows the lesson again as a recording. A presentation goes on after a sandbox. @param {EngineProblem} problem */
+  /** Shows the lesson again as a recording. A presentation skips a sandbox. @param {EngineProblem} problem */
   function onFailed(problem) {
     engine.giveUp(problem);
     if (shown?.isPresenting && shown.item.url && neighborOf(shown.item, 1)) turn(1);
-    else show(true);
+    else show();
   }
 
   /** @param {FrameMessage} message @param {MessagePort} port */
@@ -199,8 +218,13 @@ export function startLecture(opensOnList) {
     else if (message.type === 'drawn') onDrawn(message);
   }
 
+  /** Handles a press that still went to the previous frame, as one in its presenter window does. @param {FrameMessage} message */
+  function onCoveringMessage({ type }) {
+    if (type === 'next' || type === 'previous') pressEarly(type === 'next' ? 1 : -1);
+  }
+
   createTheme(() => {});
-  addEventListener('popstate', () => show());
+  addEventListener('popstate', show);
   addEventListener('click', onClick);
   if (!opensOnList) skipList();
   show();

@@ -66,10 +66,11 @@ function createNotes(onKeyDown) {
  * Creates the view that fills the screen with a page, and handles a clicker's keys there.
  * @param {object} actions
  * @param {(direction: 1|-1) => void} actions.turn
+ * @param {(direction: 1|-1) => boolean} actions.pressEarly Handles a press if a run is loading, and returns whether one is.
  * @param {() => void} actions.leave Ends the presentation.
  * @param {(isOpen: boolean) => void} actions.onNotes Reports that the user has opened or closed the presenter window.
  */
-export function createPages({ turn, leave, onNotes }) {
+export function createPages({ turn, pressEarly, leave, onNotes }) {
   const root = html('div', { class: 'offline-shown offline-page', tabindex: -1 });
   const notes = createNotes(onKeyDown);
   /** The page that the keys act on. @type {{item: Item, showsNotes: boolean}|null} */
@@ -91,7 +92,11 @@ export function createPages({ turn, leave, onNotes }) {
   /** @param {KeyboardEvent} event */
   function onKeyDown(event) {
     const { key, repeat } = event;
-    if (!current || event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey) return;
+    if (event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey) return;
+    if (!current) {
+      if (key in TURNING_KEYS && !repeat && pressEarly(TURNING_KEYS[key])) event.preventDefault();
+      return;
+    }
     if (key === 'Shift' || (repeat && !(key in TURNING_KEYS))) return;
     if (wake()) event.stopImmediatePropagation();
     else if (key in TURNING_KEYS) turn(TURNING_KEYS[key]);
@@ -138,11 +143,11 @@ export function createPages({ turn, leave, onNotes }) {
     /** Hands the keys and the presenter window to a lesson. The page covers it until `close` is called. */
     release() {
       if (notes.wasClosed()) onNotes(false);
-      notes.release();
       current = null;
     },
     close() {
-      notes.close();
+      if (current) notes.close();
+      else notes.release(); // The lesson has taken over the window.
       current = null;
       root.removeAttribute('data-blank');
       root.remove();
