@@ -1,6 +1,6 @@
 /** Lends an offline file's engine to its pages, and shows in the list what the file offers with or without it. */
 
-import { prepareWorker } from '../../site/file_worker.js';
+import { prepareWorker, whenParsed } from '../../site/file_worker.js';
 import { unpack } from './items.js';
 
 /** @import { EngineProblem } from '../../lib/lecture_frame.js' */
@@ -8,10 +8,13 @@ import { unpack } from './items.js';
 /** Whether the file was written with the engine. The browser may not have read that far yet. */
 export const hasEngine = document.body.hasAttribute('data-has-engine');
 
-/** Fills in the license notices when they are first opened. @param {ReturnType<typeof prepareWorker>} worker */
-function offerLicenses(worker) {
+/** Fills in the license notices when they are first opened. */
+function offerLicenses() {
   const details = document.getElementById('licenses');
-  const show = async () => details?.querySelector('pre')?.append(await unpack(await worker.licenses()));
+  async function show() {
+    await whenParsed();
+    details?.querySelector('pre')?.append(await unpack(document.getElementById('engine-licenses')));
+  }
   details?.addEventListener('toggle', show, { once: true });
 }
 
@@ -39,7 +42,7 @@ export function createFileEngine() {
     drawProblem(cause);
   }
 
-  if (hasEngine) offerLicenses(worker);
+  if (hasEngine) offerLicenses();
   else giveUp('missing');
   return {
     problem: () => problem,
@@ -49,7 +52,7 @@ export function createFileEngine() {
     /** @param {MessagePort} port */
     connect: (port) => void worker.connect(port),
     warmUp() {
-      if (!problem) void worker.warmUp();
+      if (!problem) worker.warmUp();
     },
   };
 }

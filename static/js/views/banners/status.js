@@ -7,8 +7,8 @@ import { isTypedLesson } from '../../lib/typed_lesson.js';
 import { attr, createButton, hide, html, text } from '../../lib/dom.js';
 import { showsFlightLimit } from '../../lib/error_text.js';
 import { createWhenIdle } from '../../lib/idle.js';
-import { hasEngine, isSite, urlOf } from '../../lib/urls.js';
-import { isLiveFile } from '../../lib/lecture_frame.js';
+import { hasEngine, urlOf } from '../../lib/urls.js';
+import { isLiveFile, runsInBrowser } from '../../lib/lecture_frame.js';
 import { openUrl, pageLocation } from '../../lib/page_url.js';
 import { t } from '../../lib/i18n.js';
 import { fitIntoHeader } from './header_gap.js';
@@ -30,9 +30,6 @@ const continueLabel = ({ savedRunKind }) => t(savedRunKind === 'copy' ? 'veil.co
 
 /** Returns whether the command form is open, in which case it displays errors itself. */
 const isFormOpen = () => document.querySelector('.acts:not([hidden])') !== null;
-
-/** Returns whether the room has no server. */
-const runsInBrowser = () => isSite() || isLiveFile();
 
 /**
  * Retries the same room if that may work. Otherwise discards the saved run, and loads a page that starts afresh.
