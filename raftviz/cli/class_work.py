@@ -1,4 +1,4 @@
-"""What `grade` and `lab grade` share: reading a class's download, and writing its gradebook."""
+"""Reading a class's download and writing its gradebook, for `grade` and `lab grade`."""
 
 import argparse
 import math

@@ -1,6 +1,7 @@
 """`lab grade`, from a class's download to its table, gradebook and returned folders."""
 
 import csv
+import multiprocessing
 import shutil
 import sys
 from collections.abc import Mapping
@@ -11,7 +12,7 @@ import pytest
 from raftviz.cli import main
 from raftviz.cli.lab.grade import pool, run
 from raftviz.cli.lab.grade.results import Results
-from raftviz.cli.lab.grade.worker import Outcome
+from raftviz.cli.lab.grade.worker import Outcome, Task
 from raftviz.cli.lab.new import TEMPLATES
 from raftviz.errors import Error
 from raftviz.lab import confinement
@@ -162,6 +163,24 @@ def test_hang_earns_zero_and_a_test_past_its_time_limit_earns_no_grade() -> None
     assert "Stage 1 Elections: not run" in returned("ann")["report.txt"]
     assert grade("--timeout", "off", "--time-limit", "1") == {"ann": ""}
     assert list(returned("ann")) == ["report.txt"]
+
+
+@pytest.mark.slow
+def test_timeout_beside_other_tests_and_a_killed_worker_decide_nothing(monkeypatch) -> None:
+    start, alone = pool.Pool.start, []
+
+    def start_and_kill_bobs(self: pool.Pool, task: Task) -> None:
+        others = multiprocessing.active_children()
+        start(self, task)
+        alone.append(task.is_alone)
+        if "bob.sh" in task.entry.command:
+            (worker,) = (each for each in multiprocessing.active_children() if each not in others)
+            worker.kill()
+
+    monkeypatch.setattr(pool.Pool, "start", start_and_kill_bobs)
+    submit({"ann.sh": "exec sleep 600", "bob.sh": "exec sleep 600"})
+    assert grade("--timeout", "0.01", "--workers", "2") == {"ann": "0", "bob": ""}
+    assert alone == [False, False, True, True]
 
 
 def test_result_that_load_may_have_caused_is_replaced_by_a_test_alone(outcomes) -> None:

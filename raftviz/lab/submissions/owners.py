@@ -13,7 +13,7 @@ _MAX_FOLDER_CHARACTERS = 60
 """Even at four bytes for each character, this fits a file system's limit of 255 bytes."""
 
 _UNSAFE_IN_FOLDER = re.compile(r'[\x00-\x1f\x7f<>:"/\\|?*\ud800-\udfff]|\A\.|(?:[. ]|\.csv)\Z')
-"""What some systems reject or hide, and the suffix of the tables next to the students' folders."""
+"""The characters that some systems reject or hide, and the suffix of the tables."""
 
 _SUFFIX = re.compile(r"(?<=.)(?:\.tar)?\.\w+\Z")
 

@@ -58,7 +58,7 @@ class Pool:
         self._workers[reader] = _Worker(task, process, time.monotonic() + task.arguments.time_limit)
 
     def collect(self, timeout: float) -> list[tuple[Task, Outcome]]:
-        """Return the tests that end within `timeout` seconds, or that have run out of time."""
+        """Return the tests that end within `timeout` seconds, or that have timed out."""
         ready, now = wait(list(self._workers), timeout), time.monotonic()
         ended = []
         for connection, worker in list(self._workers.items()):

@@ -1,4 +1,4 @@
-"""The course of `lab grade`: check the options, test each submission, and summarize the grades."""
+"""The steps of `lab grade`: check the options, test each submission, and summarize the grades."""
 
 import argparse
 import hashlib
@@ -88,7 +88,7 @@ def grade_download(arguments: argparse.Namespace) -> int:
 
 
 def _check_options(arguments: argparse.Namespace) -> None:
-    """Raise Error for a mistake that would affect every submission."""
+    """Raise Error for an option that would fail for every submission."""
     check_gradebook_options(arguments)
     if arguments.gradebook and not arguments.stage:
         raise Error(kind="lab.grade.stages")
@@ -150,7 +150,7 @@ def _fingerprint(files: Files) -> str:
 
 @dataclass(frozen=True, slots=True)
 class _Submission:
-    """What is needed of a student's files once they have been copied."""
+    """The facts about a submission that are needed to record its result."""
 
     work: Work
     entry: EntryPoint | None = None

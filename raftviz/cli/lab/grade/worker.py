@@ -188,13 +188,16 @@ def _not_started(arguments: argparse.Namespace, error: Error) -> Outcome:
     reason = hints.for_submission(error, command).localize(lang)
     print(console_text("lab.gradescope.error", lang, error=reason))
     points = dict.fromkeys(numbers, 0 if error.kind in _ERRORS_WORTH_ZERO else None)
-    return Outcome(points, reason, may_depend_on_load=True)  # A compiler may run out of memory.
+    return Outcome(points, reason, may_depend_on_load=True)  # A compiler may lack memory.
 
 
 def _redactor(task: Task) -> Callable[[str], str]:
     """Return a function that removes the grader's paths from a text, which may be JSON."""
     others: list[Path | str] = [
-        *(task.folder, *task.private, tempfile.gettempdir(), os.path.expanduser("~")),
+        task.folder,
+        *task.private,
+        tempfile.gettempdir(),
+        os.path.expanduser("~"),
         *(sys.prefix, sys.base_prefix, Path(raftviz.__file__).parents[1]),
         *(os.path.dirname(word) for word in task.entry.command if os.path.isabs(word)),
     ]
