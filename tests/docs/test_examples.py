@@ -37,7 +37,7 @@ TESTED_SEPARATELY = {
     "npm pack": "tests/site_tests/test_runtime.py",
     "make": "Makefile",
     "raftviz lab test": "tests/lab_tests/test_manual.py",
-    "raftviz lab grade": "tests/lab_tests/test_manual.py",
+    "raftviz lab grade download": "tests/lab_tests/test_manual.py",
     "raftviz lab explore": "tests/lab_tests/test_manual.py",
     "raftviz site": "tests/site_tests/conftest.py",
     "UV_PYTHON_INSTALL_DIR": "tests/browser/test_installed.py",
