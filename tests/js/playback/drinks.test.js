@@ -39,6 +39,7 @@ test.slow('a drink is offered again only after it has lost', async (context) => 
     return nextWrite(page.model()).value;
   }
   assert.equal(await offerAfter([milk]), 'milk');
+  assert.equal(page.root.querySelector('[data-tool=write] code').textContent, 'milk');
   const crashes = page.model().nodes.map((id) => ({ crash: id }));
   assert.equal(await offerAfter([...crashes, { restart: 'node2' }, milk]), 'juice'); // This client still waits.
 });
