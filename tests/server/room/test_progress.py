@@ -153,6 +153,14 @@ def test_skipped_question_is_asked_again_only_if_nobody_voted(voters, state):
     assert teacher.states[2] == state
 
 
+def test_skip_that_names_its_step_stays_there_without_asking_again():
+    teacher = Teacher()
+    teacher.press("skip", step=2)
+    assert (teacher.progress["step"], teacher.poll, teacher.states) == (2, None, {})
+    assert teacher.classroom.withholds(2)
+    assert not [each for each in teacher.harness.messages if each.name == "notice"]
+
+
 def test_skipped_question_with_votes_in_an_earlier_round_is_not_asked_again():
     teacher = Teacher()
     teacher.request(Reply(1, 0, "ann"))

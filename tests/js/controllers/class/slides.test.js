@@ -122,6 +122,20 @@ for (const action of ['skipQuestion', 'next']) {
     assert.deepEqual(await (await present(false))(action), ['next lesson']);
     assert.deepEqual(await (await present(true))(action), ['closing']);
   });
+
+  test.slow(`${action} on a single lesson's last poll closes it, and opens no empty page`, async () => {
+    const room = await openClassRoom({ slides: 'WITH_QUESTION' });
+    const projector = await room.join('presenter');
+    globalThis.location = new URL('http://localhost/lesson/this');
+    await projector.act('lessonStep', { index: 1 });
+    await projector.act('teach');
+    projector.uiState.classroom = { ...projector.uiState.classroom, projecting: true };
+    assert.ok(projector.uiState.classroom.question.open);
+    for (const press of [action, 'forward']) {
+      await projector.act(press);
+      assert.deepEqual([projector.lessonPlayer.ended(), projector.uiState.classroom.question], [false, null], press);
+    }
+  });
 }
 
 test.slow('a lesson of only slides has no run to show', async () => {
