@@ -59,6 +59,22 @@ test.slow('a saved run lacks an undone action, although the next action forks fr
   assert.deepEqual([writtenIn(saved), writtenOn(copy), forksOf(copy)], [[1, 3], [1, 3], []]);
 });
 
+test.slow('a run that is saved right after Undo has no empty branch', async (context) => {
+  const { room, page } = await start(context);
+  const { seq } = page.model();
+  await write(page, 1);
+  await page.act('seekSeq', { seq });
+  await write(page, 2);
+  await write(page, 3);
+  await page.act('undo');
+  const { saved, copy } = await reopen(room, page);
+  assert.deepEqual(
+    saved.branches.map(({ name }) => name),
+    ['Main', 'What if 1'],
+  );
+  assert.deepEqual([writtenOn(copy), copy.model().seq], [[2], page.model().seq]);
+});
+
 test.slow('in a saved run, Switch leads to the ending without the undone action', async (context) => {
   const { room, page } = await start(context);
   const { seq } = page.model();

@@ -49,3 +49,21 @@ export function withKeptEndings(saved, { undone, keep }) {
   }
   return { ...saved, branches };
 }
+
+/**
+ * Removes the empty fork that Undo left the user on, if its parent now ends at the same event. After "write, crash,
+ * Undo", the run is then one branch that ends with the write.
+ * @param {SavedRun} saved
+ * @param {Omissions} omissions
+ * @returns {SavedRun}
+ */
+export function withoutEmptyEnding(saved, { undone }) {
+  const { branches, moment } = saved;
+  const fork = branches.find(({ id }) => id === moment.branch);
+  const parent = branches.find(({ id }) => id === fork?.parent && undone.includes(id));
+  if (!fork || !parent || fork.log.length > 0 || !AUTOMATIC_NAME.test(fork.name)) return saved;
+  const forksAtEnd = branches.filter((each) => each.parent === parent.id && each.at === parent.events);
+  // Beside another fork, the empty one is the ending to which the story can switch.
+  if (forksAtEnd.length !== 1 || forksAtEnd[0] !== fork) return saved;
+  return { ...saved, branches: branches.filter((each) => each !== fork), moment: { ...moment, branch: parent.id } };
+}
