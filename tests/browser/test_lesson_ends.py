@@ -166,7 +166,7 @@ def test_viewer_sees_the_summary_and_can_open_a_private_sandbox(
     watcher = open_room(f"/room/{owner.model('room')}")
     watcher.page.keyboard.press("End")
     watcher.press("Summary")
-    watcher.press("Show all, with things to try")
+    watcher.page.locator(".completion-recap .completion-more").click()
     expect(completion(watcher).get_by_role("heading", name="Try it yourself")).to_be_visible()
     watcher.press("Try it in the sandbox")
     watcher.page.wait_for_url("**/room/*class=*")

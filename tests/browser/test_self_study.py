@@ -2,8 +2,17 @@
 
 from playwright.sync_api import expect
 
-from tests.browser.layout import LAPTOP
+from tests.browser.layout import LAPTOP, PHONE
 from tests.browser.phone import Open, experiment_faults, open_on_phone, start_experiment
+
+CUT_FIELDS = """(form) => [...form.querySelectorAll('.write-fields :is(input, select)')].flatMap((field) => {
+  const text = field.selectedOptions?.[0].text ?? (field.value || field.placeholder);
+  const { font, paddingLeft, paddingRight } = getComputedStyle(field);
+  const context = Object.assign(new OffscreenCanvas(1, 1).getContext('2d'), { font });
+  const room = field.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight);
+  return field.checkVisibility() && context.measureText(text).width > room ? [text] : [];
+})"""
+"""Script that lists the texts that do not fit their fields of the request form."""
 
 
 def test_try_it_hides_no_node_on_a_low_phone(open_room: Open) -> None:
@@ -67,3 +76,34 @@ def test_deleted_entry_keeps_its_command_on_a_phone(open_room: Open) -> None:
     expect(room.node("node1").locator("[data-deleted='3'] .deleted-text").first).to_contain_text(
         "y=2"
     )
+
+
+def test_node_that_a_task_names_is_in_view_on_a_phone(open_room: Open) -> None:
+    room = open_on_phone(open_room, "/lesson/log-repair?step=99", PHONE)
+    start_experiment(room)
+    room.press("Next task")
+    room.press("Start at step 4")
+    expect(room.node("f")).to_be_in_viewport(ratio=0.95)
+    expect(room.page.locator(".more-nodes")).to_be_hidden()
+
+
+def test_compare_and_set_form_is_legible_on_a_phone(open_room: Open) -> None:
+    room = open_on_phone(open_room, "/lesson/the-client?step=99", PHONE)
+    start_experiment(room)
+    form = room.request_form()
+    form.get_by_role("combobox").first.select_option("cas")
+    assert form.evaluate(CUT_FIELDS) == []
+
+
+def test_summary_shows_as_much_as_it_has_room_for(open_room: Open) -> None:
+    room = open_room("/lesson/what-is-consensus?step=99", viewport={"width": 1366, "height": 768})
+    room.press("Summary")
+    tasks = room.page.locator(".completion .end-part li:visible")
+    expect(tasks).to_have_count(3)
+    question = room.page.locator(".completion-questions p").first
+    assert question.evaluate("(each) => each.scrollHeight <= each.clientHeight")
+    room.resize(**LAPTOP)
+    expect(tasks).not_to_have_count(3)
+    expect(room.page.get_by_role("link", name="Leader election”")).to_be_in_viewport(ratio=1)
+    room.page.locator(".completion-recap .completion-more").click()
+    expect(tasks).to_have_count(3)
