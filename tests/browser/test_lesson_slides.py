@@ -112,6 +112,7 @@ def test_preview_offers_a_summary_only_with_a_recap_or_a_task(
         page = context().new_page()
         page.goto(f"{server.url}/edit#yaml={quote(WITH_QUESTION + ending)}")
         preview = page.frame_locator("#preview")
+        expect(preview.get_by_text("Step 1 of 2")).to_be_visible()
         preview.get_by_role("button", name="Next").click()
         expect(preview.locator("#transport .primary")).to_have_text(label)
     preview.get_by_role("button", name="Summary").click()
