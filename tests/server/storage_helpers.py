@@ -132,6 +132,7 @@ def random_request(rng: random.Random, room: Room) -> Any:
     node, other = rng.sample(room.session["nodes"], 2)
     question = room.classroom.questions.latest
     assignment, moves = len(room.classroom.assignments), rng.randint(1, 5)
+    shown_version = room.classroom.progress.version if room.classroom.code else None
     class_request = rng.choice(
         [
             next_press(room, "again"),
@@ -155,7 +156,7 @@ def random_request(rng: random.Random, room: Room) -> Any:
             Rename(branch.id, f"named {rng.randint(1, 9)}"),
             Drop(branch.id),
             Teach(True, str(rng.randint(10**6, 10**7 - 1))),
-            Show({"branch": room.active.id, "seq": point.seq}),
+            Show({"branch": room.active.id, "seq": point.seq}, shown_version),
             Allow(("cut",)),
             Invite(),
             Ask({"text": "who leads?", "choices": [node, other]}),

@@ -212,11 +212,18 @@ def test_side_question_or_challenge_sets_the_poll_aside(message):
     assert teacher.states == {2: "aside"}
 
 
-def test_show_without_a_version_moves_the_class_and_leaves_the_poll_to_a_press():
+def test_show_without_a_version_does_not_move_a_class():
     teacher = Teacher(step=0)
-    teacher.request(Ask(SIDE))
-    teacher.press("reveal")
-    teacher.request(Show({"step": 2, "dismissed": 1}))
+    position = teacher.classroom.position
+    assert teacher.request(Show({"step": 3}))["ok"]
+    assert (teacher.progress["step"], teacher.classroom.position) == (0, position)
+    assert teacher.classroom.withholds(2)
+
+
+def test_class_starts_at_the_step_that_its_room_was_showing():
+    teacher = Teacher(step=0, code=None)
+    teacher.request(Show({"step": 2}))
+    teacher.request(Teach(True, "1234567"))
     assert (teacher.progress["step"], teacher.states) == (2, {})
     teacher.press("forward")
     assert teacher.states == {2: "open"}
@@ -224,8 +231,9 @@ def test_show_without_a_version_moves_the_class_and_leaves_the_poll_to_a_press()
 
 @pytest.mark.parametrize("step", [-1, 99, "2", [], True])
 def test_press_recovers_from_a_step_that_the_lesson_lacks(step):
-    teacher = Teacher(step=0)
+    teacher = Teacher(step=0, code=None)
     teacher.request(Show({"step": step, "dismissed": step, "outcome": step}))
+    teacher.request(Teach(True, "1234567"))
     teacher.press("back")
     assert teacher.progress["step"] in range(8)
 
@@ -357,7 +365,6 @@ def test_sandbox_has_no_step_to_move_to():
 def test_open_side_question_stays_in_front_and_skipping_it_keeps_the_step():
     teacher = Teacher()
     teacher.request(Ask(SIDE))
-    teacher.request(Show({"step": 2, "dismissed": 9}))
     teacher.press("unjoin")
     assert not teacher.harness.press("back")["applied"]
     assert teacher.poll["text"] == SIDE["text"]
@@ -376,7 +383,7 @@ def test_challenge_returns_to_the_lessons_poll():
 
 
 def test_position_without_a_version_is_kept_as_sent():
-    teacher = Teacher(step=3)
+    teacher = Teacher(step=3, code=None)
     teacher.request(Show({"step": 4, "outcome": -1}))
     teacher.request(Ask({**SIDE, "kind": "predict", "step": 3}))
     assert teacher.classroom.position == {"step": 4, "outcome": -1}
@@ -388,17 +395,15 @@ def test_position_without_a_version_is_kept_as_sent():
 @pytest.mark.parametrize(
     ("code", "place", "withheld"),
     [
-        ("1234567", {"step": 1, "goes": True}, [1, 3]),
-        ("1234567", {"step": 1, "outcome": 3}, []),
+        ("1234567", {"step": 1}, [2, 3]),
+        ("1234567", {"step": 1, "outcome": 3}, [2]),
         (None, {"step": 1}, []),
     ],
 )
 def test_only_answers_that_are_still_to_come_are_withheld(code, place, withheld):
-    teacher = Teacher(code=code)
-    teacher.press("reveal")
-    if code:
-        teacher.request(Ask(SIDE))
+    teacher = Teacher(step=0, code=None)
     teacher.request(Show(place))
+    teacher.request(Teach(bool(code), code))
     assert [step for step in range(4) if teacher.classroom.withholds(step)] == withheld
 
 
@@ -436,7 +441,7 @@ def test_prediction_whose_outcome_is_not_a_choice_has_no_correct_one():
 
 
 def test_position_without_a_version_stays_as_sent_whatever_its_fields():
-    teacher = Teacher()
+    teacher = Teacher(code=None)
     place = {"version": "mine", "step": "intro"}
     for request in (Show(place), Ask(SIDE), Assign("two-leaders")):
         teacher.request(request)

@@ -284,10 +284,8 @@ def test_class_gets_an_answer_only_after_its_question_closes(join, public_server
     assert leaks(join(public_server).open(room=room))  # Just watching, not a class.
     teacher.request_ok("teach", {"on": True})
     assert not leaks(student.open(room=room))
-    for position in ({"step": PREDICT.index - 1}, {"step": PREDICT.index, "goes": True}):
-        teacher.request_ok("show", {"place": position})
-        assert student.error("answer", GUESS)["code"] == "forbidden"
-    teacher.request_ok("show", {"place": {"step": PREDICT.index}})
+    teacher.press("go", step=PREDICT.index - 1)
+    assert student.error("answer", GUESS)["code"] == "forbidden"
     number = teacher.press("go", step=PREDICT.index)["id"]
     student.request_ok("reply", {"question": number, "choice": 1})
     assert student.error("answer", GUESS)["code"] == "forbidden"

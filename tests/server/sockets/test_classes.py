@@ -91,10 +91,12 @@ def test_late_joiner_receives_the_teacher_position(
     early = join()
     early.open(room=room["room"])
     position = {"branch": "main", "seq": 3, "tab": "panel-logs"}
-    teacher.request_ok("show", {"place": position})
+    teacher.request_ok("show", {"place": position, "version": 0})
     position["by"] = room["self"]
-    early.wait_for(lambda: early.received("place") == [position], "the place")
-    assert join().open(room=room["room"])["place"] == position
+    early.wait_for(lambda: early.received("place"), "the place")
+    (place,) = early.received("place")
+    assert position.items() <= place.items()
+    assert join().open(room=room["room"])["place"] == place
     teacher.wait_for(lambda: any(each["people"] == 2 for each in teacher.received("class")), "two")
 
 

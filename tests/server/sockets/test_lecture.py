@@ -63,7 +63,7 @@ def test_earlier_lesson_neither_reveals_an_answer_nor_moves_the_class(
     step = next(each["index"] for each in steps[1:] if each["ask"] or each["predict"])
     poll_step(teacher, student, step)
     teacher.request_ok("next", {"lesson": "leader-crash"})
-    teacher.request_ok("show", {"place": {"step": 0, "lesson": "leader-crash"}})
+    teacher.press("go", step=0)
     teacher.request_ok("show", {"place": {"step": 99, "lesson": "election"}})
     assert student.error("answer", {"step": step, "choice": 0})["kind"] == "answer.withheld"
 

@@ -68,7 +68,7 @@ def test_fork_keeps_the_part_of_a_step_that_it_got_from_a_deleted_branch(stored)
 @pytest.mark.parametrize("place", [{}, {"branch": "main"}, {"branch": "main", "seq": "end"}])
 def test_position_without_an_event_reveals_nothing(stored, place):
     room = private_copy(stored, as_branch(election()), INSIDE_STEP)
-    send(stored, room, Teach(True, "1234567"), Show(place))
+    send(stored, room, Show(place), Teach(True, "1234567"))
     assert restart(stored).load(room.id).active.last == INSIDE_STEP
 
 
