@@ -63,20 +63,13 @@ def stem(found: Reproduction) -> str:
 
 
 def to_session(found: Reproduction, title: str) -> session.Session:
-    """Return a failure's run as a session that opens after the first wrong step, or at the failure.
+    """Return a failure's run as a session that opens after the first wrong step, or the failure.
 
     In the middle of a step, the picture would lack some of the node's response, such as the election
     that a stale vote wins, and the caption would still describe an earlier step.
     """
     saved = session.Session.of(found.simulation, title)
-    opening = found.end_of_first_wrong_step if found.mistake else _first_event(found)
-    return replace(saved, moment=session.Moment(saved.lines[0].id, opening))
-
-
-def _first_event(found: Reproduction) -> int:
-    """Return the event that the page's banner is about, and from which it is shown."""
-    seq = found.mistake.seq if found.mistake else found.failure.seq
-    return min(seq, len(found.simulation.event_log))
+    return replace(saved, moment=session.Moment(saved.lines[0].id, found.end_of_first_wrong_step))
 
 
 def _has_own_banner(found: Reproduction) -> bool:
@@ -85,11 +78,11 @@ def _has_own_banner(found: Reproduction) -> bool:
         return False
     if found.failure.check == stages.FAULT:
         return True
-    # The page shows the latest violation, but some are found only later, without an event.
-    result = found.simulation.event_log[_first_event(found) - 1].payload
-    return (
-        isinstance(result, CheckResult) and result.fields.get("message") == found.failure.sentence
-    )
+    # The page shows the latest violation. A step can have several, and some are found without an event.
+    opening = found.end_of_first_wrong_step
+    results = [each.payload for each in found.simulation.violations if each.seq <= opening]
+    latest = results[-1] if results else None
+    return isinstance(latest, CheckResult) and latest.fields["message"] == found.failure.sentence
 
 
 def _diagnosis(found: Reproduction) -> Diagnosis:
@@ -101,7 +94,7 @@ def _diagnosis(found: Reproduction) -> Diagnosis:
         ]
         for lang in languages()
     }
-    return {"event": _first_event(found), "paragraphs": paragraphs}
+    return {"event": found.first_wrong_event, "paragraphs": paragraphs}
 
 
 def dumps(found: Reproduction, title: str, seed: int, schedule: int) -> str:

@@ -90,10 +90,15 @@ class Reproduction:
         return bool(mistake and mistake.is_departure and departure and departure.is_warning)
 
     @property
+    def first_wrong_event(self) -> int:
+        """The telling event of the first wrong step, or else the event at which the run failed."""
+        seq = self.mistake.seq if self.mistake else self.failure.seq
+        return min(seq, len(self.simulation.event_log))
+
+    @property
     def end_of_first_wrong_step(self) -> int:
-        """The last event of the node's response to the input that led to the first wrong step."""
-        assert self.mistake
-        events, last = self.simulation.event_log, self.mistake.seq
+        """The last event of the node's response that includes `first_wrong_event`."""
+        events, last = self.simulation.event_log, self.first_wrong_event
         # One command can deliver several messages in a single step of the engine.
         for event in events[last:]:
             if event.step != events[last - 1].step or event.kind in INPUTS:

@@ -176,12 +176,13 @@ def check_first_picture(found: Reproduction) -> None:
     if diagnosis := saved["failure"].get("diagnosis"):
         assert diagnosis["event"] <= opening
         assert reports.failure_text(found, "en").startswith(diagnosis["paragraphs"]["en"][0])
+    step = [each for each in events if each.step == events[-1].step]
     if isinstance(sentence, Error):
-        assert events[-1].kind == ev.PROGRAM_FAILED
-    elif isinstance(sentence, Sentence):  # A violation follows the event that caused it.
-        is_violation = events[-1].kind == ev.INVARIANT_VIOLATED
-        if not (is_violation and events[-1].payload.fields["message"] == sentence):
-            assert diagnosis and events[-1].node == sentence.params["node"], found.failure.text()
+        assert ev.PROGRAM_FAILED in {each.kind for each in step}
+    elif isinstance(sentence, Sentence):
+        violations = [e.payload.fields["message"] for e in step if e.kind == ev.INVARIANT_VIOLATED]
+        assert sentence in violations or events[-1].node == sentence.params["node"]
+        assert diagnosis or violations[-1:] == [sentence], "the banner is about another violation"
     else:
         assert diagnosis, sentence.key
         picture = Picture(events, dict(sentence.params))
