@@ -29,7 +29,7 @@ const subjectOf = (question, forms) => forms.map((form) => form.exec(question)?.
 
 /** @param {string[]} sentences @param {string} phrase */
 function lacksEnglish(sentences, phrase) {
-  const words = phrase.match(/[a-z]+/g) ?? [];
+  const words = phrase.split(/[ -]+/).filter(Boolean);
   // After "of", even a stop word is a noun, as in "proof of work".
   const isOfPhrase = words[1] === 'of' && !STOP_WORDS.has(words[0]);
   if (words.length > MAX_WORDS || (!isOfPhrase && words.some((word) => STOP_WORDS.has(word)))) return false;

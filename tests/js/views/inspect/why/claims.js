@@ -61,7 +61,7 @@ function isInOneBallot({ model, origin }, first, last) {
 /** Returns whether a node's commitIndex rose on a message from a peer, and neither holds another entry there. */
 function hasLearnedFrom({ model, origin }, id, peer, label) {
   const input = model.events.findLast(({ kind, seq }) => kind === 'message_delivered' && seq < origin.seq);
-  const index = origin.data.index ?? origin.data.to;
+  const index = origin.data.entry?.index ?? origin.data.to;
   const isTold = input.node === id && input.data.from === peer;
   const { nodes } = model.viewAt(origin.seq);
   const held = [id, peer].flatMap((each) => entryAt(nodes[each], index) ?? []);
