@@ -119,10 +119,17 @@ function belongsToVisit({ room, branch }, { kind }) {
 const isClass = (room) => taughtRooms().some((each) => each.room === room);
 
 /** @returns {Array<[string, string]>} The stored pairs of a room and its token, most recent first. */
-const readTokens = () => readStoredValue(TOKENS_KEY, browserStorage) ?? [];
+const readTokens = () => [tabStorage, browserStorage].flatMap((storage) => readStoredValue(TOKENS_KEY, storage) ?? []);
 
-/** @param {(tokens: string[][]) => string[][]} change */
-const updateTokens = (change) => updateStoredValue(TOKENS_KEY, (stored) => change(stored ?? []));
+/**
+ * Changes the tokens. If the browser's storage is full, the tab's holds them, which a projector's window inherits.
+ * @param {(tokens: string[][]) => string[][]} change
+ */
+function updateTokens(change) {
+  const inTab = readStoredValue(TOKENS_KEY, tabStorage);
+  const isStored = updateStoredValue(TOKENS_KEY, (stored) => change(stored ?? []));
+  if (inTab || !isStored) writeStoredValue(TOKENS_KEY, change(inTab ?? []), tabStorage);
+}
 
 /** Removes the tokens of the given rooms. @param {string[]} rooms */
 export function forgetTokens(rooms) {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 
 import { testWith } from '../suite.js';
+import { createStorage } from './own_lessons.js';
 
 /** @type {Map<string, string>} */
 const held = new Map();
@@ -10,7 +11,7 @@ const storage = {
   removeItem: (/** @type {string} */ key) => void held.delete(key),
 };
 Object.assign(globalThis, { sessionStorage: storage, localStorage: storage });
-const { createReloadStorage, historyEntryTime, roomPageKey } =
+const { createReloadStorage, forgetTokens, historyEntryTime, roomPageKey } =
   await import('../../../static/js/saved/reload_memory.js');
 const { rememberTaught } = await import('../../../static/js/saved/taught_rooms.js');
 
@@ -55,6 +56,16 @@ test("a class's token outlasts any number of later rooms", () => {
   rememberTaught('class', 'Title');
   for (let i = 0; i < 60; i += 1) memory.saveToken(`room${i}`, 'token');
   assert.deepEqual([memory.token('class'), memory.token('other')], ['secret', null]);
+});
+
+test('a tab keeps a token for which the browser’s storage has no room, until it is forgotten', (context) => {
+  context.after(() => void (globalThis.localStorage = storage));
+  globalThis.localStorage = createStorage([], 0);
+  const memory = createReloadStorage('page');
+  memory.saveToken('class', 'secret');
+  assert.equal(memory.token('class'), 'secret');
+  forgetTokens(['class']);
+  assert.equal(memory.token('class'), null);
 });
 
 test('a link that looks up a step leaves an earlier experiment behind, but a reload does not', () => {
