@@ -102,8 +102,8 @@ def test_snapshots() -> None:
         "1). The snapshot captures the effect of those entries.",
         "node1 sends node3 its snapshot through index 3 (term 1), because the entries that node3 "
         "needs next are no longer in node1's log.",
-        "node3 installs node1's snapshot through index 3 and discards its entire log. Its state "
-        "machine is now {k: 1}.",
+        "node3 installs node1's snapshot through index 3 and discards its entire log. The snapshot "
+        "holds {k: 1}.",
         "node3 writes to disk: snapshot through index 3, log through index 3.",
         "node3 replies to node1 that it has everything through index 3.",
         "node3 restarts as a follower, with whatever term, vote, log and snapshot it saved to disk. "
