@@ -42,7 +42,10 @@ PREVIOUS_RELEASE = "a25b486f"
 RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "0.7.0": "25d3bfde"}
 """The commits of the releases that some checks need, whatever the baseline is."""
 
-INTENDED: dict[str, str] = {}
+INTENDED = {
+    r"raftviz lab test .*--json .*\[input\] was": "The checksum now also covers the reported run.",
+    r"\[events\]\[\d+\]\[moment\]": "Moments and headlines are reworded, and not stored.",
+}
 """Patterns of differences that break nothing, with the reason. Empty this after a release."""
 
 PROSE = {

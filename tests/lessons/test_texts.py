@@ -131,7 +131,7 @@ def test_run_prints_the_translation(folder: Path, capsys: Capture) -> None:
     out = capsys.readouterr().out
     assert out.startswith("完好的一课\n==========\n应有尽有。\n")
     for expected in (
-        "触发 node1 的选举定时器。",
+        "node1 的选举定时器到期",
         "常见误解：甲",
         "问题：多少票",
         "选项：一 | 二",
