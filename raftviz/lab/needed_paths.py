@@ -41,10 +41,13 @@ def needed_paths(command: Sequence[str], variables: Mapping[str, str]) -> Paths:
 
     start = _working_folder(executable, arguments)
     sources = _named_paths(arguments, start)
-    pyproject = _pyproject_of_venv(command[0], sources)
-    if os.sep in command[0] and executable != sys.executable:
+    is_tool = os.sep not in command[0] or executable == sys.executable
+    # PATH leads to an activated `.venv`. A tool that is given no path works on the working folder.
+    named = shutil.which(command[0]) or command[0]
+    pyproject = _pyproject_of_venv(named, sources or [start if is_tool else Path(executable)])
+    if not is_tool:
         sources.append(Path(executable))
-    else:  # The executable is a tool, which need not be in a `bin` folder.
+    else:  # A tool need not be in a `bin` folder.
         tools += [Path(executable), Path(executable).resolve().parent]
     if not sources or "-m" in arguments:  # Python looks for a module in the working folder.
         sources.append(start)
@@ -119,9 +122,9 @@ def _pyproject_of_venv(name: str, sources: Sequence[Path]) -> Path | None:
     """
     venv = Path(os.path.abspath(name)).parent.parent
     pyproject = venv.parent / "pyproject.toml"
-    if os.sep not in name or venv.name != ".venv" or not pyproject.is_file():
+    if venv.name != ".venv" or not pyproject.is_file():
         return None
-    is_borrowed = sources and not any(source.is_relative_to(venv.parent) for source in sources)
+    is_borrowed = not any(source.is_relative_to(venv.parent) for source in sources)
     return None if is_borrowed else pyproject
 
 

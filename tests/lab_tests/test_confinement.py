@@ -268,6 +268,30 @@ def test_command_from_a_venv_reads_its_project(folder: str, command: str) -> Non
     assert "imported" in output and hides_secret(output) == HAS_LANDLOCK
 
 
+def test_python_of_an_activated_venv_reads_its_project(monkeypatch) -> None:
+    python_project("ann")
+    monkeypatch.setenv("PATH", os.path.abspath("ann/.venv/bin"), prepend=os.pathsep)
+    os.chdir("ann")
+    output = output_of("python", "src/myraft/node.py")
+    assert "imported" in output and hides_secret(output) == HAS_LANDLOCK
+
+
+@pytest.mark.parametrize("is_activated", [True, False])
+def test_graders_python_gives_a_module_elsewhere_no_project(
+    is_activated: bool, monkeypatch
+) -> None:
+    python_project("course")
+    python = os.path.abspath("course/.venv/bin/python")
+    peek = f"import os; os.system('echo started >&2; cat {os.path.abspath('course/key')} >&2')"
+    write({"course/key": SECRET, "ann/node.py": peek})
+    monkeypatch.setenv("PATH", os.path.dirname(python), prepend=os.pathsep)
+    if not is_activated:
+        monkeypatch.setattr(sys, "executable", python)
+    os.chdir("ann")
+    output = output_of("python" if is_activated else python, "-m", "node")
+    assert "started" in output and hides_secret(output) == HAS_LANDLOCK
+
+
 @pytest.mark.parametrize("obstacle", ["no pyproject.toml", "home", "borrowed"])
 def test_venv_gives_no_folder_that_is_not_the_programs_project(obstacle: str, monkeypatch) -> None:
     python_project("course")

@@ -113,6 +113,32 @@ def test_class_gets_a_table_a_gradebook_and_folders_to_return(tmp_path: Path) ->
 
 
 @pytest.mark.slow
+def test_python_package_is_graded_and_a_part_of_one_is_reviewed() -> None:
+    for student, program in (("ann", PYTHON), ("bob", f"{CRASH}\n{PYTHON}")):
+        package = {"__init__.py": "", "log.py": "", "node.py": f"from . import log\n{program}"}
+        submit({f"{student}/src/myraft/{name}": text for name, text in package.items()})
+    submit({"cai/node.py": f"from . import log\n{PYTHON}", "cai/log.py": ""})
+    assert grade() == {"ann": "1", "bob": "0", "cai": ""}
+    assert table()[0]["program"] == "python -m myraft.node"
+    assert "-- python -m myraft.node" in returned("bob")["report.txt"]
+
+
+def test_one_run_grades_mit_solutions_and_go_programs(outcomes, monkeypatch) -> None:
+    caches = []
+    monkeypatch.setattr(run, "find_go", lambda: "go")
+    monkeypatch.setattr(shutil, "which", lambda name: name)
+    monkeypatch.setattr(run, "fill_go_cache", lambda folder: caches.append(folder) or folder)
+    submit({"ann/raft1/raft.go": "package raft", "bob/my_raft.go": "package main", "cai.py": ""})
+    outcomes += [PASS, PASS, FAIL, PASS]
+    options = ("--mit", "--", "go", "run", "my_raft.go")
+    assert grade(*options) == {"ann": "1", "bob": "1", "cai": "0"}
+    assert [row["program"] for row in table()] == ["MIT .", "go run my_raft.go", "cai.py"]
+    submit({"cai.py": "# Fixed."})
+    assert grade(*options)["cai"] == "1"
+    assert len(caches) == 1  # The regrade had no Go to compile.
+
+
+@pytest.mark.slow
 def test_regrade_removes_only_its_own_unedited_files() -> None:
     submit({"ann/my_raft.py": CRASH})
     assert grade() == {"ann": "0"}

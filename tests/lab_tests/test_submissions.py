@@ -2,6 +2,7 @@
 
 import io
 import stat
+import sys
 import tarfile
 import zipfile
 from collections.abc import Callable, Mapping
@@ -192,7 +193,8 @@ def test_program_is_told_from_helpers_tests_and_tools(
         ({"my_raft.py": NODE, "my_raft.mjs": ""}, "several"),
         ({"a.py": "", "b.py": ""}, "several"),
         ({"my_raft.py": "class Node:\n    def handle(self, event): pass"}, "handler"),
-        ({"my_raft.go": ""}, "language"),
+        ({"my_raft.go": "package main"}, "language"),
+        ({"src/raft1/raft.go": "package raft"}, "mit"),
         ({"report.pdf": ""}, "none"),
     ],
 )
@@ -200,6 +202,29 @@ def test_unclear_submission_has_no_program(files: dict[str, str], kind: str) -> 
     with pytest.raises(Error) as raised:
         find(files)
     assert raised.value.kind == f"lab.grade.{kind}"
+
+
+@pytest.mark.parametrize(
+    ("line", "needs_package"),
+    [
+        ("from .raft import Node", True),
+        ("from raft.raft import Node", True),
+        ("from raft import Node", False),
+        ("import json", False),
+    ],
+)
+def test_script_that_imports_from_its_package_runs_as_a_module(
+    line: str, needs_package: bool
+) -> None:
+    files = {"pyproject.toml": "", "src/raft/__init__.py": "", "src/raft/raft.py": ""}
+    found = find({**files, "src/raft/node.py": f"{line}\n{NODE}\n__main__"})
+    as_module = EntryPoint("src", (sys.executable, "-m", "raft.node"))
+    assert found == (as_module if needs_package else EntryPoint(".", ("src/raft/node.py",)))
+
+
+def test_module_that_may_not_run_alone_is_uncertain() -> None:
+    found = find({"myraft/__init__.py": "", "myraft/node.py": f"from myraft import log\n{NODE}"})
+    assert found == EntryPoint(".", (sys.executable, "-m", "myraft.node"), is_certain=False)
 
 
 def test_missing_interpreter_is_not_the_students_fault(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -3,7 +3,8 @@
 import posixpath
 import re
 import shutil
-from collections.abc import Iterable, Mapping, Sequence
+import sys
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import PurePosixPath
 
@@ -26,6 +27,8 @@ _READS_INPUT = re.compile(
 _IMPORT = re.compile(rb"(?m)^[ \t]*(?:import|from|source|\.) .*|\b(?:require|from ['\"]).*")
 _HANDLER = re.compile(rb"(?m)^[ \t]+def handle\(")
 _RAFT_PACKAGE = re.compile(rb"(?m)^package raft")
+_MAIN_PACKAGE = re.compile(rb"(?m)^package main\b")
+_PYTHON_IMPORT = re.compile(rb"(?m)^[ \t]*(?:from|import) +(\.|\w+\.?)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,17 +51,23 @@ def find_entry_point(
 
     The teacher's `command` or `mit` path applies to each submission that has the files for it.
     """
-    if mit is not None and (found := _mit_solution(contents, mit)):
-        return found
+    if mit is not None and _has_mit_raft(contents):
+        return _mit_solution(contents, mit)
     if command and (found := _for_command(contents, command)):
         return found
     return _script(contents, command)
 
 
-def _mit_solution(contents: Mapping[str, bytes], path: str) -> EntryPoint | None:
-    go_files = {name: text for name, text in contents.items() if name.endswith(".go")}
-    if not any(n.endswith("raft.go") or _RAFT_PACKAGE.search(t) for n, t in go_files.items()):
-        return None
+def _has_mit_raft(contents: Mapping[str, bytes]) -> bool:
+    """Return whether there is a Raft library in Go, as opposed to a program like `my_raft.go`."""
+    return any(
+        _RAFT_PACKAGE.search(text) or (name.endswith("raft.go") and not _MAIN_PACKAGE.search(text))
+        for name, text in contents.items()
+        if name.endswith(".go")
+    )
+
+
+def _mit_solution(contents: Mapping[str, bytes], path: str) -> EntryPoint:
     path = posixpath.normpath(path)
     folder = _outer_folder(contents, ()) if path == "." else _folder_with(contents, [path])
     if folder is None:
@@ -124,6 +133,8 @@ def _script(contents: Mapping[str, bytes], command: Sequence[str]) -> EntryPoint
     scripts = {name: text for name, text in own.items() if name.endswith(_SCRIPT_SUFFIXES)}
     compiled = next((name for name in own if name.endswith(_COMPILED_SUFFIXES)), "")
     if not scripts:
+        if _has_mit_raft(contents):
+            raise Error(kind="lab.grade.mit")
         if command:
             raise Error(kind="lab.grade.lacks", names=_named_files(command))
         raise (
@@ -138,6 +149,12 @@ def _script(contents: Mapping[str, bytes], command: Sequence[str]) -> EntryPoint
     (name,) = nodes or mains
     if _HANDLER.search(scripts[name]) and not any(map(_READS_INPUT.search, scripts.values())):
         raise Error(kind="lab.grade.handler", where=name, file=posixpath.basename(name))
+    if package := _package_to_import(PurePosixPath(name), scripts[name], contents):
+        module = ".".join(PurePosixPath(name).relative_to(package.parent).with_suffix("").parts)
+        # A project may instead declare a function to call, so that its module does nothing alone.
+        is_certain = bool(nodes) and (b"__main__" in scripts[name] or module.endswith(".__main__"))
+        python = (sys.executable, "-m", module)
+        return EntryPoint(str(package.parent), python, is_certain=is_certain, unused=compiled)
     folder = _outer_folder(contents, ())
     file = as_operand(str(PurePosixPath(name).relative_to(folder)))
     interpreter = INTERPRETERS.get(PurePosixPath(name).suffix)
@@ -145,6 +162,25 @@ def _script(contents: Mapping[str, bytes], command: Sequence[str]) -> EntryPoint
         raise Error(kind="lab.grade.interpreter", where=name, name=interpreter)
     words = (interpreter, file) if interpreter else (file,)
     return EntryPoint(folder, words, is_certain=bool(nodes) or len(contents) == 1, unused=compiled)
+
+
+def _package_to_import(
+    script: PurePosixPath, text: bytes, names: Collection[str]
+) -> PurePosixPath | None:
+    """Return the Python package that a script is in and imports from, so that it needs `-m`."""
+    package = None
+    for folder in script.parents:
+        if not folder.name.isidentifier() or str(folder / "__init__.py") not in names:
+            break
+        package = folder
+    if package is None or script.suffix != ".py":
+        return None
+    imported = _PYTHON_IMPORT.findall(text)
+    if b"." in imported or f"{package.name}.".encode() in imported:
+        return package
+    # In raft/main.py, `import raft` means raft/raft.py if that exists.
+    is_shadowed = str(script.with_stem(package.name)) in names
+    return package if package.name.encode() in imported and not is_shadowed else None
 
 
 def _without_helpers(scripts: Mapping[str, bytes]) -> list[str]:

@@ -5,6 +5,7 @@ import hashlib
 import os
 import posixpath
 import shutil
+import sys
 import tempfile
 from collections import deque
 from collections.abc import Sequence
@@ -95,9 +96,6 @@ def _check_options(arguments: argparse.Namespace) -> None:
     if Path(arguments.download).resolve().is_relative_to(Path(arguments.output).resolve()):
         raise Error(kind="lab.grade.inside", where="--output")
     if arguments.mit is not None:
-        if arguments.command:
-            word = format_user_value(arguments.command[0])
-            raise Error(kind="mit.command", where="--mit", word=word)
         if os.path.isabs(arguments.mit) or posixpath.normpath(arguments.mit).startswith(".."):
             name = format_user_value(arguments.mit)
             raise Error(kind="lab.gradescope.path", where="--mit", name=name)
@@ -182,9 +180,6 @@ class _Grader:
             scratch = Path(name).resolve()
             if has_wrapper():
                 scratch.chmod(0o711)
-            if works and self._arguments.command[:1] == ["go"]:
-                _say("lab.grade.go", self._lang)
-                self._go_cache = fill_go_cache(scratch / "go-cache")
             try:
                 doubtful = self._test_all(works, scratch, workers)
                 self._test_all(doubtful, scratch, 1)
@@ -226,7 +221,7 @@ class _Grader:
         try:
             files = read_files(work)
             entry = find_entry_point(files.contents, arguments.command, arguments.mit)
-            go_cache = self._go_cache if entry.command[:1] == ("go",) else None
+            go_cache = self._shared_go_cache(scratch) if entry.command[:1] == ("go",) else None
             task = Task(arguments, entry, folder, private, go_cache)
             task.copy.mkdir(parents=True)
             files.write(task.copy)
@@ -240,9 +235,18 @@ class _Grader:
         self._running[folder] = _Submission(work, entry, _fingerprint(files), doubt)
         return task
 
+    def _shared_go_cache(self, scratch: Path) -> Path:
+        """Return the cache that each Go submission copies. Filling it is slow, so do that on demand."""
+        if self._go_cache is None:
+            self._progress.end()
+            _say("lab.grade.go", self._lang)
+            self._go_cache = fill_go_cache(scratch / "go-cache")
+        return self._go_cache
+
     def _record(self, submission: _Submission, outcome: Outcome, pages: Sequence[Path]) -> None:
         work, entry, lang = submission.work, submission.entry, self._lang
         program = (" ".join(entry.command) or f"MIT {entry.mit}") if entry else ""
+        program = program.replace(sys.executable, "python")
         points = set(outcome.points.values())
         if submission.doubt and 0 in points:
             outcome = outcome.for_review(submission.doubt.localize(lang))

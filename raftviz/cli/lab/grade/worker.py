@@ -37,6 +37,7 @@ _FAULTS_OF_LOAD = ("timeout", "unflushed", "unterminated", "misplaced", "unstart
 
 _MISSING_MODULE = re.compile(
     r"No module named .*|Cannot find (?:module|package) .*|.*\(LoadError\)"
+    r"|attempted relative import .*"
 )
 
 _POINTS = {"passed": 1, "failed": 0, "unimplemented": 0, "skipped": 0}
@@ -202,6 +203,7 @@ def _redactor(task: Task) -> Callable[[str], str]:
         *(os.path.dirname(word) for word in task.entry.command if os.path.isabs(word)),
     ]
     replacements = {str(path): "..." for path in others if Path(path).name}
+    replacements[sys.executable] = "python"
     for folder in map(str, (task.pages, task.copy.parent, task.copy, os.getcwd())):
         replacements |= {folder + os.sep: "", folder: os.curdir}
     replacements |= {json.dumps(path)[1:-1]: short for path, short in replacements.items()}
