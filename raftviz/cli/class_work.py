@@ -4,7 +4,7 @@ import argparse
 import math
 import os
 import sys
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
@@ -63,6 +63,20 @@ def check_gradebook_options(arguments: argparse.Namespace) -> None:
         raise Error(kind="grade.points")
     if points is not None and not 0 < points < math.inf:
         raise Error(kind="grade.points")
+
+
+def check_gradebook_students(
+    arguments: argparse.Namespace,
+    download: str,
+    students: Collection[Student],
+    worksheet: Worksheet | None,
+) -> None:
+    """Raise Error if the gradebook would have none of these students of its platform."""
+    if not students:
+        platform = arguments.gradebook.title()
+        raise Error(kind="grade.gradebook.students", where=download, platform=platform)
+    if worksheet and not any(map(worksheet.find, students)):
+        raise Error(kind="grade.worksheet.nobody", where=arguments.worksheet)
 
 
 def gradebook_csv(

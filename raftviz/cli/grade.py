@@ -9,19 +9,20 @@ from functools import partial
 from raftviz.cli.class_work import (
     check_class_folders,
     check_gradebook_options,
+    check_gradebook_students,
     gradebook_csv,
     open_submissions,
     warn,
 )
 from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
-from raftviz.cli.options import add_output
+from raftviz.cli.options import add_gradebook, add_output
 from raftviz.cli.outputs import Source, TableOutput
 from raftviz.cli.progress import showing_progress
 from raftviz.course import challenges, lessons
 from raftviz.course.challenges.authoring import as_written
 from raftviz.course.challenges.exercises import check_exercise, is_exercise
-from raftviz.course.challenges.gradebook import PLATFORMS, homework_by_student
+from raftviz.course.challenges.gradebook import homework_by_student
 from raftviz.course.challenges.grading import Grade, grade, grades_to_csv
 from raftviz.course.challenges.students import ambiguous_paths
 from raftviz.course.challenges.submissions import Submission, is_single_solution
@@ -47,18 +48,7 @@ def configure(command: argparse.ArgumentParser) -> None:
         help="a challenge id, or a challenge or exercise file; repeat it for several "
         "(default: the built-in challenge that each file names)",
     )  # fmt: skip
-    command.add_argument(
-        "--gradebook", metavar="PLATFORM", choices=PLATFORMS, type=str.lower, default=None,
-        help="write one row per student, for import into moodle or canvas",
-    )  # fmt: skip
-    command.add_argument(
-        "--points", metavar="N", type=float, default=None,
-        help="for canvas: the points for solving every challenge",
-    )  # fmt: skip
-    command.add_argument(
-        "--worksheet", metavar="FILE", default=None,
-        help="for moodle: the assignment's grading worksheet, whose empty grades are filled in",
-    )  # fmt: skip
+    add_gradebook(command, "write one row per student", "solving every challenge")
     add_output(command, "standard output")
     add_lang(command)
     command.set_defaults(run=_grade)
@@ -135,10 +125,7 @@ def _gradebook(
     if worksheet is None:  # A worksheet confirms each student's name and id.
         check_class_folders(paths)
     by_student, unmatched = homework_by_student(grades, arguments.gradebook, len(assigned))
-    if not by_student:
-        raise Error(kind="grade.gradebook.students", where=arguments.folder, platform=platform)
-    if worksheet and not any(map(worksheet.find, by_student)):
-        raise Error(kind="grade.worksheet.nobody", where=arguments.worksheet)
+    check_gradebook_students(arguments, arguments.folder, by_student, worksheet)
     for path in unmatched:
         warn("grade.unmatched", lang, file=path, platform=platform)
     _note_ambiguous_paths(paths, arguments.gradebook, lang)

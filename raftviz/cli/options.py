@@ -51,6 +51,21 @@ def add_output(command: argparse.ArgumentParser, default: str) -> None:
     command.add_argument("--force", action="store_true", help="overwrite an existing file")
 
 
+def add_gradebook(command: argparse.ArgumentParser, action: str, full_marks: str) -> None:
+    """Add `--gradebook`, whose help starts with `action`, and the option that each platform needs."""
+    command.add_argument(
+        "--gradebook", metavar="PLATFORM", choices=("moodle", "canvas"), type=str.lower,
+        help=f"{action}, for import into moodle or canvas",
+    )  # fmt: skip
+    command.add_argument(
+        "--points", metavar="N", type=float, help=f"for canvas: the points for {full_marks}"
+    )
+    command.add_argument(
+        "--worksheet", metavar="FILE",
+        help="for moodle: the assignment's grading worksheet, whose empty grades are filled in",
+    )  # fmt: skip
+
+
 def add_max_events(command: argparse.ArgumentParser) -> None:
     """Add the `--max-events` option, which limits session replay, to a subcommand."""
     command.add_argument(

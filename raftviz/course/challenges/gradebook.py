@@ -7,8 +7,6 @@ from raftviz.course.challenges.grading import Grade, printable
 from raftviz.course.challenges.students import Student, students_of
 from raftviz.utils.spreadsheet import to_csv
 
-PLATFORMS = ("moodle", "canvas")
-
 _EMPTY = ("grade.empty.file", "grade.empty.folder")
 """The errors of a file that cannot hide a solution. Any other may, such as a PDF or a room's link."""
 

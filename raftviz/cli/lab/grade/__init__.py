@@ -9,7 +9,7 @@ import argparse
 from raftviz.cli.lab.arguments import add_run_options
 from raftviz.cli.lab.search_options import add_test_options
 from raftviz.cli.lab.test import SCHEDULES
-from raftviz.cli.options import Subparsers, add_subcommand, int_in_range
+from raftviz.cli.options import Subparsers, add_gradebook, add_subcommand, int_in_range
 
 RESULTS_FOLDER = "results"
 TIME_LIMIT_SECONDS = 900
@@ -42,17 +42,7 @@ def register(commands: Subparsers) -> None:
         "-o", "--output", default=RESULTS_FOLDER, metavar="FOLDER",
         help=f"folder for grades.csv and each student's report (default: {RESULTS_FOLDER})",
     )  # fmt: skip
-    command.add_argument(
-        "--gradebook", metavar="PLATFORM", choices=("moodle", "canvas"), type=str.lower,
-        help="also write gradebook.csv, for import into moodle or canvas",
-    )  # fmt: skip
-    command.add_argument(
-        "--points", metavar="N", type=float, help="for canvas: the points for passing every stage"
-    )
-    command.add_argument(
-        "--worksheet", metavar="FILE",
-        help="for moodle: the assignment's grading worksheet, whose empty grades are filled in",
-    )  # fmt: skip
+    add_gradebook(command, "also write gradebook.csv", "passing every stage")
     command.add_argument(
         "--time-limit", type=int_in_range(1, MAX_TIME_LIMIT_SECONDS), default=TIME_LIMIT_SECONDS,
         metavar="SECONDS",

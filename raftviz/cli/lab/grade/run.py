@@ -16,6 +16,7 @@ from pathlib import Path
 from raftviz.cli.class_work import (
     check_class_folders,
     check_gradebook_options,
+    check_gradebook_students,
     gradebook_csv,
     open_submissions,
     warn,
@@ -66,7 +67,10 @@ def grade_download(arguments: argparse.Namespace) -> int:
             check_class_folders([each.name for each in found])
         works = work_by_student(found, os.path.isfile(arguments.download))
         if arguments.gradebook:
-            _check_gradebook(arguments, works, worksheet)
+            listed = [
+                each.student for each in works if each.student.platform == arguments.gradebook
+            ]
+            check_gradebook_students(arguments, arguments.download, listed, worksheet)
             if os.path.exists(results.gradebook.name):
                 results.gradebook.check()
         waiting = [each for each in works if arguments.rerun or not _is_current(each, results)]
@@ -117,18 +121,6 @@ def _check_confinement(arguments: argparse.Namespace) -> None:
             raise Error(kind="lab.grade.exposed", where=folder)
     if warning := confinement_warning(access):
         warn(warning, arguments.lang)
-
-
-def _check_gradebook(
-    arguments: argparse.Namespace, works: Sequence[Work], worksheet: Worksheet | None
-) -> None:
-    """Raise Error if the gradebook would be empty, before any time is spent on tests."""
-    students = [each.student for each in works if each.student.platform == arguments.gradebook]
-    if not students:
-        platform = arguments.gradebook.title()
-        raise Error(kind="grade.gradebook.students", where=arguments.download, platform=platform)
-    if worksheet and not any(map(worksheet.find, students)):
-        raise Error(kind="grade.worksheet.nobody", where=arguments.worksheet)
 
 
 def _is_current(work: Work, results: Results) -> bool:
