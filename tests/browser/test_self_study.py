@@ -7,7 +7,8 @@ from tests.browser.phone import Open, experiment_faults, open_on_phone, start_ex
 
 CUT_FIELDS = """(form) => [...form.querySelectorAll('.write-fields :is(input, select)')].flatMap((field) => {
   const text = field.selectedOptions?.[0].text ?? (field.value || field.placeholder);
-  const { font, paddingLeft, paddingRight } = getComputedStyle(field);
+  const { fontSize, fontFamily, paddingLeft, paddingRight } = getComputedStyle(field);
+  const font = `${fontSize} ${fontFamily}`;
   const context = Object.assign(new OffscreenCanvas(1, 1).getContext('2d'), { font });
   const room = field.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight);
   return field.checkVisibility() && context.measureText(text).width > room ? [text] : [];
