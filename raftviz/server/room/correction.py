@@ -72,7 +72,11 @@ def lesson_key(session: SessionInfo, run: Simulation) -> LessonKey | None:
 def _events_digest(step: WireStep, run: Simulation) -> str:
     hashed, events = hashlib.sha256(), run.event_log
     for index in yield_between(range(step["start"] - 1, min(step["end"], len(events)))):
-        hashed.update(json.dumps(events[index].to_json(), sort_keys=True).encode())
+        event = events[index].to_json()
+        # Of the start, only the nodes' states count. Its options matter only through later events,
+        # and a room from an earlier release lists the bugs that restore that release's rules.
+        content = event if index else [each for each in event["changes"] if each[0][0] == "nodes"]
+        hashed.update(json.dumps(content, sort_keys=True).encode())
     return hashed.hexdigest()[:8]
 
 

@@ -36,9 +36,11 @@ def write(value):
 STEPS = [ELECT, NODES, write(1), LEADER]
 
 
-def draft(*steps):
-    start = DraftRunner(Limits(), float, float).start(source(*steps))
-    start.session["revision"] = json.dumps(steps)
+def draft(*steps, **cluster):
+    lesson = json.loads(source(*steps))
+    lesson["cluster"] |= cluster
+    start = DraftRunner(Limits(), float, float).start(json.dumps(lesson))
+    start.session["revision"] = json.dumps(lesson)
     return start
 
 
@@ -116,6 +118,17 @@ def test_class_at_the_summary_goes_to_a_new_last_step(voting, steps, expected):
     move(stored, room, draft(*steps))
     screen = room.classroom.progress.screen
     assert (screen["step"], screen["ended"]) == expected
+
+
+@pytest.mark.parametrize(
+    ("cluster", "expected"),
+    [({"options": {"bugs": ["never-refill"]}}, (3, BOTH)), ({"nodes": 4}, (0, {}))],
+    ids=["earlier release's rule", "another node"],
+)
+def test_start_counts_as_changed_only_if_a_node_differs(voting, cluster, expected):
+    stored, room = voting
+    move(stored, room, draft(*STEPS, **cluster))
+    assert place(room) == expected
 
 
 def test_correction_during_a_detour_compares_the_suspended_lesson(voting):
