@@ -3,12 +3,11 @@
 from collections.abc import Callable
 
 import pytest
-import yaml
 
 from raftviz.course import lessons
 from raftviz.course.lessons.syntax import yaml_tree
-from raftviz.course.lessons.syntax.yaml_loaders import FAST_LOADER, Loader
-from raftviz.course.lessons.syntax.yaml_tree import MAX_DEPTH, parse
+from raftviz.course.lessons.syntax.yaml_loaders import MAX_DEPTH, Loader
+from raftviz.course.lessons.syntax.yaml_tree import parse
 from raftviz.course.lessons.translations import parse_translation
 from raftviz.errors import LessonError
 from raftviz.server.content.drafts import run_draft
@@ -37,9 +36,6 @@ def test_libyaml_also_honors_tags() -> None:
 
 
 @pytest.mark.parametrize(
-    "fast_loader", [FAST_LOADER, yaml.SafeLoader, Loader], ids=["libyaml", "missing", "same"]
-)
-@pytest.mark.parametrize(
     "read",
     [
         lambda text: lessons.loads(text, "a.yaml"),
@@ -48,15 +44,33 @@ def test_libyaml_also_honors_tags() -> None:
     ],
     ids=["lesson", "translation", "draft"],
 )
-def test_text_of_a_user_has_a_nesting_limit(
-    read: Callable[[str], object], fast_loader: type, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(yaml_tree, "FAST_LOADER", fast_loader)
+def test_text_of_a_user_has_a_nesting_limit(read: Callable[[str], object]) -> None:
     nested = "[" * MAX_DEPTH + "]" * MAX_DEPTH
     # The second text's first line stops both libyaml and PyYAML's own loader.
-    for text in (f"a: {nested}", f"a: [Who?, x:[1]]\nb: {nested}"):
+    for text in (f"a: {nested}", f"a: [Who?, x:[1]]\nb: {nested}", f"a: *unknown\nb: {nested}"):
         with pytest.raises(LessonError, check=is_error("yaml.deep")):
             read(text)
+
+
+def test_nesting_up_to_the_limit_is_accepted_repeatedly() -> None:
+    nested = "[" * (MAX_DEPTH - 1) + "]" * (MAX_DEPTH - 1)
+    assert repr(parse(f"- {nested}\n- {nested}", "lesson.yaml").value) == f"[{nested}, {nested}]"
+
+
+def test_syntax_error_is_reported_before_an_undefined_alias() -> None:
+    with pytest.raises(LessonError, check=is_error("yaml.anchor")):
+        parse("say: *Vote", "lesson.yaml")
+    with pytest.raises(LessonError) as caught:
+        parse("say: *Vote for node1", "lesson.yaml")
+    assert caught.value.kind != "yaml.anchor"
+
+
+def test_text_of_a_user_is_parsed_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    texts: list[str] = []
+    for name in ("FAST_LOADER", "Loader"):
+        monkeypatch.setattr(yaml_tree, name, lambda text: texts.append(text) or Loader(text))
+    assert parse("[1]", "lesson.yaml").value == [1]
+    assert texts == ["[1]"]
 
 
 def test_builtin_text_is_parsed_once(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -10,6 +10,11 @@ from raftviz.utils.yielding import yield_point
 CORE = "tag:yaml.org,2002:"
 #: The tag of a scalar without an explicit one, as in the YAML specification.
 UNTAGGED = "?"
+MAX_DEPTH = 40
+
+
+class NestingError(yaml.MarkedYAMLError):
+    """Lists and mappings are nested more than `MAX_DEPTH` levels deep."""
 
 
 class _KeepUntagged:
@@ -24,6 +29,19 @@ class _KeepUntagged:
 
 class Loader(_KeepUntagged, yaml.SafeLoader):
     """The pure-Python loader, adjusted where PyYAML differs from YAML 1.2."""
+
+    _depth = 0
+
+    def get_event(self) -> yaml.Event:
+        """Return the next event. Limit the nesting, because nodes are composed recursively."""
+        event: yaml.Event = super().get_event()  # type: ignore[no-untyped-call]
+        if isinstance(event, yaml.CollectionStartEvent):
+            self._depth += 1
+            if self._depth > MAX_DEPTH:
+                raise NestingError(problem_mark=event.start_mark)  # type: ignore[arg-type]
+        elif isinstance(event, yaml.CollectionEndEvent):
+            self._depth -= 1
+        return event
 
     def fetch_more_tokens(self) -> None:
         """Scan the next token, after a yield point."""

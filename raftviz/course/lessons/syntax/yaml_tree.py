@@ -16,12 +16,18 @@ import yaml
 
 from raftviz.course.lessons.syntax import typos
 from raftviz.course.lessons.syntax.whitespace import normalize_whitespace
-from raftviz.course.lessons.syntax.yaml_loaders import CORE, FAST_LOADER, UNTAGGED, Loader
+from raftviz.course.lessons.syntax.yaml_loaders import (
+    CORE,
+    FAST_LOADER,
+    MAX_DEPTH,
+    UNTAGGED,
+    Loader,
+    NestingError,
+)
 from raftviz.errors import LessonError, Part
 from raftviz.utils.yielding import yield_point
 
 MAX_BYTES = 1_000_000
-MAX_DEPTH = 40
 MAX_VALUES = 50_000
 
 Path = tuple[str | int, ...]
@@ -87,7 +93,7 @@ def parse(text: str, file: str, trusted: bool = False) -> Tree:
     """Parse `text` as one YAML document, or raise LessonError with the file and line.
 
     If `trusted` is true, use libyaml when available. It is ten times faster, but accepts some
-    invalid YAML. The nesting is then not checked either, because that takes a second parse.
+    invalid YAML, and does not limit the nesting.
     """
     if len(text.encode("utf-8", "surrogatepass")) > MAX_BYTES:
         raise LessonError(kind="yaml.large", file=file, line=1, most=MAX_BYTES)
@@ -113,15 +119,28 @@ def compose(text: str, loader_class: Any) -> yaml.Node | None:
 def _compose_with_diagnostics(text: str, file: str) -> yaml.Node | None:
     """Parse untrusted YAML in pure Python and return the root node, or raise LessonError."""
     try:
-        try:
-            _check_depth(text, file, FAST_LOADER)
-        except yaml.YAMLError:
-            _check_depth(text, file, Loader)
-        return compose(text, Loader)
+        return _compose_or_find_syntax_error(text)
+    except NestingError as error:
+        raise LessonError(
+            kind="yaml.deep", file=file, line=_line_of(error), most=MAX_DEPTH
+        ) from None
     except yaml.composer.ComposerError as error:
         raise _from_composer(error, file) from None
     except yaml.MarkedYAMLError as error:
         raise _from_yaml(error, text, file) from None
+
+
+def _compose_or_find_syntax_error(text: str) -> yaml.Node | None:
+    """Return the root node. If there are several errors, raise a syntax error first.
+
+    In `say: *Vote for node1`, the composer stops at an undefined alias, but the text lacks quotes.
+    """
+    try:
+        return compose(text, Loader)
+    except yaml.composer.ComposerError:
+        for _ in yaml.parse(text, Loader=Loader):
+            yield_point()
+        raise
 
 
 def _check_characters(text: str, file: str) -> str:
@@ -133,27 +152,6 @@ def _check_characters(text: str, file: str) -> str:
             kind="yaml.character", file=file, line=line, code=f"U+{ord(bad.group()):04X}"
         )
     return text
-
-
-def _check_depth(text: str, file: str, loader_class: Any) -> None:
-    """Raise LessonError if the YAML is nested too deeply.
-
-    This uses the iterative event parser, because composing nodes is recursive.
-    """
-    depth = 0
-    for event in yaml.parse(text, Loader=loader_class):
-        yield_point()
-        if isinstance(event, yaml.CollectionStartEvent):
-            depth += 1
-            if depth > MAX_DEPTH:
-                raise LessonError(
-                    kind="yaml.deep",
-                    file=file,
-                    line=event.start_mark.line + 1 if event.start_mark else 1,
-                    most=MAX_DEPTH,
-                )
-        elif isinstance(event, yaml.CollectionEndEvent):
-            depth -= 1
 
 
 def _from_composer(error: yaml.composer.ComposerError, file: str) -> LessonError:
