@@ -71,14 +71,28 @@ def _any_of(branches: list[Predicate]) -> Predicate:
     return matches
 
 
+class _PropertyPredicates(dict[str, Predicate]):
+    """The predicate for each key, compiled on first use because a value has few of a schema's keys."""
+
+    def __init__(self, properties: dict[str, Schema], other: Predicate) -> None:
+        self._properties = properties
+        self._other = other
+
+    def __missing__(self, key: str) -> Predicate:
+        if key not in self._properties:
+            return self._other
+        self[key] = compile_predicate(self._properties[key])
+        return self[key]
+
+
 def _object(schema: Schema) -> Predicate:
     if "propertyNames" in schema:
         return _never
-    known = {name: compile_predicate(each) for name, each in schema.get("properties", {}).items()}
     additional = schema.get("additionalProperties", True)
     other: Predicate = _always if additional is True else _never
     if isinstance(additional, dict):
         other = compile_predicate(additional)
+    predicates = _PropertyPredicates(schema.get("properties", {}), other)
     required = frozenset(schema.get("required", ()))
     low, high = (
         schema.get("minProperties", 0),
@@ -89,7 +103,7 @@ def _object(schema: Schema) -> Predicate:
         if not low <= len(value) <= high or not value.keys() >= required:
             return False
         for key, item in value.items():  # noqa: SIM110
-            if type(key) is not str or not known.get(key, other)(item):
+            if type(key) is not str or not predicates[key](item):
                 return False
         return True
 

@@ -11,13 +11,14 @@ from raftviz.i18n.narration import Sentence, Value, text
 
 #: A Chinese character or a full-width punctuation mark.
 _CHINESE = r"[\u3001-\u303f\u4e00-\u9fff\uff01-\uff5e]"
-_STRAY_SPACE = re.compile(rf"(?<={_CHINESE}) (?={_CHINESE})")
+# Wide character ranges compile slowly, so `re` compiles this pattern on first use.
+_STRAY_SPACE = rf"(?<={_CHINESE}) (?={_CHINESE})"
 
 
 def render_text(sentence: Sentence, lang: str) -> str:
     """Render a sentence in `lang` without stray spaces. An author's value keeps its own spaces."""
-    kept = {each for each in _literals(sentence) if _STRAY_SPACE.search(each)}
-    patterns = [*map(re.escape, sorted(kept, key=len, reverse=True)), _STRAY_SPACE.pattern]
+    kept = {each for each in _literals(sentence) if re.search(_STRAY_SPACE, each)}
+    patterns = [*map(re.escape, sorted(kept, key=len, reverse=True)), _STRAY_SPACE]
     return re.sub(
         "|".join(patterns), lambda match: match[0] if match[0] in kept else "", text(sentence, lang)
     )
