@@ -7,7 +7,6 @@ removed node keeps starting elections (dissertation §4.2.3).
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from typing import Any, TypedDict
 
 from raftviz.checks.common.base import Expectation, Property, Violation
@@ -15,6 +14,7 @@ from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
 from raftviz.errors import ClusterError
 from raftviz.i18n.narration import Sentence, chained, sentence
+from raftviz.utils.immutable import Immutable
 
 View = Mapping[str, Any]
 """The visible state of a cluster."""
@@ -61,8 +61,7 @@ EVERYONE_CATCHES_UP = Property(
 PROPERTIES: Sequence[Property] = (ONE_LEADER, ANSWERED_WRITES_STAY, EVERYONE_CATCHES_UP)
 
 
-@dataclass(frozen=True, slots=True)
-class Write:
+class Write(Immutable):
     """An acknowledged write: the event of its reply, and its log entry."""
 
     seq: int

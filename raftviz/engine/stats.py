@@ -12,6 +12,7 @@ from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.base import NodeId
 from raftviz.engine.interface.description import Description, Purpose, RoleKind
+from raftviz.utils.immutable import Immutable
 
 WRITES = ("log_appended", "log_truncated", "accepted", "proposed", "learned")
 """Event kinds that add or remove log entries."""
@@ -28,8 +29,7 @@ class _Slot(ev.Entry):
     gap: NotRequired[bool]
 
 
-@dataclass(frozen=True, slots=True)
-class Counts:
+class Counts(Immutable):
     """Statistics of a run up to some event. A field is None if it does not apply.
 
     `until_answer` and `round_trips` describe the most recently completed request: the number of

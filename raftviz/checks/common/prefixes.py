@@ -4,9 +4,8 @@ Two logs agree up to an index exactly when their ids at that index are equal. Th
 comparison and, unlike hashing, cannot collide.
 """
 
-from dataclasses import dataclass
-
 from raftviz.engine.interface import event_data as ev
+from raftviz.utils.immutable import Immutable
 
 EntryKey = str
 """A hashable form of an entry's index, term and command."""
@@ -18,8 +17,7 @@ UNKNOWN = 1
 """The id of any prefix that was never observed because an initial snapshot covers it."""
 
 
-@dataclass(frozen=True, slots=True)
-class Configuration:
+class Configuration(Immutable):
     """The voting members, plus the old members during joint consensus (dissertation §4.1, §4.3).
 
     `index` is the configuration's log index, or 0 if it is not in the log. `seq` is the event that

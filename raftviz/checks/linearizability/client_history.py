@@ -12,6 +12,7 @@ from typing import NamedTuple
 from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.event_data import same_value
+from raftviz.utils.immutable import Immutable
 
 Value = ev.Value
 
@@ -103,8 +104,7 @@ class Operation:
         return Held(None) if self.op == "delete" else Held(self.value)
 
 
-@dataclass(frozen=True, slots=True)
-class _Sent:
+class _Sent(Immutable):
     """The outstanding attempts of a client request.
 
     `position` is the operation's position in the history. `waiting` holds (node, time) for each

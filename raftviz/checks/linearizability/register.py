@@ -1,17 +1,16 @@
 """Splitting a client history into one register per key, for the linearization search."""
 
 from collections.abc import Generator
-from dataclasses import dataclass
 
 from raftviz.checks.linearizability.client_history import ClientHistory, Held, Operation, Value
 from raftviz.checks.linearizability.order_search import ANY, SAME, SearchStep
+from raftviz.utils.immutable import Immutable
 
 IMPOSSIBLE = -2
 """A value id that no register ever holds."""
 
 
-@dataclass(frozen=True, slots=True)
-class Register:
+class Register(Immutable):
     """The client operations on one key. `initial` is its starting value, or None if absent.
 
     `steps[i]` is the search form of `operations[i]`, and `start` is the value id of `initial`.

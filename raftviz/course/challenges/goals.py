@@ -1,7 +1,7 @@
 """Evaluation of a goal's condition, which extends the lessons' `expect` language."""
 
 from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any, cast
 
 from raftviz.course.challenges.entries import Entry, EntryHistory, is_write
@@ -10,6 +10,7 @@ from raftviz.course.lessons.format.challenge_schema import BOUNDS
 from raftviz.course.lessons.format.document import Condition, Expect, Fields, as_list
 from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
+from raftviz.utils.immutable import Immutable
 from raftviz.utils.yielding import yield_between, yield_point
 
 _DURABLE = frozenset(
@@ -18,8 +19,7 @@ _DURABLE = frozenset(
 """The fields that a crashed node can match."""
 
 
-@dataclass(frozen=True, slots=True)
-class Observation:
+class Observation(Immutable):
     """The run after one step. `linearizability(local_reads)` returns the check's outcome so far.
 
     `state` lacks the events, the messages and the chosen values, which are costly to serialize.

@@ -5,7 +5,6 @@ result therefore depends only on the events, not on how playback sliced them.
 """
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
@@ -21,13 +20,13 @@ from raftviz.engine.core.events import Dropped, Event, InFlightMessage
 from raftviz.engine.interface import event_data as ev
 from raftviz.engine.interface.base import Change
 from raftviz.simulation import PROTOCOLS
+from raftviz.utils.immutable import Immutable
 from raftviz.utils.yielding import yield_between, yield_point
 
 _MESSAGE_EVENTS = (ev.MESSAGE_SENT, ev.MESSAGE_DELIVERED, ev.MESSAGE_DROPPED)
 
 
-@dataclass(frozen=True, slots=True)
-class Progress:
+class Progress(Immutable):
     """The event numbers of an attempt's moves, and of the events that met its goals."""
 
     moves: Sequence[int]

@@ -1,7 +1,6 @@
 """Replay of untrusted commands against a challenge, within limits."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from typing import Any, Literal
 
 from raftviz.course.challenges.judge import Judge
@@ -13,6 +12,7 @@ from raftviz.engine.interface.description import Description
 from raftviz.engine.journal import CommandLogItem
 from raftviz.errors import Error, format_user_value
 from raftviz.simulation import Simulation
+from raftviz.utils.immutable import Immutable
 from raftviz.utils.yielding import yield_between
 
 MAX_COMMAND_SIZE = 5_000
@@ -23,8 +23,7 @@ _COLLECTION_SIZE = 100
 _ANSWERS = {True: True, False: False, "yes": True, "no": False}
 
 
-@dataclass(frozen=True, slots=True)
-class Verdict:
+class Verdict(Immutable):
     """The result of replaying a solution.
 
     `moves` counts up to the move that solved the challenge, and `best` is the author's count.

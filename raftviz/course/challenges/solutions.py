@@ -3,11 +3,11 @@
 import base64
 import json
 import zlib
-from dataclasses import dataclass
 from typing import Any, Literal, NotRequired, TypedDict
 
 from raftviz.errors import Error, format_user_value
 from raftviz.simulation.session import parse
+from raftviz.utils.immutable import Immutable
 
 VERSION = 1
 
@@ -47,8 +47,7 @@ class SolutionDocument(TypedDict):
     corrected: NotRequired[list[str]]
 
 
-@dataclass(frozen=True, slots=True)
-class Solution:
+class Solution(Immutable):
     """The commands that someone offers as a solution to the challenge with the id `challenge`.
 
     Besides cluster commands, an item can be `{"decide": bool}` or `{"run_to": µs}`. As in a command

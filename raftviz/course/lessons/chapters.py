@@ -1,14 +1,14 @@
 """The course's chapters from `course.yaml`, which give lessons their order and their numbers."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import cache
 
 from raftviz.course.lessons.syntax.bundled import read_translated
+from raftviz.utils.immutable import Immutable
 
 
-@dataclass(frozen=True)
-class Chapter:
+class Chapter(Immutable):
     """A chapter in one language. `course.yaml` describes the fields."""
 
     id: str
@@ -22,8 +22,7 @@ class Chapter:
     sandboxes: Sequence[str] = ()
 
 
-@dataclass(frozen=True)
-class Place:
+class Place(Immutable):
     """A lesson's place in the course."""
 
     chapter: Chapter

@@ -1,11 +1,12 @@
 """The kinds of question, and the generator of each."""
 
 import importlib
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from types import ModuleType
 from typing import TYPE_CHECKING
 
 from raftviz.i18n.practice_text import Text
+from raftviz.utils.immutable import Immutable
 
 if TYPE_CHECKING:
     from raftviz.course.practice.question import Question
@@ -18,8 +19,7 @@ VERSIONS = range(FIRST_VERSION, VERSION + 1)
 MAX_SEED = 999_999_999
 
 
-@dataclass(frozen=True, slots=True)
-class Kind:
+class Kind(Immutable):
     """A kind of question, with the lesson that teaches it."""
 
     id: str

@@ -72,8 +72,7 @@ NodeTimeouts = tuple[tuple[NodeId, float, float], ...]
 """Per-node election timeouts, as (node, minimum, maximum) in milliseconds."""
 
 
-@dataclass(frozen=True, slots=True)
-class Timing:
+class Timing(Immutable):
     """Election timeout range and heartbeat interval, in microseconds of virtual time."""
 
     election_timeout_us_min: int

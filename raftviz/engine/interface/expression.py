@@ -9,10 +9,10 @@ import operator
 import re
 import unicodedata
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
 from typing import Any
 
 from raftviz.errors import OptionError, format_user_value, suggestion_params
+from raftviz.utils.immutable import Immutable
 
 MAX_LENGTH = 200
 MAX_DEPTH = 16
@@ -78,8 +78,7 @@ _OPERATORS: Mapping[type[ast.AST], Callable[..., Any]] = {
 }
 
 
-@dataclass(frozen=True, slots=True)
-class Expression:
+class Expression(Immutable):
     """A parsed expression.
 
     `evaluate` raises ArithmeticError for a division by zero, and TypeError if it computes with None.

@@ -4,8 +4,9 @@ A stored run is a list of commands, so it must replay under the rules that it wa
 the fixes that it has, and the old behavior runs in place of each of the others.
 """
 
-from dataclasses import dataclass
 from typing import Literal
+
+from raftviz.utils.immutable import Immutable
 
 FixKind = Literal["bug", "engine", "check"]
 """The part that a fix changed, which decides how a run does without it.
@@ -15,8 +16,7 @@ fix's name in `without_fixes`.
 """
 
 
-@dataclass(frozen=True, slots=True)
-class Fix:
+class Fix(Immutable):
     """One row of the table.
 
     `protocols` is empty if the fix applies to all of them. `scope` has the commands and options through

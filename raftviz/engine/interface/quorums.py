@@ -4,12 +4,12 @@ Safety needs intersection rather than majorities (Howard, Malkhi, Spiegelman 201
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from typing import Any
 
 from raftviz.engine.interface.base import NodeId
 from raftviz.engine.interface.description import registered
 from raftviz.errors import OptionError
+from raftviz.utils.immutable import Immutable
 
 SIZE_OPTIONS = ("election_quorum", "commit_quorum")
 
@@ -30,8 +30,7 @@ def has_custom_sizes(options: Mapping[str, object]) -> bool:
     return any(options.get(name) is not None for name in SIZE_OPTIONS)
 
 
-@dataclass(frozen=True, slots=True)
-class Quorums:
+class Quorums(Immutable):
     """The initial voters, and how many of them elect a leader and commit an entry.
 
     `shared_terms` means that several candidates can compete for the same term, as in Raft.

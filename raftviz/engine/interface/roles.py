@@ -1,18 +1,17 @@
 """The nodes in each Paxos role, and the quorum sizes of the two phases."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from typing import Any
 
 from raftviz.engine.interface.base import NodeId
 from raftviz.engine.interface.quorums import Quorums, majority
 from raftviz.i18n.narration import catalog
+from raftviz.utils.immutable import Immutable
 
 ROLE_OPTIONS = ("proposers", "acceptors", "learners")
 
 
-@dataclass(frozen=True, slots=True)
-class Roles:
+class Roles(Immutable):
     """A Paxos cluster's proposers, acceptors and learners. Quorums count acceptors only."""
 
     members: tuple[NodeId, ...]

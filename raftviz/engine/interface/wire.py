@@ -1,11 +1,11 @@
 """Parsing of handwritten messages and log entries, shared by all protocols."""
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
 from typing import Any
 
 from raftviz.engine.interface.machine import Cas, Delete, Noop, Set
 from raftviz.errors import CommandError, Part, format_user_value, suggestion_params
+from raftviz.utils.immutable import Immutable
 from raftviz.utils.validation import (
     Schema,
     any_fields,
@@ -67,8 +67,7 @@ def with_aliases(written: Fields, aliases: Mapping[str, str], where: str) -> dic
     return {name: written[key] for name, key in spellings.items()}
 
 
-@dataclass(frozen=True, slots=True)
-class MessageSpec[M]:
+class MessageSpec[M](Immutable):
     """The required and optional fields of one message type, and the function that builds it.
 
     `build` takes the validated fields and the sender's name.

@@ -7,7 +7,6 @@ continues on a copy of the cluster. A fault is named as its cause only if copies
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from itertools import combinations, permutations
 from typing import Literal
 
@@ -29,6 +28,7 @@ from raftviz.explain.diagnosis.connections import format_ms
 from raftviz.explain.diagnosis.faults import describe_faults
 from raftviz.explain.diagnosis.situation import MIN_DRIFT, NARROW_RANGE, CommitLookup, situation
 from raftviz.explain.diagnosis.summary import find_outsiders
+from raftviz.utils.immutable import Immutable
 
 WINDOW = 12
 """How far to look back and ahead, in election timeouts."""
@@ -48,8 +48,7 @@ MAX_NAMED_CUTS = 3
 Symptom = Literal["changing", "failing"]
 
 
-@dataclass(frozen=True, slots=True)
-class Cause:
+class Cause(Immutable):
     """A fault that can destabilize elections, and the command that removes it."""
 
     said: WaitPhrase
@@ -60,8 +59,7 @@ class Cause:
     """Whether its sentence says what is wrong with the timing, and the repair is only an example."""
 
 
-@dataclass(frozen=True, slots=True)
-class Instability:
+class Instability(Immutable):
     """A lasting symptom, its description, and the faults that cause it."""
 
     symptom: Symptom

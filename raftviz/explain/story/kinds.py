@@ -1,10 +1,10 @@
 """The kinds of moment. Each is declared here, with everything that depends on its kind."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Literal
 
 from raftviz.engine.interface import event_data as ev
+from raftviz.utils.immutable import Immutable
 
 BeatKind = Literal[
     "violation",
@@ -43,8 +43,7 @@ ORDINARY = 6
 """The rank of most kinds. Among equal ranks, the earliest beat gives the moment its kind."""
 
 
-@dataclass(frozen=True, slots=True)
-class MomentKind:
+class MomentKind(Immutable):
     """The properties of one kind of moment, and of the beats that have this kind."""
 
     rank: int = ORDINARY

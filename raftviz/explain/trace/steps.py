@@ -5,10 +5,10 @@ engine (see `Event.step`) further, wherever a command has several such effects.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 
 from raftviz.engine.core.events import Event
 from raftviz.engine.interface import event_data as ev
+from raftviz.utils.immutable import Immutable
 
 OPENING = (
     "timer_fired",
@@ -30,8 +30,7 @@ CONTINUES = "persisted"
 """The event kind that starts a step in which a node resumes work after a disk stall."""
 
 
-@dataclass(frozen=True, slots=True)
-class AtomicStep:
+class AtomicStep(Immutable):
     """A group of consecutive events that happen atomically."""
 
     events: tuple[Event, ...]

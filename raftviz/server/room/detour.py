@@ -11,10 +11,10 @@ from dataclasses import dataclass
 
 from raftviz.server.room.start import RoomStart
 from raftviz.server.wire.requests import Detour
+from raftviz.utils.immutable import Immutable
 
 
-@dataclass(frozen=True, slots=True)
-class StartDetour:
+class StartDetour(Immutable):
     """Request to start a detour. `start` is the cluster that the server built from `request`."""
 
     request: Detour

@@ -7,7 +7,6 @@ is accepted only if the rest of the run then has the same events in the same ord
 
 from collections.abc import Callable, Generator, Sequence
 from contextlib import closing
-from dataclasses import dataclass
 
 from raftviz.engine.core.commands import TIME_COMMANDS
 from raftviz.engine.core.events import Event
@@ -17,6 +16,7 @@ from raftviz.engine.interface.description import leading_roles
 from raftviz.errors import Error
 from raftviz.simulation import Simulation
 from raftviz.utils.generators import batches
+from raftviz.utils.immutable import Immutable
 
 MAX_EVENTS = 20_000
 """Length of the longest run whose waits are rewritten."""
@@ -38,8 +38,7 @@ _SHIFTING_FIELDS = frozenset({"due", "facts"})
 Signature = tuple[str, str | None, dict[str, object]]
 
 
-@dataclass(frozen=True, slots=True)
-class Wait:
+class Wait(Immutable):
     """An advance of virtual time to `until_us` in the original run."""
 
     until_us: int

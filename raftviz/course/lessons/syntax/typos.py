@@ -7,11 +7,11 @@ colon. Each typo is reported with its line.
 import re
 import unicodedata
 from collections.abc import Iterable
-from dataclasses import dataclass
 from typing import Any
 
 from raftviz.course.lessons.syntax.whitespace import structural_lines
 from raftviz.errors import LessonError, Part
+from raftviz.utils.immutable import Immutable
 
 #: Keys whose values are free text or lists of it.
 TEXT_KEYS = frozenset(
@@ -84,8 +84,7 @@ _GLUED_KEY = re.compile(
 COMMENT = re.compile(r"(?<=\S) (#.*)|(?<=\S)\s+(#[^\s#].*)")
 
 
-@dataclass(frozen=True, slots=True)
-class Typo:
+class Typo(Immutable):
     """A detected typo: its error kind, its message parameters and its line, if known."""
 
     kind: str

@@ -2,13 +2,13 @@
 
 import ast
 from collections.abc import Mapping
-from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any, Literal
 
 from raftviz.engine.interface import cluster_options, expression
 from raftviz.engine.interface.expression import Expression
 from raftviz.errors import OptionError, format_user_value, suggestion_params
+from raftviz.utils.immutable import Immutable
 
 OPTION = cluster_options.RULES
 
@@ -26,8 +26,7 @@ _APPEND = ("term", "prevLogIndex", "prevLogTerm", "entries", "leaderCommit")
 _REPLY = ("term", "requestTerm", "prevLogIndex", "nextIndex", "matchIndex")
 
 
-@dataclass(frozen=True, slots=True)
-class Rule:
+class Rule(Immutable):
     """A decision of Figure 2. `names` are its own inputs, and `raft` is the paper's version."""
 
     group: Literal["voting", "replication", "restart"]

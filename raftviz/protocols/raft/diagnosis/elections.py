@@ -4,7 +4,6 @@ Votes are predicted by sending requests to copies of the voters.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from math import inf
 
 from raftviz.engine.interface.base import NodeId
@@ -47,6 +46,7 @@ from raftviz.protocols.raft.diagnosis.cluster_view import (
     is_leader,
     log_end,
 )
+from raftviz.utils.immutable import Immutable
 
 MAX_TIMEOUTS = 3
 """Maximum number of election attempts to simulate. A node may first have to learn of a later term.
@@ -64,8 +64,7 @@ DENIAL_PHRASES = {
 """Mapping from the reason for a denied vote to the name of its phrase."""
 
 
-@dataclass(frozen=True, slots=True)
-class ElectionResult:
+class ElectionResult(Immutable):
     """The result of a simulated election.
 
     It records whether the node `wins`, how many `timeouts` it needs, and each voter's last reply.

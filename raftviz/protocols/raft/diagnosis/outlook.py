@@ -1,7 +1,6 @@
 """The outlook of a Raft cluster: who could win the next election, and the fate of each entry."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 
 from raftviz.engine.interface.base import NodeId
 from raftviz.engine.interface.waits import GlobalState, Verdict
@@ -10,11 +9,11 @@ from raftviz.protocols.raft.algorithm.core import Core
 from raftviz.protocols.raft.algorithm.messages import RequestVote
 from raftviz.protocols.raft.algorithm.types import Index, Term
 from raftviz.protocols.raft.diagnosis.verdicts import Verdicts
+from raftviz.utils.immutable import Immutable
 from raftviz.utils.yielding import yield_between
 
 
-@dataclass(frozen=True, slots=True)
-class Outlook:
+class Outlook(Immutable):
     """The prospects of each node and entry, if any node may restart and any link may heal."""
 
     votes: Mapping[NodeId, tuple[NodeId, ...]]

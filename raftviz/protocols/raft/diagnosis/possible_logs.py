@@ -3,10 +3,10 @@
 import sys
 from bisect import bisect_left
 from collections.abc import Iterable
-from dataclasses import dataclass
 
 from raftviz.protocols.raft.algorithm.log import Log
 from raftviz.protocols.raft.algorithm.types import Configuration, Configure, Index, LogEntry, Term
+from raftviz.utils.immutable import Immutable
 
 Position = tuple[Term, Index]
 """An entry's term and index. Voters compare logs by their last positions (Raft §5.4.1)."""
@@ -15,8 +15,7 @@ UNBOUNDED = sys.maxsize
 """The last index of a log whose leader can append any number of entries."""
 
 
-@dataclass(frozen=True, slots=True)
-class PossibleLog:
+class PossibleLog(Immutable):
     """A log from the last committed entry on, without its commands.
 
     `runs` has the last position of each term, which by Log Matching determines all entries (Raft
