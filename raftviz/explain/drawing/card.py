@@ -55,12 +55,14 @@ def card(
     rows: bool = False,
     verdicts: bool = True,
     warning: str = "",
+    max_entries: int | None = None,
 ) -> str:
     """Render `frames` as one SVG thumbnail in which only the frame for step `shown` is visible.
 
     `protocol` is the description of the protocol that the cluster runs. The cards form a ring,
     unless `rows` is true or there are too many. Without `verdicts`, an old leader looks like any other.
-    A `warning` is written below the cluster, and makes the picture taller.
+    A `warning` is written below the cluster, and makes the picture taller. A card shows the last
+    `max_entries` indexes of the longest log: by default, only as many as a thumbnail has room for.
     """
     pen = Pen(theme)
     rows = rows or any(len(frame.view["nodes"]) > arrangement.MAX_RING for frame in frames)
@@ -72,7 +74,9 @@ def card(
     for frame in frames:
         visibility = "" if frame.step == shown else ' visibility="hidden"'
         drawn = "".join(
-            _frame(pen, frame.view, rows, protocol, verdicts) if frame.view["nodes"] else ()
+            _frame(pen, frame.view, rows, protocol, verdicts, max_entries)
+            if frame.view["nodes"]
+            else ()
         )
         parts.append(f'<g class="frame" data-step="{frame.step}"{visibility}>{drawn}</g>')
     return "".join([*parts, "</svg>"])
@@ -100,15 +104,22 @@ def _opening(pen: Pen, title: str, height: int) -> list[str]:
 
 
 def _frame(
-    pen: Pen, view: Mapping[str, Any], rows: bool, protocol: Description | None, verdicts: bool
+    pen: Pen,
+    view: Mapping[str, Any],
+    rows: bool,
+    protocol: Description | None,
+    verdicts: bool,
+    max_entries: int | None,
 ) -> Iterator[str]:
     if rows:
         layout = arrangement.rows(view, _AREA, 40, 34)
-        indexes = last_indexes(view, 4, 8 if len(view["nodes"]) <= 7 else 5, protocol)
+        indexes = last_indexes(
+            view, 4, max_entries or (8 if len(view["nodes"]) <= 7 else 5), protocol
+        )
     else:
         width, height = (108, 50) if len(view["nodes"]) <= 3 else (90, 42)
         layout = arrangement.ring(view, _AREA, width, height)
-        indexes = last_indexes(view, 3, 5, protocol)
+        indexes = last_indexes(view, 3, max_entries or 5, protocol)
         yield from _clients(pen, view, layout)
     messages = _messages_at_midpoint(view)
     yield from draw_routes(pen, view, layout, messages)

@@ -99,7 +99,14 @@ def scene(
     ]
     indexes = _columns(view["nodes"].values())
     return PrintedScene(
-        card([Frame(1, view)], 1, title, protocol=protocol, verdicts=verdicts),
+        card(
+            [Frame(1, view)],
+            1,
+            title,
+            protocol=protocol,
+            verdicts=verdicts,
+            max_entries=MAX_COLUMNS,
+        ),
         tuple(_rules(view["options"], language)),
         tuple(_in_flight(view, language)),
         tuple(field.display_name for field in fields),

@@ -8,7 +8,7 @@ import requests
 
 from raftviz.course import lessons
 from raftviz.course.lessons.translations import translate_run
-from raftviz.server.content.worksheets import build_worksheet
+from raftviz.server.content.worksheets import build_worksheet, step_scenes
 from tests.lessons.cached_runs import played
 from tests.server.process import DEADLINE, Server
 
@@ -94,3 +94,15 @@ steps:
 )
 def test_invalid_worksheet_request_is_rejected(server: Server, address: str, status: int) -> None:
     assert requests.get(server.url + address, timeout=DEADLINE).status_code == status
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("lesson", ["log-repair", "leadership-transfer"])
+def test_picture_shows_every_entry_that_its_table_shows(lesson: str) -> None:
+    run = played(lesson)
+    for step in run.steps:
+        shown, _ = step_scenes(run, step, "en", verdicts=True)
+        entries = [cell for row in shown.rows for cell in row.cells if cell.kind]
+        assert len(re.findall(r"picture-(?:open|committed)\b", shown.svg)) == len(entries), (
+            step.title
+        )
