@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import BrowserContext, expect
 
 from raftviz.cli import main
-from tests.browser.live_page import open_item, shown_room
+from tests.browser.live_page import open_item, shown_frame, shown_room
 from tests.live_file import write_live_file
 
 pytestmark = pytest.mark.integration
@@ -68,6 +68,22 @@ def test_student_experiments_before_python_has_started_and_keeps_the_place(
     expect(room.page.locator(".completion .end-part li")).to_have_text([f"{TASK}."])
     room.button("All lessons").click()
     expect(page.get_by_role("link", name="Short").locator(".mark-correct")).to_be_visible()
+
+
+def test_reload_during_an_experiment_keeps_the_projector_view(
+    context: Callable[..., BrowserContext], file: Path
+) -> None:
+    page = context(offline=True, cold=True, may_log="rejected open: gone").new_page()
+    page.goto(f"{file.as_uri()}#1.2p")
+    room = shown_room(page)
+    room.button("Crash leader").dispatch_event("click")
+    expect(room.node("node1", "crashed")).to_be_visible()
+
+    page.add_init_script("Worker.prototype.postMessage = () => {}")  # Python never starts again.
+    page.reload()
+    frame = shown_frame(page)
+    expect(frame.locator("html")).to_have_attribute("data-screen", "projector")
+    assert page.url.endswith("#1.2p")
 
 
 def test_file_is_a_recording_where_workers_are_forbidden(

@@ -33,6 +33,7 @@ const IMMEDIATE_ACTIONS = [
   'markMove',
   'pan',
   'point',
+  'project',
   'resumeRun',
   'retry',
   'saveRun',

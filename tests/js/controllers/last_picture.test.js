@@ -75,19 +75,19 @@ test('the new room replaces the picture with the whole run', () => {
   assert.equal(store.journal().first, 1);
 });
 
-test('commands wait for the room in order, but a selection does not', () => {
+test('commands wait for the room in order, but a selection and the projector view do not', () => {
   const { picture, join } = reloadAt(LAST);
   const handled = [];
   const dispatch = picture.holding(({ type }) => handled.push(type));
   picture.show(POSITION);
-  for (const type of ['command', 'select', 'undo']) dispatch({ type });
-  assert.deepEqual(handled, ['select']);
+  for (const type of ['command', 'select', 'project', 'undo']) dispatch({ type });
+  assert.deepEqual(handled, ['select', 'project']);
   assert.equal(picture.hasHeldActions(), true);
   join({ ...SANDBOX, room: 'new' });
   picture.release();
   assert.equal(picture.hasHeldActions(), false);
   dispatch({ type: 'play' });
-  assert.deepEqual(handled, ['select', 'command', 'undo', 'play']);
+  assert.deepEqual(handled, ['select', 'project', 'command', 'undo', 'play']);
 });
 
 test('the picture of an experiment knows its step, and that there is a lesson to return to', () => {
