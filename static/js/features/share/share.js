@@ -59,10 +59,10 @@ function createPositionRow({ session }, target, draft) {
   /** @param {string|null} published */
   function fill(published) {
     const url = published ?? plain;
-    const opensLesson = published !== null || (lesson !== null && !session.draft);
+    const opensLesson = lesson && (published !== null || !session.draft);
     hide(row.root, url === null);
     row.fill(url);
-    row.describe(t(opensLesson ? 'share.moment.lesson' : 'share.moment.room', { event }));
+    row.describe(opensLesson ? t('share.moment.lesson', { step: lesson.step + 1 }) : t('share.moment.room', { event }));
   }
 
   row.fill(null);

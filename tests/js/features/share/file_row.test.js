@@ -74,3 +74,12 @@ test('a sandbox, and an own lesson in a class, are saved as the page of their ru
     assert.deepEqual(JSON.parse(inflateSync(bytes)), session);
   }
 });
+
+test("a lesson's link is described by the step number on screen, and a room's by its event", () => {
+  const description = () => document.querySelector('#share [data-link="moment"]').textContent;
+  openShare({ ...LESSON, step: 3, seq: 59 });
+  assert.match(description(), /\b4\b/);
+  assert.doesNotMatch(description(), /59/);
+  openShare({ ...SANDBOX, seq: 59 });
+  assert.match(description(), /59/);
+});
