@@ -45,6 +45,7 @@ RELEASES = {"0.5.0": "5b77526f", "0.6.0": "ee55a61a", "0.7.0": "25d3bfde"}
 INTENDED = {
     r"raftviz lab test .*--json .*\[input\] was": "The checksum now also covers the reported run.",
     r"\[events\]\[\d+\]\[moment\]": "Moments and headlines are reworded, and not stored.",
+    r"\[say\].* is 'broken.paxos.agreement.again'$": "Only one acceptor completes a majority.",
 }
 """Patterns of differences that break nothing, with the reason. Empty this after a release."""
 
