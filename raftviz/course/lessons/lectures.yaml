@@ -2,7 +2,7 @@
 # Plans of several lectures may teach `partition` before `two-sides`.
 # Each lesson comes with a question for the class and a common first answer.
 # `partition` uses a rule that is not in Figure 2, so `partition-paper` follows it, in the same lecture or as homework.
-# Every plan that teaches `log-repair` goes on to `figure-8`, because log repair alone does not show when an entry is safe.
+# Every plan that teaches `log-repair` continues with `figure-8`, because log repair alone does not show when an entry is safe.
 - id: one
   title: Raft in one lecture
   summary: What it guarantees
