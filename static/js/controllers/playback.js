@@ -55,6 +55,8 @@ export function createPlayback(context, commands) {
    * because further time would end a lease or leader stickiness before the user's next action.
    */
   let untilSettled = false;
+  /** The number of unanswered `play` requests. Each sets the room's speed, so a later change must follow it. */
+  let playRequests = 0;
 
   const isPresenter = () => store.role() === 'presenter';
   const wouldStartTimers = () => playStartsTimers({ session: store.session(), view: store.journal().head() });
@@ -108,7 +110,9 @@ export function createPlayback(context, commands) {
     const comparison = uiState.parallelRun?.pending ? { beside: true } : {};
     const goal = untilChosen ? { until_chosen: true } : {};
     const limit = untilSettled ? { until_settled: true } : {};
-    return ask('play', { ...player.speed(), ...comparison, ...goal, ...limit, ...PLAY_FLAGS });
+    const message = { ...player.speed(), ...comparison, ...goal, ...limit, ...PLAY_FLAGS };
+    playRequests += 1;
+    return ask('play', message).finally(() => (playRequests -= 1));
   }
 
   const mustStartTimers = () => isPresenter() && wouldStartTimers() && !untilSettled && !uiState.parallelRun?.pending;
@@ -229,7 +233,8 @@ export function createPlayback(context, commands) {
     const isNew = value !== player.rate() || narrated !== Boolean(player.speed().narrated);
     player.setRate(value, now(), narrated);
     if (isNew && store.session()?.kind === 'sandbox' && isPresenter()) rememberSpeed(player.speed());
-    if (store.playing().on && isRunning(context) && isPresenter()) askToPlay().catch(showError);
+    const isRoomPlaying = store.playing().on || playRequests > 0;
+    if (isRoomPlaying && isRunning(context) && isPresenter()) askToPlay().catch(showError);
   }
 
   return {

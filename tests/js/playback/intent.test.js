@@ -18,6 +18,25 @@ const stateOf = ({ running, live, past, branch }) => ({ running, live, past, bra
 const PLAYING = { running: true, live: true, past: false, branch: 'main' };
 const PAUSED = { ...PLAYING, running: false, live: false };
 
+test.slow('a change of speed counts, however soon it follows Play', async (context) => {
+  const { page, wait } = await openSandbox(context);
+  await page.act('pause');
+  await wait(1000);
+  for (const [gap, value] of [
+    [40, 0.1],
+    [120, 0.2],
+    [400, 0.5],
+  ]) {
+    page.dispatch({ type: 'play' });
+    await wait(gap);
+    page.dispatch({ type: 'rate', value });
+    await wait(1000);
+    assert.deepEqual([page.model().rate, page.model().running], [value, true], `${gap} ms`);
+    await page.act('pause');
+    await page.act('seekSeq', { seq: page.model().last });
+  }
+});
+
 test.slow('Play starts the run, however soon it follows a command', async (context) => {
   const { page, wait, until } = await openSandbox(context);
   for (const gap of [0, 80, 200, 320]) {
