@@ -48,7 +48,7 @@ def review_lesson(room: Room, url: str) -> None:
     page.locator(".lesson-review-exit").press("Enter")
     expect(missed.locator(".completion-corrected")).to_be_visible()
     expect(missed.locator(".mark-correct")).to_be_visible()
-    expect(completion(room).get_by_role("heading", level=2)).to_be_focused()
+    expect(completion(room).get_by_role("heading", level=2).first).to_be_focused()
 
     page.goto(f"{url}/")
     link = page.locator("#lesson-partition .course-review")

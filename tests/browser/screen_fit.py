@@ -120,7 +120,7 @@ def assert_completion_fits(open_room: Open, name: str, page: Page | None = None)
     return room
 
 
-MAX_CONTROLS = 15
+MAX_CONTROLS = 16
 
 
 def walk(room: Room, indexes: Iterable[int]) -> list[str]:

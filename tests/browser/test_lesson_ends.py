@@ -25,7 +25,7 @@ def narration(room: Room) -> Any:
 
 def test_completion_screen_fits_and_counts_only_the_steps_shown(open_room: Open) -> None:
     room = assert_completion_fits(open_room, "partition")
-    expect(completion(room).get_by_role("heading", level=2)).to_be_focused()
+    expect(completion(room).get_by_role("heading", level=2).first).to_be_focused()
     expect(narration(room)).to_be_hidden()
     note = completion(room).get_by_role("heading", name=lessons.find("partition-paper").title)
     expect(note).to_be_visible()

@@ -37,6 +37,7 @@ def test_lesson_menu_links_to_the_manual(context: Contexts, server: Server) -> N
     page.goto(f"{server.url}/lesson/election")
     page.wait_for_function("() => globalThis.raftviz?.model().room")
     page.locator(".header-actions button").last.click()
+    page.get_by_role("dialog").get_by_text("Help", exact=True).click()
     page.locator('a[href="/docs/"]:visible').click()
     expect(page.get_by_role("searchbox")).to_be_visible()
 
