@@ -224,9 +224,10 @@ def test_lesson_is_written_and_published(page: Page, tmp_path: Path) -> None:
     with page.expect_download() as download:
         page.locator(".publish-file button").click()
     download.value.save_as(tmp_path / "lesson.html")
-    for url in ((tmp_path / "lesson.html").as_uri(), link):
-        page.goto(url)
-        expect(page.locator(".node").first).to_be_visible()
+    page.goto((tmp_path / "lesson.html").as_uri())
+    expect(page.frame_locator("iframe").locator(".node").first).to_be_visible()
+    page.goto(link)
+    expect(page.locator(".node").first).to_be_visible()
 
 
 @pytest.mark.usefixtures("full")
