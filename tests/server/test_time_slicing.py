@@ -31,7 +31,7 @@ from tests.server.own_records import INDEX, KEY, TEACHER, VERSIONS, upload
 MOST_CALLS = 10 * CALLS_PER_SLICE
 """The bound on work between yields, which stands for 100 ms."""
 
-LIMITS = Limits(messages_burst=1e6, draft_seconds=600, variant_seconds=600)
+LIMITS = Limits(messages_burst=1e6, draft_seconds=600, variant_seconds=600, page_seconds=600)
 
 
 @cache
@@ -123,6 +123,7 @@ ROUTES = {
     "lecture_file.wrapper": "/api/lecture/wrapper?title=Raft",
     "lecture_file.lesson": "/api/lecture/lessons/long?notes=1",
     "lecture_file.draft": "/api/lecture/draft",
+    "lecture_file.saved_run": "/api/lecture/run",
     "lecture_engine.status": "/api/lecture/engine",
     "lecture_engine.download": "/api/lecture/engine.txt",
     "publish.answer": "/api/lessons/long/answers/1/0",
@@ -246,14 +247,16 @@ def test_routes_yield_regularly(metered: MeteredServer) -> None:
     assert teacher.request("teach", {"on": True})["ok"]
     code = metered.rooms.find(room).classroom.code
     dictionary = metered.app.extensions["frame_packer"].id
+    run = {"data": deflated(saved_run()), "content_type": "application/yaml"}
+    bodies = {**BODIES, "lecture_file.saved_run": run}
     for route, url in ROUTES.items():
-        method = "POST" if route in BODIES else "GET"
+        method = "POST" if route in bodies else "GET"
         with metered.meter.counting():
             response = browser.open(
                 url.format(room=room, code=code, dictionary=dictionary),
                 method=METHODS.get(route, method),
                 headers={"Accept-Encoding": "br", **TEACHER},
-                **BODIES.get(route, {}),
+                **bodies.get(route, {}),
             )
         response.close()
         assert response.status_code < 400 or route in ("health.ready", "network.change"), route
