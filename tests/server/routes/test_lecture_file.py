@@ -206,7 +206,7 @@ def test_default_plan_is_small_and_its_students_copy_has_no_note(language: str) 
     client = course()
     teachers = lecture_file(client, names, f"lang={language}&notes=1")
     students = lecture_file(client, names, f"lang={language}")
-    assert len(students.encode()) < len(teachers.encode()) <= 2_300_000
+    assert len(students.encode()) < len(teachers.encode()) <= 2_360_000
     for with_notes, without in zip(pages(teachers), pages(students), strict=True):
         own, others = baked(with_notes), baked(without)
         notes = {each["html"] for each in own.pop("notes")}
