@@ -11,12 +11,32 @@ import { text } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 
 const COMPILER = `
-import base64, importlib.util, json, marshal
+import ast, base64, importlib.util, json, marshal
 
 # The flags say "hash-based, unchecked" (PEP 552), so the header needs no time or size.
 HEADER = importlib.util.MAGIC_NUMBER + (1).to_bytes(4, "little") + bytes(8)
 
+def strip_functions(scope):
+    """Remove the annotations and docstrings of the functions in a module or class.
+
+    Only tools read them, and each function's annotations are a second function to download and load.
+    A class keeps its own, because they declare its fields.
+    """
+    for node in scope.body:
+        if isinstance(node, ast.ClassDef):
+            strip_functions(node)
+        elif isinstance(node, ast.FunctionDef):
+            node.returns = None
+            args = node.args
+            for arg in filter(None, [*args.posonlyargs, *args.args, args.vararg, *args.kwonlyargs, args.kwarg]):
+                arg.annotation = None
+            if len(node.body) > 1 and ast.get_docstring(node, clean=False):
+                del node.body[0]
+    return scope
+
 def compile_one(path, source):
+    if path.startswith("raftviz/"):
+        source = strip_functions(ast.parse(source, path))
     # Libraries lose their docstrings and assertions, as under python -OO. Pyodide reads its own docstrings.
     optimize = 0 if path.startswith(("raftviz/", "pyodide/", "_pyodide/")) else 2
     code = compile(source, path, "exec", dont_inherit=True, optimize=optimize)

@@ -136,6 +136,41 @@ def test_engine_runs_a_lesson_and_a_sandbox_as_python_does(engine_folder: Path) 
     assert found == use_file_host(source)
 
 
+def start_lesson(source: str) -> dict[str, object]:
+    """Run a lesson's first command, and return what the engine has loaded and computed for it."""
+    import gc
+    import sys
+
+    from raftviz.server.wire.requests import MESSAGE_KINDS
+
+    collections = gc.get_stats()
+    host = Host(lambda _: None, json.dumps({"lesson": source}))
+    host.handle("open", json.dumps({"protocol": 1, "lesson": "election"}))
+    response = json.loads(host.handle("do", json.dumps({"command": {"crash": "node1"}})))
+    return {
+        "ok": response["ok"],
+        "collected": gc.get_stats() != collections,
+        "modules": list(sys.modules),
+        "schemas": [name for name, kind in MESSAGE_KINDS.items() if "schema" in vars(kind)],
+        "for tools": [Host.handle.__doc__, list(Host.handle.__annotations__)],
+    }
+
+
+@pytest.mark.integration
+def test_first_command_waits_only_for_what_it_needs(engine_folder: Path) -> None:
+    source = lessons.find("election").tree.text
+    imports = "from raftviz.server.single_user import Host"
+    found = evaluate(engine_folder, f"start_lesson({source!r})", imports, start_lesson)
+    unneeded = {"importlib.resources", "raftviz.course.lessons.record", "raftviz.explore"}
+    assert unneeded.isdisjoint(found.pop("modules"))
+    assert found == {
+        "ok": True,
+        "collected": False,
+        "schemas": ["open", "do"],
+        "for tools": [None, []],
+    }
+
+
 def first_phrases(texts: list[str]) -> set[bytes]:
     """Return a phrase of each text that no markup, line break or escape would alter."""
     found = (re.search(r"[A-Za-z ]{30,40}|[\u4e00-\u9fff]{13,18}", text) for text in texts)

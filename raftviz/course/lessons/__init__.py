@@ -8,6 +8,8 @@ run.ok, run.failures, run.simulation, run.steps
 lessons.translate_run(run, "zh")  # the same run with its Chinese translation, if there is one
 """
 
+from typing import TYPE_CHECKING
+
 from raftviz.course.lessons.chapters import ORDER
 from raftviz.course.lessons.execution.entry_points import run, run_until_error, running
 from raftviz.course.lessons.format.schema import lesson_schema
@@ -35,8 +37,16 @@ from raftviz.course.lessons.model import (
     StepResult,
     Translation,
 )
-from raftviz.course.lessons.record import id_of, recorded, recording, title_of
 from raftviz.course.lessons.translations import translate_run
+from raftviz.utils.lazy import lazy_exports
+
+if TYPE_CHECKING:
+    from raftviz.course.lessons.record import id_of, recorded, recording, title_of
+else:  # Playing a lesson does not need the recorder.
+    __getattr__, __dir__ = lazy_exports(
+        __name__,
+        dict.fromkeys(("id_of", "recorded", "recording", "title_of"), f"{__name__}.record"),
+    )
 
 __all__ = [
     "ORDER",

@@ -1,8 +1,9 @@
 """The presenter notes of the built-in lessons, which a copy for students omits."""
 
 import functools
-import importlib.resources
 import re
+
+from raftviz.course.lessons.syntax.bundled import COURSE_FOLDER
 
 _NOTES_BLOCK = re.compile(r"^    notes:.*\n?(?:\n*     .*\n?)*", re.MULTILINE)
 
@@ -18,5 +19,5 @@ def remove_builtin_notes(text: str) -> str:
 @functools.cache
 def has_builtin_notes() -> bool:
     """Return whether this copy of raftviz has the notes. It has all or none, so one lesson tells."""
-    lesson = importlib.resources.files("raftviz.course.lessons") / "library" / "partition.yaml"
+    lesson = COURSE_FOLDER / "library" / "partition.yaml"
     return bool(_NOTES_BLOCK.search(lesson.read_text("utf-8")))

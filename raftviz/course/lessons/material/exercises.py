@@ -1,13 +1,13 @@
 """Exercises: one-step lessons that state an expected outcome and leave the commands to the student."""
 
 import functools
-import importlib.resources
 from textwrap import indent
 
 import yaml
 
 from raftviz.course.lessons.loader import load_builtin
 from raftviz.course.lessons.model import Lesson
+from raftviz.course.lessons.syntax.bundled import COURSE_FOLDER
 from raftviz.engine.interface.command_types import Command
 from raftviz.errors import Error
 
@@ -57,7 +57,7 @@ def exercise_file(exercise: Lesson, language: str, solved: bool = False) -> str:
 
 
 _STEP_INDENT = 6 * " "
-_FOLDER = importlib.resources.files("raftviz.course.lessons") / "exercises"
+_FOLDER = COURSE_FOLDER / "exercises"
 
 
 def exercise_solution(name: str) -> list[Command] | int:
