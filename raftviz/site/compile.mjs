@@ -11,7 +11,7 @@ import { text } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 
 const COMPILER = `
-import ast, base64, importlib.util, json, marshal
+import ast, base64, importlib.util, json, marshal, types
 
 # The flags say "hash-based, unchecked" (PEP 552), so the header needs no time or size.
 HEADER = importlib.util.MAGIC_NUMBER + (1).to_bytes(4, "little") + bytes(8)
@@ -34,12 +34,24 @@ def strip_functions(scope):
                 del node.body[0]
     return scope
 
-def compile_one(path, source):
+def compile_code(path, source):
     if path.startswith("raftviz/"):
         source = strip_functions(ast.parse(source, path))
     # Libraries lose their docstrings and assertions, as under python -OO. Pyodide reads its own docstrings.
     optimize = 0 if path.startswith(("raftviz/", "pyodide/", "_pyodide/")) else 2
-    code = compile(source, path, "exec", dont_inherit=True, optimize=optimize)
+    return compile(source, path, "exec", dont_inherit=True, optimize=optimize)
+
+def has_set(constant):
+    if isinstance(constant, types.CodeType):
+        return any(map(has_set, constant.co_consts))
+    return isinstance(constant, frozenset)
+
+def compile_one(path, source):
+    code = compile_code(path, source)
+    if has_set(code):
+        # Equal sets are stored once, unless an earlier module has interned their strings. After the first
+        # pass they always are interned, so the bytes do not depend on which modules came from the cache.
+        code = compile_code(path, source)
     return base64.b64encode(HEADER + marshal.dumps(code)).decode()
 
 lambda sources: json.dumps({path: compile_one(path, text) for path, text in json.loads(sources).items()})

@@ -25,7 +25,10 @@ from raftviz.course import lessons
 from raftviz.server.core import disk_cache
 from raftviz.server.core.paths import WEB
 from raftviz.server.single_user import Host
+from raftviz.site.bundles import http_bundle
+from raftviz.site.bytecode import compile_modules
 from raftviz.site.engine import write_engine
+from raftviz.site.runtime import pyodide_files
 
 SHORT_CASE = "test_a_bad_download_fails_the_start[room.bin-missing]"
 
@@ -75,6 +78,18 @@ def test_a_build_from_a_partial_cache_gives_the_same_bytes(
     assert [
         name for name, each in contents(tmp_path).items() if each != (engine / name).read_bytes()
     ] == []
+
+
+def test_bytecode_of_equal_sets_does_not_depend_on_earlier_modules(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    pyodide = pyodide_files(None)
+    monkeypatch.setattr(disk_cache, "read", lambda *_: None)
+    monkeypatch.setattr(disk_cache, "write", lambda *_: None)
+    path = "werkzeug/datastructures/headers.py"  # It has two equal sets with "CONTENT_LENGTH".
+    module = {path: http_bundle()[path]}
+    after_another = compile_modules({"earlier.py": b"CONTENT_LENGTH = 0"} | module, pyodide)
+    assert after_another[path] == compile_modules(module, pyodide)[path]
 
 
 def modules_imported_from_source() -> list[str]:
