@@ -37,14 +37,23 @@ def _drain(output: IO[str]) -> None:
 
 
 class Firefox(Window):
-    """One window of a new Firefox process. `console_errors` collects console errors and warnings."""
+    """One window of a new Firefox process. `console_errors` collects console errors and warnings.
 
-    def __init__(self, path: str, width: int = 1440, height: int = 900) -> None:
+    It asks pages for reduced motion unless it `animates`, because animation is costly to draw.
+    """
+
+    def __init__(
+        self, path: str, width: int = 1440, height: int = 900, *, animates: bool = False
+    ) -> None:
         # Firefox installed as a snap can access only non-hidden paths in the home folder.
         (ROOT / "test-output").mkdir(exist_ok=True)
         self._folder = tempfile.TemporaryDirectory(dir=ROOT / "test-output", prefix="firefox-")
         self.downloads = Path(self._folder.name) / "downloads"
-        prefs = {**QUIET, "browser.download.dir": str(self.downloads)}
+        prefs = {
+            **QUIET,
+            "browser.download.dir": str(self.downloads),
+            "ui.prefersReducedMotion": int(not animates),
+        }
         lines = [
             f"user_pref({json.dumps(key)}, {json.dumps(value)});" for key, value in prefs.items()
         ]

@@ -35,7 +35,7 @@ PICTURE_WIDTH = """async (data, type) => {
 
 @pytest.fixture
 def window(firefox: str) -> Iterator[Firefox]:
-    window = Firefox(firefox)
+    window = Firefox(firefox, animates=True)
     yield window
     window.close()
 
@@ -46,6 +46,8 @@ def test_lesson_plays_and_its_downloads_open(window: Firefox, server: Server) ->
     window.expect("document.querySelector('#opener *') !== null", True)
     window.evaluate("document.fonts.ready.then(() => true)")
     window.open(f"{server.url}/lesson/{LESSON.lesson.id}")
+    window.expect("window.raftviz?.model().connection", "open")
+    window.evaluate("raftviz.dispatch({type: 'rate', value: 1})")
     window.follow(LESSON)
     window.wait_for("raftviz.model().seq === raftviz.model().last")
     state = window.evaluate("raftviz.model().view")

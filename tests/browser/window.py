@@ -27,6 +27,9 @@ BUTTON = """
 """
 """Script that returns the center of a visible, enabled button, or null if none is clickable."""
 
+POLL_SECONDS = 0.03
+"""The pause between two polls, which would otherwise take a whole core."""
+
 
 class Window(ABC):
     """One browser window."""
@@ -44,6 +47,7 @@ class Window(ABC):
         deadline = time.monotonic() + DEADLINE
         while not (found := self.evaluate(script)):
             assert time.monotonic() < deadline, f"timed out waiting for {script}"
+            time.sleep(POLL_SECONDS)
         return found
 
     def expect(self, script: str, value: Any) -> None:
@@ -51,6 +55,7 @@ class Window(ABC):
         deadline = time.monotonic() + DEADLINE
         while (found := self.evaluate(script)) != value:
             assert time.monotonic() < deadline, f"{script} is {found!r}, not {value!r}"
+            time.sleep(POLL_SECONDS)
 
     def press(self, name: str) -> None:
         """Click the button with this exact name. "Next step" may be followed by a move."""
