@@ -12,6 +12,7 @@ from raftviz.course import lessons
 from raftviz.engine import journal
 from raftviz.errors import CommandError, LessonError
 from raftviz.simulation import snapshot
+from tests.campaigns import campaign
 from tests.errors import is_error
 
 NODES = ["p", "q", "r", "s"]
@@ -166,7 +167,7 @@ def test_ballot_stays_declined_after_a_change_of_options_a_pickle_and_a_snapshot
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(20))
+@pytest.mark.parametrize("seed", campaign(range(20)))
 def test_random_runs_are_safe_and_can_be_explained(seed: int) -> None:
     rng, simulation = random.Random(seed), Simulation(NODES, protocol="paxos", seed=seed)
     for number in range(60):

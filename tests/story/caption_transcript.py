@@ -4,6 +4,7 @@ It has the title and the caption, in both languages, of each shorthand step in t
 """
 
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 
 from raftviz.course import lessons
@@ -18,9 +19,15 @@ EXAMPLES = [
 ]
 
 
+@cache
+def played_example(path: Path) -> lessons.Run:
+    """Return the cached run of an example. Callers must not modify it."""
+    return lessons.run(lessons.load(path))
+
+
 def transcribe(path: Path) -> str:
     """Return the part of the transcript for one example."""
-    return "\n".join([f"# {path.stem}", *_lines(lessons.run(lessons.load(path)))]) + "\n\n"
+    return "\n".join([f"# {path.stem}", *_lines(played_example(path))]) + "\n\n"
 
 
 def _lines(run: lessons.Run) -> Iterator[str]:

@@ -221,7 +221,8 @@ def _dashed_commits(step: Step, clauses: list[Clause]) -> Omissions:
 
 def _holders_and_no_ops(step: Step, clauses: list[Clause], told: list[Clause]) -> Omissions:
     """Yield each inherited entry without its holders, and each wait without its missing no-op."""
-    if not step.has_guarantees:
+    waits = any(each.name.startswith(("inherited", "read.waits")) for each in clauses)
+    if not (waits and step.has_guarantees):  # The latter replays the run, so it is asked last.
         return
     names = [each.name for each in clauses]
     for clause in clauses:

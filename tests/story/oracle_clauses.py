@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import cache
 from typing import Any
 
 from raftviz.explain.story import StoryMoment
@@ -34,6 +35,7 @@ def checks(*names: str) -> Callable[[Check], Check]:
     return register
 
 
+@cache
 def short_name(key: str) -> str:
     """Return a moment's catalog key without the prefix and the protocol, or "" for another key."""
     return re.sub(r"\.(paxos|zab)$", "", key[len(PREFIX) :]) if key.startswith(PREFIX) else ""

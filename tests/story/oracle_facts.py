@@ -187,6 +187,11 @@ class Step:
             yield from reversed(step.find(kind, node, **fields))
 
     @cached_property
+    def is_action(self) -> bool:
+        """Whether the user does something other than let time pass."""
+        return any(TIME_COMMANDS.isdisjoint(each.data["command"]) for each in self.find("command"))
+
+    @cached_property
     def commits(self) -> list[tuple[str, Entry]]:
         """Each entry that a node came to regard as committed or chosen, with that node."""
         found = {}
@@ -261,6 +266,11 @@ class Step:
     def has_guarantees(self) -> bool:
         """Whether *Why?* gives verdicts after the step."""
         return not Facts(self.run.sim.fork(self.seq), ()).voided and self.run.keeps_rules
+
+    @cached_property
+    def summaries(self) -> tuple:
+        """The cluster's summaries before and after the step."""
+        return self.run.sim.summary(self.all_events[0].seq - 1), self.run.sim.summary(self.seq)
 
     def is_superseded(self, entry: Entry) -> bool:
         """Return whether another entry is committed for good at an entry's index."""

@@ -15,10 +15,6 @@ OBSTACLES = {
 }
 
 
-def _summaries(step: Step) -> tuple:
-    return step.run.sim.summary(step.all_events[0].seq - 1), step.run.sim.summary(step.seq)
-
-
 def _acceptors_reached(step: Step, view: View) -> dict[str, int]:
     """Count the acceptors that can answer each working proposer."""
     states = view["nodes"].items()
@@ -41,7 +37,7 @@ def untold_consequences(step: Step, clauses: list[Clause]) -> Iterator[str]:
     if step.run.sim.protocol == "paxos":
         yield from _untold_proposers(step, clauses)
         return
-    before, after = _summaries(step)
+    before, after = step.summaries
     lost = {each.node for each in clauses if each.name.startswith(LOST_LEADER)}
     if (before.outlook, after.outlook) == ("commits", "electing") and before.leader not in lost:
         yield f"{before.leader} can no longer commit"
@@ -60,7 +56,7 @@ def _untold_proposers(step: Step, clauses: list[Clause]) -> Iterator[str]:
 
 @checks("crash.was_leader", "minority.paused", "minority.unanswered", "minority.quorum")
 def was_working_leader(c):
-    yield _summaries(c.step)[0].leader == c.node, "it was not the working leader"
+    yield c.step.summaries[0].leader == c.node, "it was not the working leader"
     states = c.step.after["nodes"].items()
     answering = {n for n, s in states if not s["stalled"] and not c.step.is_cut(n, c.node)}
     answering &= c.step.receivers(c.node)
@@ -72,7 +68,7 @@ def was_working_leader(c):
         if c.step.run.is_standard:
             yield not c.step.is_majority(c.node, answering), f"{answering} answer it"
         else:
-            yield _summaries(c.step)[1].leader != c.node, "it still leads a quorum"
+            yield c.step.summaries[1].leader != c.node, "it still leads a quorum"
 
 
 @checks("configuration_in_flight")
@@ -82,7 +78,7 @@ def has_configuration_in_flight(c):
 
 @checks(*OBSTACLES)
 def is_blocked(c):
-    summary = _summaries(c.step)[1]
+    summary = c.step.summaries[1]
     reasons = {each.key: each.params for each in summary.said}
     yield summary.outlook == "blocked", f"the outlook is {summary.outlook}"
     yield reasons.get(f"waits.cluster.{OBSTACLES[c.name]}") == c.sentence.params, str(reasons)

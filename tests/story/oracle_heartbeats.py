@@ -6,7 +6,7 @@ from typing import Any
 
 from raftviz.engine.core.events import Event
 from tests.story.oracle_clauses import Clause, checks
-from tests.story.oracle_facts import TIME_COMMANDS, Step, leaders
+from tests.story.oracle_facts import Step, leaders
 
 
 def early_timeout(step: Step) -> dict[str, Any] | None:
@@ -57,24 +57,21 @@ def _message_id(event: Event) -> str:
     return next(path[1] for path, _, _ in event.changes if path[0] == "messages")
 
 
-def _is_action(step: Step) -> bool:
-    return any(TIME_COMMANDS.isdisjoint(each.data["command"]) for each in step.find("command"))
-
-
 def since_action(step: Step) -> list[Step]:
     """Return the earlier steps back to the user's last action, including that one."""
     found = []
-    for each in () if _is_action(step) else step.earlier():
+    for each in () if step.is_action else step.earlier():
         found.append(each)
-        if _is_action(each):
+        if each.is_action:
             break
     return found
 
 
 def is_told_twice(step: Step, told: Sequence[Clause], stem: str, **facts: object) -> bool:
     """Return whether two sentences with these facts have been told since the user's last action."""
-    numbers = {each.number for each in since_action(step)}
-    similar = (each for each in told if each.name.startswith(stem) and each.step.number in numbers)
+    similar = [each for each in told if each.name.startswith(stem)]
+    numbers = {each.number for each in since_action(step)} if similar else ()
+    similar = [each for each in similar if each.step.number in numbers]
     return sum(all(c.recall(name) == fact for name, fact in facts.items()) for c in similar) >= 2
 
 
@@ -102,7 +99,7 @@ def _winners(step: Step) -> list[str]:
     for each in (step, *step.earlier()):
         if each is not step:
             winners += [event.node for event in each.find("role_changed", to="leader")]
-        if _is_action(each) and not each.find("client_request"):
+        if each.is_action and not each.find("client_request"):
             break
     return winners
 
@@ -151,7 +148,7 @@ def untold_heartbeats(
         facts = next(filter(None, map(early_timeout, _since_election(step))), None)
         is_told = False
     elif facts := early_timeout(step):
-        recent = takewhile(lambda each: not _is_action(each), step.earlier())
+        recent = takewhile(lambda each: not each.is_action, step.earlier())
         is_changing = sum(bool(each.find("role_changed", to="leader")) for each in recent) >= 2
         first = step.number - len(_since_election(step))
         own = (each for each in told if each.step.number >= first)

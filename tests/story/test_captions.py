@@ -24,7 +24,7 @@ from raftviz.i18n.narration import catalog
 from raftviz.server.http.catalogs import narration_json
 from tests.lessons import shorthand_examples
 from tests.story.caption_stories import PROTOCOLS, membership_story, random_story
-from tests.story.caption_transcript import EXAMPLES, TRANSCRIPT, transcribe
+from tests.story.caption_transcript import EXAMPLES, TRANSCRIPT, played_example, transcribe
 from tests.story.oracle_captions import false_claims
 
 each_example = pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
@@ -40,7 +40,7 @@ def test_captions_match_the_transcript(path):
 @pytest.mark.slow
 @each_example
 def test_long_caption_marks_its_details_but_never_an_outcome(path):
-    run = lessons.run(lessons.load(path))
+    run = played_example(path)
     for step, result in zip(run.lesson.steps, run.steps, strict=True):
         details = re.findall(r"<span data-detail>(.*?)</span>", result.say_html)
         if not details:
@@ -58,7 +58,7 @@ def test_long_caption_marks_its_details_but_never_an_outcome(path):
 @pytest.mark.slow
 @each_example
 def test_long_caption_has_a_headline_that_keeps_its_outcomes(path):
-    run = lessons.run(lessons.load(path))
+    run = played_example(path)
     captioner = Captioner(run.simulation, "en")
     for step, result in zip(run.lesson.steps, run.steps, strict=True):
         told = [] if step.say else captioner.sentences(step, result)
@@ -93,7 +93,7 @@ def test_captions_during_membership_changes_are_true(seed):
 @pytest.mark.slow
 @each_example
 def test_step_that_hides_verdicts_does_not_say_what_is_committed_or_chosen(path):
-    run = lessons.run(lessons.load(path))
+    run = played_example(path)
     for step, result in zip(run.lesson.steps, run.steps, strict=True):
         hidden = replace(step, screen=replace(step.screen, hides=("verdicts",)))
         caption = automatic_caption(hidden, run.simulation, result.start_seq, result.end_seq, "en")
@@ -341,7 +341,7 @@ def test_chinese_texts_keep_the_spaces_within_a_value():
 @pytest.mark.slow
 @each_example
 def test_captioner_repeats_the_captions_without_restoring_each_step(path, monkeypatch):
-    run = lessons.run(lessons.load(path))
+    run = played_example(path)
     pairs = [*zip(run.lesson.steps, run.steps, strict=True)]
     expected = [
         automatic_caption(step, run.simulation, result.start_seq, result.end_seq, "zh")

@@ -3,6 +3,7 @@
 import pytest
 
 from raftviz import Simulation
+from tests.campaigns import sweep
 from tests.story.oracle import check_story
 from tests.story.oracle_facts import record
 from tests.story.runs import PROTOCOLS, after, claims, cut_off_leader, elected, write
@@ -29,10 +30,11 @@ def lost_write(protocol, seed):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("seeds", sweep(range(4), range(4, 50)))
 @pytest.mark.parametrize("protocol", PROTOCOLS)
-def test_lost_write_demo_is_short_complete_and_in_order(protocol):
+def test_lost_write_demo_is_short_complete_and_in_order(protocol, seeds):
     ending = ["step_down", "unknown", "replace", "lost"]
-    for seed in range(50):
+    for seed in seeds:
         story = lost_write(protocol, seed).story()
         assert max(len(moment.text.split()) for moment in story) <= 40, seed
         assert [each for each in stems(*story) if each in ending][-4:] == ending, seed

@@ -9,6 +9,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.course import lessons
 from raftviz.i18n.narration import chained
+from tests.campaigns import campaign
 from tests.story.oracle import check_story
 from tests.story.oracle_clauses import CHECKS, PREFIX, split
 from tests.story.oracle_facts import record
@@ -159,10 +160,10 @@ def test_blame_reports_the_running_timer_after_the_interval_is_restored(protocol
 @pytest.mark.slow
 @each_protocol
 @pytest.mark.parametrize(("heartbeat", "loss"), [(400, 0), (200, 0), (170, 0.2)])
-def test_story_of_slow_heartbeats_is_true_and_complete(protocol, heartbeat, loss):
-    for seed in range(4):
-        sim, steps = record(partial(slow, protocol, seed, heartbeat, loss))
-        assert not list(check_story(sim.story(), steps)), seed
+@pytest.mark.parametrize("seed", campaign(range(4)))
+def test_story_of_slow_heartbeats_is_true_and_complete(protocol, heartbeat, loss, seed):
+    sim, steps = record(partial(slow, protocol, seed, heartbeat, loss))
+    assert not list(check_story(sim.story(), steps))
 
 
 @pytest.mark.slow

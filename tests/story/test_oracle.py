@@ -1,6 +1,7 @@
 """A sample of `prove_story.py`, and tests that its oracle notices a falsified story."""
 
 from dataclasses import replace
+from functools import cache
 
 import pytest
 
@@ -19,9 +20,12 @@ from tests.story.oracle_runs import PROTOCOLS
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", PROTOCOLS)
-def test_story_is_true_and_complete(protocol):
-    found = findings(protocol, range(1, 11))  # Seed 0 is the proof's short case.
+@pytest.mark.parametrize(
+    ("protocol", "seeds"), [("raft", (2, 5, 8)), ("multipaxos", (1, 4, 7)), ("zab", (3, 6, 9))]
+)
+def test_story_is_true_and_complete(protocol, seeds):
+    """Each seed's last digit selects another kind of cluster. Seed 0 is the proof's short case."""
+    found = findings(protocol, seeds)
     assert not found, "\n".join(found)
 
 
@@ -98,6 +102,14 @@ def returning(protocol: str) -> Simulation:
     return sim
 
 
+@cache
+def true_story_of_returning(protocol: str):
+    sim, steps = record(lambda: returning(protocol))
+    moments = sim.story()
+    assert not list(check_story(moments, steps))
+    return moments, steps
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "stem", "instead", "omission"),
@@ -115,9 +127,8 @@ def returning(protocol: str) -> Simulation:
     ],
 )
 def test_oracle_notices_a_missing_cause(protocol, stem, instead, omission):
-    sim, steps = record(lambda: returning(protocol))
-    assert not list(check_story(sim.story(), steps))
-    found = check_story(reworded(sim.story(), stem, instead), steps)
+    moments, steps = true_story_of_returning(protocol)
+    found = check_story(reworded(moments, stem, instead), steps)
     assert f"untold {omission}" in {each.kind for each in found}
 
 

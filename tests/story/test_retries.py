@@ -106,12 +106,12 @@ def random_retries(protocol: str, seed: int) -> Simulation:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
-@pytest.mark.parametrize("seed", campaign(range(40), fast=6))
+@pytest.mark.parametrize("seed", campaign(range(40)))
 def test_every_second_run_is_told_and_every_claim_is_true(protocol: str, seed: int) -> None:
     sim, steps = record(lambda: random_retries(protocol, seed))
-    moments = {moment.seq: moment for moment in sim.story()}
-    assert not list(check_story(sim.story(), steps))
-    told = set()
+    story = sim.story()
+    assert not list(check_story(story, steps))
+    moments, told = {moment.seq: moment for moment in story}, set()
     for step in (each for each in steps if each.seq in moments):
         for clause in split(moments[step.seq].sentence, step):
             if clause.name == "duplicate.ran":

@@ -9,6 +9,7 @@ from raftviz.course import lessons
 from raftviz.engine.core.events import Event
 from raftviz.explain.story import series, teller
 from raftviz.i18n.catalogs import PLACEHOLDER
+from tests.campaigns import campaign
 from tests.lessons.cached_runs import played
 from tests.narrate.buggy_runs import all_buggy_runs
 from tests.narrate.program_runs import unanswered_trace
@@ -92,7 +93,7 @@ def test_late_teller_knows_the_revival_behind_an_earlier_removal() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", PROTOCOLS)
+@pytest.mark.parametrize("protocol", campaign(PROTOCOLS))
 def test_fork_keeps_exactly_the_moments_up_to_it(protocol: str) -> None:
     sim = partition(protocol)
     story = sim.story()
