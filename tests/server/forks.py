@@ -4,6 +4,7 @@ The parent runs this file as a script, and answers one JSON request per line.
 """
 
 import atexit
+import importlib
 import json
 import os
 import signal
@@ -111,9 +112,18 @@ def _answer_requests() -> dict[str, Any]:
     sys.exit()
 
 
+def _preload() -> None:
+    """Import the modules that a server imports only while it starts."""
+    from raftviz.server.app import DEFERRED_MODULES
+
+    for name in (*DEFERRED_MODULES, "raftviz.server.sockets.relay"):
+        importlib.import_module(name)
+
+
 if __name__ == "__main__":
     import app  # noqa: F401
 
+    _preload()
     started = _answer_requests()
     os.environ.clear()
     os.environ.update(started["environment"])

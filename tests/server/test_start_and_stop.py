@@ -153,7 +153,8 @@ def test_strict_port_is_used_only_if_it_is_free() -> None:
 
 
 def test_server_exits_if_its_given_port_is_busy() -> None:
-    with listening.listen("127.0.0.1", 0) as taken:
+    with socket.socket() as taken:
+        taken.bind(("127.0.0.1", 0))  # If it listened, the server would wait for it to answer.
         port = str(taken.getsockname()[1])
         ended = subprocess.run(
             [sys.executable, "app.py", "--port", port],

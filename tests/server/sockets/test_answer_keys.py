@@ -17,7 +17,7 @@ from raftviz.server.core.settings import Settings
 from raftviz.server.manager.registry import RoomRegistry
 from tests.lessons.cached_runs import played
 from tests.server.network_helpers import cookie_header
-from tests.server.process import DEADLINE, Server
+from tests.server.process import DEADLINE, RUN_APP, Server
 
 KEY = "correct horse 电池"
 BEARER = {"Authorization": f"Bearer {KEY}".encode().decode("latin-1")}
@@ -25,6 +25,13 @@ LESSON = "leader-crash"
 RUN = played(LESSON)
 PREDICT = next(step for step in RUN.steps if step.predict)
 GUESS = {"step": PREDICT.index, "choice": 0}
+
+SOON_AWAY = f"""
+from raftviz.server.room import classroom
+classroom.AWAY_SECONDS = 0.05
+{RUN_APP}
+"""
+"""Script for a server that tells a class at once that its teacher has left."""
 
 
 def open_poll(teacher, step=PREDICT.index):
@@ -69,7 +76,7 @@ def app():
 
 @pytest.fixture(scope="module")
 def server():
-    running = Server(RAFTVIZ_TEACHER_KEY=KEY)
+    running = Server(script=SOON_AWAY, RAFTVIZ_TEACHER_KEY=KEY)
     yield running
     running.stop()
 

@@ -140,18 +140,6 @@ def test_oversized_polling_request_is_rejected(join: Join, server: Server) -> No
     client.request_ok("do", {"command": {"crash": "node1"}})
 
 
-def test_too_many_polling_packets_are_logged_once(join: Join, server: Server) -> None:
-    client = join(transport="polling")
-    address = f"{server.url}/socket.io/?EIO=4&transport=polling&sid={client.engine_id}"
-    before = len(server.lines())
-    requests.post(address, data="\x1e".join(["42[]"] * 1000), timeout=DEADLINE)
-    server.wait_for_line("Too many packets", after=before)
-    # The client may already have polled its closed connection, which is another request.
-    logged = [line for line in server.lines()[before:] if "Invalid session" not in line]
-    assert len(logged) == 1
-    join(transport="polling").open(sandbox={"nodes": 3})
-
-
 def flood(client: Client) -> list[str | None]:
     """Send messages until the rate limit has rejected two, and return every response's error code.
 

@@ -2,6 +2,7 @@
 
 import base64
 import json
+from collections.abc import Callable
 from contextlib import closing
 from typing import Any
 
@@ -9,13 +10,20 @@ import pytest
 import requests
 
 from raftviz.server.core.limits import Limits
-from tests.server.process import DEADLINE, RawSocket, Server
+from tests.server.process import DEADLINE, RUN_APP, Client, RawSocket, Server
 
 pytestmark = pytest.mark.slow
 
 CLOSE, PING, PONG, CONNECT = "1", "2", "3", "40"
 SEPARATOR = "\x1e"
 MAX_PACKETS = int(Limits().messages_burst) + Limits().queued_messages
+
+SHORT_PENALTIES = f"""
+from raftviz.server.sockets import dispatch
+dispatch.MAX_PENALTY_SECONDS = 0.001
+{RUN_APP}
+"""
+"""Script for a server that hardly delays the messages that exceed the rate limit."""
 
 
 class PollingClient:
@@ -85,11 +93,23 @@ def burst(count: int) -> str:
     return SEPARATOR.join(f'42{number}["pause",{{}}]' for number in range(1, count + 1))
 
 
-def test_largest_request_is_answered_to_its_last_message(server: Server) -> None:
-    client = PollingClient(server)
-    assert client.post(burst(MAX_PACKETS)).status_code == 200
-    client.receive(f"43{MAX_PACKETS}[")
-    client.post(CLOSE)
+def test_largest_request_is_answered_to_its_last_message() -> None:
+    server = Server(port=0, script=SHORT_PENALTIES)
+    try:
+        client = PollingClient(server)
+        assert client.post(burst(MAX_PACKETS)).status_code == 200
+        client.receive(f"43{MAX_PACKETS}[")
+    finally:
+        server.stop()
+    assert not any("Traceback" in line for line in server.lines())
+
+
+def test_too_many_packets_are_logged_once(join: Callable[..., Client], server: Server) -> None:
+    client, before = PollingClient(server), len(server.lines())
+    client.post(SEPARATOR.join(["42[]"] * 1000))
+    server.wait_for_line("Too many packets", after=before)
+    assert len(server.lines()[before:]) == 1
+    join(transport="polling").open(sandbox={"nodes": 3})
 
 
 @pytest.mark.parametrize(

@@ -3,6 +3,7 @@
 Each test has its own processes, which run a liveness check only when the test asks for one.
 """
 
+import signal
 from collections.abc import Iterator
 from contextlib import ExitStack, closing
 from pathlib import Path
@@ -42,7 +43,7 @@ class Lecture:
         self.servers: list[ControlledServer] = []
         for proxy in self.proxies:
             server = ControlledServer(f"redis://localhost:{proxy.port}/0")
-            stack.callback(server.stop)
+            stack.callback(server.stop, signal.SIGKILL)  # A shutdown would wait for a dead Redis.
             server.hold_checks()
             self.servers.append(server)
         self.owner, self.peer = self.servers
