@@ -39,11 +39,19 @@ def main() -> None:
         finally:
             _kill_children()
             if scratch := sys.argv[3]:
-                import shutil
-
-                shutil.rmtree(scratch, ignore_errors=True)
+                _remove_folder(scratch)
     finally:
         os.killpg(os.getpid(), signal.SIGKILL)
+
+
+def _remove_folder(path: str) -> None:
+    """Delete a folder. It is usually empty, which saves the slow import of `shutil`."""
+    try:
+        os.rmdir(path)
+    except OSError:
+        import shutil
+
+        shutil.rmtree(path, ignore_errors=True)
 
 
 def _prctl(option: int, value: int) -> None:
