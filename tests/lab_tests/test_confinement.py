@@ -159,7 +159,7 @@ def test_tool_in_the_home_folder_does_not_expose_it(tool: str, tmp_path, monkeyp
 def test_report_says_to_move_a_larger_program_out_of_home(tmp_path, monkeypatch, capsys) -> None:
     monkeypatch.setenv("HOME", str(tmp_path))
     write({"my_raft.py": "import helper", "helper.py": ""})
-    assert main(["lab", "test", "my_raft.py"]) == 1
+    assert main(["lab", "test", "--stage=0", "my_raft.py"]) == 1
     assert (console_text("lab.confined.home", "en") in capsys.readouterr().out) == HAS_LANDLOCK
 
 
@@ -393,7 +393,7 @@ def test_every_report_says_once_if_confinement_falls_short(
 def test_report_names_the_replacement_for_a_launcher(command, target, advice, capsys) -> None:
     script(f"tools/{target}", "exit 1")
     Path("tools", command).symlink_to(target)
-    assert main(["lab", "test", "--", f"tools/{command}"]) == 1
+    assert main(["lab", "test", "--stage=0", "--", f"tools/{command}"]) == 1
     assert (console_text(f"lab.confined.{advice}", "en") in capsys.readouterr().out) == HAS_LANDLOCK
 
 
