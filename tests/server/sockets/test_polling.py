@@ -2,7 +2,6 @@
 
 import base64
 import json
-from collections.abc import Callable
 from contextlib import closing
 from typing import Any
 
@@ -10,7 +9,7 @@ import pytest
 import requests
 
 from raftviz.server.core.limits import Limits
-from tests.server.process import DEADLINE, RUN_APP, Client, RawSocket, Server
+from tests.server.process import DEADLINE, RUN_APP, RawSocket, Server
 
 pytestmark = pytest.mark.slow
 
@@ -104,12 +103,15 @@ def test_largest_request_is_answered_to_its_last_message() -> None:
     assert not any("Traceback" in line for line in server.lines())
 
 
-def test_too_many_packets_are_logged_once(join: Callable[..., Client], server: Server) -> None:
+def test_too_many_packets_are_logged_once(server: Server) -> None:
     client, before = PollingClient(server), len(server.lines())
     client.post(SEPARATOR.join(["42[]"] * 1000))
     server.wait_for_line("Too many packets", after=before)
     assert len(server.lines()[before:]) == 1
-    join(transport="polling").open(sandbox={"nodes": 3})
+    other = PollingClient(server)
+    other.post(request("open", protocol=1, sandbox={"nodes": 3}))
+    assert json.loads(other.receive("431"))[0]["ok"]
+    other.post(CLOSE)
 
 
 @pytest.mark.parametrize(
