@@ -12,6 +12,7 @@ from raftviz import Simulation
 from raftviz.cli import main
 from raftviz.cli.lab import reporter
 from raftviz.i18n.console import console_text
+from raftviz.lab import grading
 from raftviz.lab.doubts import Doubt
 from raftviz.lab.grading import Settings, Skip
 from raftviz.lab.stages.failure import Message
@@ -203,7 +204,8 @@ def test_stage_6_that_is_named_fails_without_snapshots_in_every_report(run) -> N
 
 
 @pytest.mark.slow
-def test_retry_does_not_claim_that_a_skipped_scene_passes(run) -> None:
+def test_retry_does_not_claim_that_a_skipped_scene_passes(run, monkeypatch) -> None:
+    monkeypatch.setattr(grading, "shorten", lambda _, found: found)  # Shrinking takes seconds.
     (stage,) = json.loads(run("test --stage 6 --json discards")[1])["stages"]
     status, output, _ = run(f"test --again {stage['failure']['run']} snapshots+one-entry")
     assert status == 0
