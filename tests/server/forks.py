@@ -13,6 +13,7 @@ import sys
 import tempfile
 import threading
 import time
+from contextlib import suppress
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -116,8 +117,10 @@ def _preload() -> None:
     """Import the modules that a server imports only while it starts."""
     from raftviz.server.app import DEFERRED_MODULES
 
-    for name in (*DEFERRED_MODULES, "raftviz.server.sockets.relay"):
+    for name in DEFERRED_MODULES:
         importlib.import_module(name)
+    with suppress(ImportError):  # The default suite runs without the redis package.
+        importlib.import_module("raftviz.server.sockets.relay")
 
 
 if __name__ == "__main__":
