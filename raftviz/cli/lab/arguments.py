@@ -54,7 +54,7 @@ def add_access(command: argparse.ArgumentParser) -> None:
     command.add_argument(
         "--unconfined", action="store_true",
         help="let your node read and write all your files; without this option, Linux confines it "
-        "to the system, its toolchain and its own folder",
+        "to the system, its toolchain, and its own folder or project",
     )  # fmt: skip
 
 
