@@ -6,6 +6,7 @@ _EARLIER_LESSONS = "older-files#lessons-from-earlier-versions"
 _REMOVED_NAMES = "changelog#removed-names"
 
 MOVED_ANCHORS: Mapping[str, Mapping[str, str]] = {
+    "embedding": {"images-and-videos": "embedding#images-videos-and-sessions"},
     "lesson-format": {
         "moved-to-other-pages": "challenge-format",
         "challenges": "challenge-format",
@@ -21,13 +22,27 @@ MOVED_ANCHORS: Mapping[str, Mapping[str, str]] = {
         "lessons-about-two-phase-commit": "protocol-lessons#lessons-about-two-phase-commit",
         "lessons-from-earlier-versions": _EARLIER_LESSONS,
     },
-    "lessons": {"lessons-from-earlier-versions": _EARLIER_LESSONS},
+    "lessons": {
+        "reword-the-steps": "lessons#merge-or-remove-steps",
+        "add-a-stop-and-a-question": "lessons#add-a-stop",
+        "present-it": "teaching#presenting",
+        "fixing-an-error": "lessons#a-complete-example",
+        "lessons-from-earlier-versions": _EARLIER_LESSONS,
+    },
     "older-files": {"aliases": _REMOVED_NAMES},
     "python": {"aliases": _REMOVED_NAMES},
     "scaling-design": dict.fromkeys(
         ("scaling-design-10000-classes", "bottlenecks", "simulation"), "redis#independent-groups"
     ),
+    "screen": {
+        "searching-the-course": "embedding#urls",
+        "limits-of-the-situation": "screen#the-situation",
+    },
     "site": {"troubleshooting": "site#a-course-website"},
-    "teaching": {"website-or-server": "teaching#ways-to-share"},
+    "teaching": {
+        "website-or-server": "teaching#ways-to-share",
+        "the-glossary": "embedding#urls",
+        "practice-questions-as-polls": "teaching#asking-your-own-question",
+    },
 }
 """The new address of each anchor, by the name of its former page."""

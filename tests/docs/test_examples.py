@@ -53,9 +53,6 @@ TESTED_SEPARATELY = {
 EXIT_CODES = {"raftviz explore": 1}
 """Commands that are expected to exit with a nonzero code: `explore` exits 1 on a finding."""
 
-BROKEN = {"wrong.yaml": "the page shows the error that `check` reports"}
-"""Lessons that are invalid on purpose, with the reason."""
-
 LONG_PAGES = {"command-line.md", "lab.md", "lessons.md", "operations.md", "teaching.md"}
 """Pages whose examples run searches or start servers."""
 
@@ -217,8 +214,7 @@ def run_yaml(example: Example) -> None:
     name = example.text.partition("\n")[0].removeprefix("# ")
     if name.endswith(".yaml"):
         Path(name).write_text(example.text, "utf-8")
-        if name not in BROKEN:
-            assert main(["check", name]) == 0, example
+        assert main(["check", name]) == 0, example
         return
     part = yaml.safe_load(example.text)
     whole = {**HEAD, **({"steps": part} if isinstance(part, list) else part)}

@@ -33,7 +33,6 @@ RELEASED_ANCHORS = {
         "stepping": "step forward",
         "exploring-a-run": "why?",
         "the-situation": "commit",
-        "limits-of-the-situation": "predict",
         "the-line-that-just-ran": "algorithm",
         "inspect": "inspect",
         "safe-pending-and-lost-entries": "pending",
@@ -44,10 +43,8 @@ RELEASED_ANCHORS = {
         "teaching-with-raftviz": "students",
         "before-class": "plan",
         "the-course": "/#chapter-",
-        "the-glossary": "/glossary",
         "running-a-class": "start a class",
         "the-remote": "notes",
-        "practice-questions-as-polls": "ask the class",
         "a-lecture-of-several-lessons": "next lesson",
         "your-own-lessons": "start a class",
         "detours": "back to the lesson",
@@ -61,7 +58,6 @@ RELEASED_ANCHORS = {
         "writing-a-lesson": "steps",
         "getting-started": "edit as a lesson",
         "a-complete-example": "split.yaml",
-        "fixing-an-error": "raftviz check",
         "asking-questions": "predict",
         "translating": ".zh.yaml",
         "sharing-your-lesson": "publish",
@@ -70,6 +66,7 @@ RELEASED_ANCHORS = {
 """The anchors of version 0.11.0 by page, each with a lowercase term that identifies its subject."""
 
 MOVED_SUBJECTS = {
+    "embedding": {"images-and-videos": "gif"},
     "lesson-format": {
         "moved-to-other-pages": "challenge",
         "challenges": "dead_ends",
@@ -85,14 +82,25 @@ MOVED_SUBJECTS = {
         "lessons-about-two-phase-commit": "coordinator",
         "lessons-from-earlier-versions": "duel",
     },
-    "lessons": {"lessons-from-earlier-versions": "duel"},
+    "lessons": {
+        "reword-the-steps": "merge with next",
+        "add-a-stop-and-a-question": "add a stop here",
+        "present-it": "projector",
+        "fixing-an-error": "raftviz check",
+        "lessons-from-earlier-versions": "duel",
+    },
     "older-files": {"aliases": "document_lines"},
     "python": {"aliases": "document_lines"},
     "scaling-design": dict.fromkeys(
         ("scaling-design-10000-classes", "bottlenecks", "simulation"), "one core"
     ),
+    "screen": {"searching-the-course": "common questions", "limits-of-the-situation": "predict"},
     "site": {"troubleshooting": "unstyled"},
-    "teaching": {"website-or-server": "course website"},
+    "teaching": {
+        "website-or-server": "course website",
+        "the-glossary": "/glossary",
+        "practice-questions-as-polls": "ask the class",
+    },
 }
 """The anchors that the manual's script redirects, each with a term of its subject."""
 
