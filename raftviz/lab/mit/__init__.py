@@ -2,4 +2,5 @@
 
 `sources` finds the student's files, `workspace` combines them with the driver in `go/`, `build`
 compiles the result, and `probe` reads what the executable found out about the solution.
+The executable speaks the lab protocol like any other program, so the stages know nothing about Go.
 """
