@@ -55,8 +55,8 @@ def configure(command: argparse.ArgumentParser) -> None:
     )  # fmt: skip
     command.add_argument(
         "--first-index", choices=("0", "1"),
-        help="the index of the placeholder entry with term 0 that a log starts with; without "
-        "this option, a commitIndex that is too high by one is not checked",
+        help="if logs start with a placeholder of term 0, its index; needed to detect a "
+        "commitIndex that is one too high",
     )  # fmt: skip
     add_lang(command)
     command.set_defaults(run=_import)

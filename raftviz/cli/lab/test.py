@@ -25,8 +25,8 @@ def register(commands: Subparsers) -> None:
     )
     command.add_argument(
         "--stage", type=int_in_range(0, 6), action="append", metavar="N",
-        help="run only this stage; may be repeated (default: all stages, until one fails; "
-        "with --mit or --gradescope, also the rest)",
+        help="run only this stage; may be repeated (default: all; stops at the first failure, "
+        "except with --mit or --gradescope)",
     )  # fmt: skip
     command.add_argument(
         "--again", default=None, metavar="FILE", help="retry a saved failure instead"

@@ -1,7 +1,8 @@
 """The `lab grade` command, which tests the program of each student in a download.
 
-`run` is the command itself. `pool` gives each submission a process, in which `worker` tests it,
-and `results` owns the output folder.
+`run` is the command itself. `pool` gives each submission a process, in which `worker` tests a
+private copy with the same code as `lab test`. `results` owns the output folder, to which only the
+parent process writes.
 """
 
 import argparse
@@ -26,13 +27,13 @@ def register(commands: Subparsers) -> None:
     )  # fmt: skip
     command.add_argument(
         "command", nargs="*", metavar="COMMAND",
-        help="after --, the command for the submissions that have its files, such as "
-        "go run my_raft.go (default: find each student's script)",
+        help="after --, the command to run, such as go run my_raft.go, for each submission "
+        "that has the files it names (default: find each student's script)",
     )  # fmt: skip
     command.add_argument(
         "--mit", nargs="?", const=".", default=None, metavar="PATH",
-        help="test Go submissions as Rafts for MIT 6.5840; PATH is the Raft's folder in each, "
-        "and may be left out",
+        help="test Go submissions as Rafts for MIT 6.5840; the optional PATH is the Raft folder "
+        "within each submission",
     )  # fmt: skip
     command.add_argument(
         "--stage", type=int_in_range(0, 6), action="append", metavar="N",
@@ -51,7 +52,7 @@ def register(commands: Subparsers) -> None:
     command.add_argument(
         "--rerun", action="store_true", help="also test the submissions that have not changed"
     )
-    command.add_argument("--force", action="store_true", help="overwrite an edited table")
+    command.add_argument("--force", action="store_true", help="overwrite an edited CSV file")
     add_test_options(
         command,
         schedules=f"number of random schedules in stage 5 (default: {SCHEDULES})",
