@@ -6,6 +6,16 @@ _EARLIER_LESSONS = "older-files#lessons-from-earlier-versions"
 _REMOVED_NAMES = "changelog#removed-names"
 
 MOVED_ANCHORS: Mapping[str, Mapping[str, str]] = {
+    "architecture": {
+        "classes": "architecture#live-classes",
+        "snapshots": "operations#snapshots",
+        "playing-and-the-past": "architecture#the-path-of-a-command",
+        "the-trail": "screen#the-trail",
+        "the-lanes": "screen#messages-beside-rows",
+        "pace": "screen#speed",
+        "changed-rules": "rules",
+        "mit-solutions": "mit",
+    },
     "embedding": {"images-and-videos": "embedding#images-videos-and-sessions"},
     "lesson-format": {
         "moved-to-other-pages": "challenge-format",

@@ -66,6 +66,16 @@ RELEASED_ANCHORS = {
 """The anchors of version 0.11.0 by page, each with a lowercase term that identifies its subject."""
 
 MOVED_SUBJECTS = {
+    "architecture": {
+        "classes": "presenter",
+        "snapshots": "replayed",
+        "playing-and-the-past": "goes back",
+        "the-trail": "message",
+        "the-lanes": "sequence diagram",
+        "pace": "narrated",
+        "changed-rules": "expression",
+        "mit-solutions": "goroutine",
+    },
     "embedding": {"images-and-videos": "gif"},
     "lesson-format": {
         "moved-to-other-pages": "challenge",
