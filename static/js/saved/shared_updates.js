@@ -22,13 +22,14 @@ const REVISION_KEY = 'raftviz:revision';
 /** How long a change can be repeated, ms. Even on a busy machine, the other tabs have seen it by then. */
 const REPEAT_MS = 10_000;
 
-/** @type {Array<{key: string, change: Change, storage: StorageArea, time: number}>} */
-let recentUpdates = [];
+/** Oldest first. @type {Array<{key: string, change: Change, storage: StorageArea, time: number}>} */
+const recentUpdates = [];
 /** The latest revision that is known to include this tab's changes. */
 let knownRevision = '';
 
 function forgetOldUpdates() {
-  recentUpdates = recentUpdates.filter(({ time }) => performance.now() - time < REPEAT_MS);
+  const cutoff = performance.now() - REPEAT_MS;
+  while (recentUpdates.length > 0 && recentUpdates[0].time <= cutoff) recentUpdates.shift();
 }
 
 /**
