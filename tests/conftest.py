@@ -5,7 +5,7 @@ import os
 import signal
 import sys
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -13,6 +13,7 @@ import pytest
 from find_browser import CHROME, FIREFOX, FLAGS, Kind, NoBrowserError, find_browser
 from hypothesis import given, settings, strategies
 
+from raftviz.engine.core.gc import pause_gc
 from raftviz.server.core import disk_cache
 from tests.cleanup import OPENED
 
@@ -83,6 +84,29 @@ def pytest_xdist_auto_num_workers() -> int:
     return min(os.process_cpu_count() or 1, MAX_WORKERS)
 
 
+def _start_hypothesis() -> None:
+    """Let Hypothesis register its random generator while the heap is small and not yet frozen.
+
+    It looks for the generator's owner with `gc.get_referrers`, which scans all unfrozen objects.
+    """
+    given(strategies.none())(lambda _: None)()
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Generator[None, object, object]:
+    """Exempt the imported modules and the collected tests from all garbage collections."""
+    _start_hypothesis()
+    with pause_gc():
+        result = yield
+        gc.freeze()
+    return result
+
+
+def pytest_runtest_logfinish() -> None:
+    """Free a test's simulations while they are still in the CPU's cache, which is faster."""
+    gc.collect(0)
+
+
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     items.sort(key=lambda item: RUN_FIRST.isdisjoint(item.nodeid.split("/")[:2]))
 
@@ -93,17 +117,8 @@ def _close_resources() -> Iterator[None]:
         yield
 
 
-@pytest.fixture(scope="session")
-def _start_hypothesis() -> None:
-    """Let Hypothesis register its random generator before the heap is frozen.
-
-    It looks for the generator's owner with `gc.get_referrers`, which skips frozen objects.
-    """
-    given(strategies.none())(lambda _: None)()
-
-
 @pytest.fixture(scope="module", autouse=True)
-def _freeze_heap(_start_hypothesis: None) -> None:
+def _freeze_heap() -> None:
     """Exempt the objects cached by earlier modules from later garbage collections."""
     gc.collect()
     gc.freeze()

@@ -7,6 +7,7 @@ The suite `all` is both of these, and `proof` has every case of the sweeps and t
 import sys
 from collections import Counter
 from collections.abc import Generator
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -63,6 +64,7 @@ def _is_proof(path: Path) -> bool:
     return path.match("prove_*.py")
 
 
+@cache
 def _is_not_collected(path: Path) -> bool:
     top = path.relative_to(TESTS).parts[:1] if path.is_relative_to(TESTS) else ()
     return _is_proof(path) or any(part in NOT_COLLECTED for part in top)

@@ -1,5 +1,6 @@
 """Run rooms for `room_page.js`, without a server. Each request and response is a line of JSON."""
 
+import gc
 import json
 import sys
 from typing import Any
@@ -92,6 +93,9 @@ def main() -> None:
     """Open a room or run a command in the latest one, until the input ends."""
     response: object
     library = LessonLibrary()
+    # Simulations allocate many objects but few cycles, so most garbage collections would be wasted.
+    gc.freeze()
+    gc.set_threshold(500_000)
     for line in sys.stdin:
         match json.loads(line):
             case {"documents": "course"}:
