@@ -25,11 +25,10 @@ function copyCheckout(checkout, from, paths) {
   return checkout;
 }
 
-/** @param {string} name @returns {string} A new checkout whose page scripts are empty, so that it builds quickly. */
+/** @param {string} name @returns {string} A new checkout whose scripts are empty, so that it builds quickly. */
 function smallCheckout(name) {
   const checkout = copyCheckout(join(temporary, name), ROOT, SOURCES);
-  const pages = join(checkout, 'static/js/pages');
-  for (const file of fs.readdirSync(pages)) if (file.endsWith('.js')) fs.truncateSync(join(pages, file));
+  for (const file of fs.globSync('static/js/**/*.js', { cwd: checkout })) fs.truncateSync(join(checkout, file));
   return checkout;
 }
 

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 
 import { duelCommand } from '../../../../static/js/commands/quick_commands.js';
 import { latestMoment } from '../../../../static/js/queries/run/moments.js';
+import { createLayoutCache } from '../../../../static/js/stage/layout.js';
 import { openBareRoom } from '../../room_page.js';
 import { sampleOf, test } from '../../suite.js';
 import { STAGES, faultsOf, inRows, lanesOf, readingOf } from './rules.js';
@@ -102,10 +103,11 @@ for (const [name, run, protocol, nodes] of RUNS) {
     const faults = [];
     let arrows = 0;
     for (const seed of SEEDS) {
+      const stages = Object.entries(STAGES).map(([stage, size]) => [stage, size, createLayoutCache()]);
       for (const paused of modelsOf(await run({ protocol, nodes, seed }), sampleOf(200, 40))) {
-        for (const [stage, size] of Object.entries(STAGES)) {
+        for (const [stage, size, layoutOf] of stages) {
           for (const model of [paused, inPlay(paused)]) {
-            const lanes = lanesOf(model, size);
+            const lanes = lanesOf(model, size, layoutOf);
             if (!lanes) continue;
             const place = `seed ${seed}, event ${model.seq}, ${stage}${model.playing ? ', playing' : ''}`;
             faults.push(...faultsOf(lanes, model).map((fault) => `${place}: ${fault}`));
@@ -121,8 +123,10 @@ for (const [name, run, protocol, nodes] of RUNS) {
   test.slow(`no label jumps back and forth while ${protocol} plays with ${nodes} nodes and ${name}`, async () => {
     for (const seed of SEEDS) {
       const [frames, captions] = [[], []];
+      const layoutOf = createLayoutCache();
       for (const model of modelsOf(await run({ protocol, nodes, seed }))) {
-        frames.push(new Map(lanesOf(inPlay(model)).labels.map(({ legs, box }) => [legs[0].message.id, box.x])));
+        const { labels } = lanesOf(inPlay(model), STAGES.projector, layoutOf);
+        frames.push(new Map(labels.map(({ legs, box }) => [legs[0].message.id, box.x])));
         captions.push(latestMoment(model)?.seq);
         if (frames.length === sampleOf(Infinity, 400)) break;
       }
