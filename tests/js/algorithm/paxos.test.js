@@ -30,7 +30,7 @@ async function playRivalReports() {
   return { run, step: stepsOf(run, 'promise').at(-1) };
 }
 
-test('a Paxos run with faults agrees with the pseudocode', async () => {
+test.slow('a Paxos run with faults agrees with the pseudocode', async () => {
   assert.ok(audit(await request({ paxosFaults: { seed: 1, nodes: 3 } })).steps > 20);
 });
 

@@ -6,7 +6,13 @@ import { request } from '../../room_page.js';
 import { test } from '../../suite.js';
 import { HELD_OUT, TUNING } from './questions.js';
 
-const search = createSearch(MiniSearch, await request({ documents: 'course' }));
+let searchCourse;
+
+/** Searches the whole course. Loading it takes seconds, so only slow tests do. */
+async function search(typed) {
+  searchCourse ??= createSearch(MiniSearch, await request({ documents: 'course' }));
+  return searchCourse(typed);
+}
 
 /** Returns the questions that have none of their lessons among the first `count` results. */
 async function missed(questions, count = 3) {
@@ -84,7 +90,7 @@ test('indexes Chinese only when a query has some, and only once', async () => {
   );
 });
 
-test('finds synonyms, step text, sources, typos and prefixes, in any case, width or language', async () => {
+test.slow('finds synonyms, step text, sources, typos and prefixes, in any case, width or language', async () => {
   const cases = [
     ['2pc', ['two-phase-commit']],
     ['what happens when the leader crashes', ['leader-crash']],
@@ -149,17 +155,17 @@ test('a lesson below the best one needs a closer match for its step', async () =
   );
 });
 
-test("a recap answers a question in the paper's words", async () => {
+test.slow("a recap answers a question in the paper's words", async () => {
   const [first] = await search('prevLogIndex matches extra entries');
   assert.equal(first.answer().quote, first.recap[2][0]);
   assert.equal(first.path, '/lesson/log-repair');
 });
 
-test('finds a title of stop words', async () => {
+test.slow('finds a title of stop words', async () => {
   assert.ok((await search('Can this happen?')).some(({ title }) => title === 'Can this happen?'));
 });
 
-test('finds nothing for an unknown number, an unknown word or punctuation', async () => {
+test.slow('finds nothing for an unknown number, an unknown word or punctuation', async () => {
   assert.deepEqual(await Promise.all(['6.824', 'zzzzzz', '???'].map(search)), [[], [], []]);
 });
 

@@ -11,7 +11,7 @@ import { assertTrue, deckOf, marksIn, openLedRoom, readingOf } from './slide_dec
 
 for (const run of sampleOf(LECTURE_RUNS, SAMPLE_RUNS)) {
   if (!hasSlides({ protocol: PROTOCOLS[run.protocol] })) continue;
-  test(`every mark is true, and no commit or answered read lacks one: ${runName(run)}`, async () => {
+  test.slow(`every mark is true, and no commit or answered read lacks one: ${runName(run)}`, async () => {
     assertTrue(deckOf(await openLectureRun(run)), runName(run));
   });
 }

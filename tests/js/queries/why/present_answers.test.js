@@ -80,7 +80,7 @@ test('a leader that has stepped down is not said to wait for its entry', async (
   assert.doesNotMatch(sentence, /wait/);
 });
 
-test('a precandidate that knew of no leader is explained by its timer', async () => {
+test.slow('a precandidate that knew of no leader is explained by its timer', async () => {
   const { ask, view } = await play(
     { nodes: 9, seed: 1707, options: { pre_vote: true, check_quorum: true } },
     ...[advance(800), write('x', 1), advance(200)],

@@ -86,7 +86,7 @@ if (process.env.UPDATE === 'yes') {
   });
 } else {
   for (const run of SAMPLE_RUNS) {
-    test(`every question at the end of the run "${runName(run)}" gets an allowed answer`, async () => {
+    test.slow(`every question at the end of the run "${runName(run)}" gets an allowed answer`, async () => {
       assertAllowed(await collectPairs([run], (room) => iterStateAnswers(room, [room.model().last])));
     });
   }
