@@ -447,6 +447,17 @@ def test_sandbox_shares_one_link_and_a_page_that_needs_no_server(
     assert reader.model("view") == room.model("view")
 
 
+def test_focus_ring_of_more_clears_the_first_choice(open_room: Open) -> None:
+    more = dialog(open_room("/lesson/election")).locator(".fold > summary")
+    more.press("Shift")  # A key makes the ring show.
+    clearance = """(more) => {
+      const { outlineOffset, outlineWidth } = getComputedStyle(more);
+      const gap = more.nextElementSibling.getBoundingClientRect().top - more.getBoundingClientRect().bottom;
+      return gap - parseFloat(outlineOffset) - parseFloat(outlineWidth);
+    }"""
+    assert more.evaluate(clearance) > 0
+
+
 def test_damaged_link_shows_an_error(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:
