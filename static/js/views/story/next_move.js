@@ -73,8 +73,13 @@ const actionTime = (model) => model.event(latestAction(model)?.from ?? 0)?.time 
 /** @param {Model} model @returns {number} The time since the user's last action, in maximum election timeouts. */
 const timeoutsSinceAction = (model) => (model.view.time - actionTime(model)) / model.session.timing.election_timeout[1];
 
-/** Returns whether enough nodes are running for a quorum, which single-decree Paxos's situation omits. @param {Model} model */
-const canElect = (model) => model.protocol.hasQuorums && runningNodes(model).some((id) => hasElectionQuorum(model, id));
+/** Returns whether two nodes can exchange messages. @param {Model} model @param {string} a @param {string} b */
+const areLinked = ({ view: { links } }, a, b) => !links[`${a}>${b}`]?.cut && !links[`${b}>${a}`]?.cut;
+
+/** Returns whether a running node can reach a quorum, which single-decree Paxos's situation omits. @param {Model} model */
+const canElect = (model) =>
+  model.protocol.hasQuorums &&
+  runningNodes(model).some((id) => hasElectionQuorum(model, id, (voter) => areLinked(model, id, voter)));
 
 /** Returns whether the cluster can be expected to make progress by itself, at least on one side. @param {Model} model */
 const isWorthWatching = (model) =>
@@ -111,10 +116,10 @@ function watchElection(model) {
  * @param {string} leader
  */
 function reachableFollowers(model, leader) {
-  const { nodes, links, options } = model.view;
+  const { nodes, options } = model.view;
   return model.nodes
     .filter((id) => id !== leader && !nodes[id].crashed && membershipOf(model, id) !== 'outside')
-    .filter((id) => !links[`${leader}>${id}`]?.cut && !links[`${id}>${leader}`]?.cut)
+    .filter((id) => areLinked(model, leader, id))
     .filter((id) => paxosRolesOf(model.protocol, options, id).join() !== 'acceptor')
     .map((id) => nodes[id]);
 }
@@ -465,7 +470,7 @@ function candidateMoves(model) {
   const sizes = excluded.length === 0 && splitSizes(nodes.length);
   const heal = excludedLinks.some((link) => link?.cut) ? [] : healCommands(model);
   const reset = excludedLinks.some((link) => link?.loss) ? [] : resetLinkCommands(model);
-  const writes = writeCommands(model, count);
+  const writes = protocol.oneDecision && !canElect(model) ? [] : writeCommands(model, count);
   /** @type {Move|false} */
   const write = writes.length > 0 && { name: protocol.oneDecision ? 'propose' : 'write', commands: writes };
   // A leader with this timer steps down soon after it is cut off.

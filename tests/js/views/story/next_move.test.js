@@ -196,6 +196,16 @@ test('a chosen value leads to Start over, and to a duel between the proposers at
   assert.deepEqual(main(), ['start-over']);
 });
 
+test('Paxos suggests a repair, and not a proposal, while no proposer can reach a quorum', async () => {
+  const room = await openTour({ protocol: 'paxos', nodes: 3, seed: 1 });
+  await room.run({ crash: 'node1' });
+  assert.equal(suggested(room).name, 'propose');
+  await room.run({ isolate: 'node2' });
+  assert.equal(suggested(room).name, 'heal');
+  await room.run({ heal: true }, { crash: 'node2' });
+  assert.equal(suggested(room).name, 'restart');
+});
+
 test('a lesson has no suggestion and no past', async () => {
   const room = await openRoom({ lesson: 'election' });
   room.seek(0);
