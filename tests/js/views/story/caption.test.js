@@ -224,9 +224,14 @@ test.slow('a projector names a second leader once', async () => {
   const { room, show } = await openCaption();
   await room.run({ isolate: room.model().situation.leader }, SECOND);
   const { classroom, situation } = room.model();
-  const shown = show({ classroom: { ...classroom, projecting: true } });
-  assert.ok(shown.last.includes(situation.stale[0]));
-  assert.equal(shown.now, '');
+  const [stale] = situation.stale;
+  for (const commands of [[], [{ write: { key: 'y', value: 2, to: stale } }], [{ heal: true }]]) {
+    await room.run(...commands);
+    const shown = show({ classroom: { ...classroom, projecting: true } });
+    assert.deepEqual(room.model().situation.stale, [stale]);
+    assert.ok(shown.last.includes(stale));
+    assert.equal(shown.now, '');
+  }
 });
 
 test('the menu has the legend and all of a long Last, which starts with its loss', async () => {
