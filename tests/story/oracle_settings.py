@@ -81,6 +81,13 @@ def changes_network(c):
         yield float(c.value.rstrip(" %")) == round(100 * value, 4), f"it is {value}"
 
 
+@checks("settings.client")
+def sets_up_client(c):
+    policy = c.step.all_events[0].data["command"]["client"]
+    yield policy["client"] not in c.step.after["clients"], "the client has sent a request"
+    yield policy.get("patience") != 0, "it does not retry"
+
+
 @checks("settings.same")
 def changes_nothing(c):
     yield c.step.before == c.step.after, "something changes"

@@ -26,6 +26,16 @@ def outcomes(sim: Simulation) -> list[str]:
     return [key for moment in sim.story() for key in claims(moment) if key.startswith("duplicate")]
 
 
+def test_a_client_is_named_only_once_the_stage_draws_it() -> None:
+    sim = Simulation(3, 1)
+    policy = {"client": {"client": "client2", "tries": 100}}
+    [new] = after(sim, policy)
+    sim.do({"write": {"key": "x", "value": 1, "to": "node1", "client": "client2"}})
+    [known] = after(sim, policy)
+    assert list(claims(new)) == ["settings.client"]
+    assert "client2" in known.text
+
+
 def retried(protocol: str, is_delivered: bool, **options: bool) -> Simulation:
     """Crash the leader during a write, and retry that write at the next leader."""
     sim = elected(protocol, 3, **options)

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 
+from raftviz.engine.core.clients import DEFAULT_CLIENT
 from raftviz.engine.core.events import Event
 from raftviz.engine.core.network import PERFECT
 from raftviz.engine.interface import event_data as ev
@@ -16,7 +17,7 @@ _TIMER_OPTIONS = (TIMEOUTS, "heartbeat_interval")
 
 
 def commanded(scene: Scene, event: Event, data: ev.Command) -> Beat | None:
-    """Tell what an `option`, `network` or `link` command changes."""
+    """Tell what an `option`, `network` or `link` command changes, or that a client is new."""
     ((name, argument),) = data["command"].items()
     if name == "option":
         said = _options(scene, is_for_node="node" in argument)
@@ -27,6 +28,8 @@ def commanded(scene: Scene, event: Event, data: ev.Command) -> Beat | None:
         changed = _changed_link_settings(scene, argument)
         ends = {"from": argument["from"], "to": argument["to"]}
         said = [describe_command({"link": ends | changed})] if changed else []
+    elif name == "client" and argument.get("patience") != 0 and _is_new(scene, argument["client"]):
+        said = [scene.say("settings.client")]
     else:
         return None
     if not said and TIMERS in argument:
@@ -34,6 +37,11 @@ def commanded(scene: Scene, event: Event, data: ev.Command) -> Beat | None:
     about = next((each for each in scene.step if each.kind == ev.OPTION_CHANGED), event)
     nodes = (about.node,) if about.node else ()
     return Beat("event", about.seq, nodes, tuple(said or [scene.say("settings.same")]))
+
+
+def _is_new(scene: Scene, client: str) -> bool:
+    """Return whether the stage has yet to draw a client, so that its name would mean nothing."""
+    return client not in (scene.view_before["clients"] or [DEFAULT_CLIENT])
 
 
 def _options(scene: Scene, is_for_node: bool) -> list[Sentence]:
