@@ -46,6 +46,7 @@ test.slow('a covered topic is not named, in other words, misspelled or unfinishe
   const searches = [
     ...['what is a heartbeat timeout', 'what is the coordinator log', 'what is a snapshot mechanism'],
     ...['what is leader electon', 'what is leader ele', 'explain why nodes queue snapshots'],
+    ...['what is the default heartbeat interval', 'what is the minimum quorum size'],
     ...['什么是心跳超时', '什么是快照机制'],
   ];
   assert.deepEqual((await unknownWordsIn(searches)).flat(), []);
