@@ -1,6 +1,7 @@
 /** The socket connection. Requests return promises, and server pushes are passed to listeners. */
 
 import { io } from 'socket.io-client';
+import { decodeBase64 } from '../lib/base64.js';
 import { describeError } from '../lib/error_text.js';
 import { readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js';
 import { urlOf } from '../lib/urls.js';
@@ -35,7 +36,7 @@ import { MAX_REQUEST_BYTES, REQUEST, REQUEST_TIMEOUT, PUSH, RequestError } from 
  * @returns {Promise<any>}
  */
 export function unpack(packed) {
-  const bytes = Uint8Array.from(atob(packed), (letter) => letter.charCodeAt(0));
+  const bytes = decodeBase64(packed);
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate'))).json();
 }
 
