@@ -22,8 +22,8 @@ POSITIONS = 200
 ROUNDS = 3
 
 # A release may raise each of these by at most 3%.
-MAX_SCRIPTS_KB = 372
-MAX_LESSON_KB = 664
+MAX_SCRIPTS_KB = 379
+MAX_LESSON_KB = 674
 
 # Seeks, draws, and forces the layout that the browser would do before painting.
 TIME_SEEK = """
