@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { messageLinksIn } from '../../../../static/js/queries/lesson/link_target.js';
+import { createLayoutCache } from '../../../../static/js/stage/layout.js';
 import { CORE_LESSONS, LESSONS, SHORTHANDS } from '../../lessons.js';
 import { sampleOf, test } from '../../suite.js';
 import { openBareRoom } from '../../room_page.js';
@@ -30,10 +31,11 @@ function* linkFaults(lanes, model) {
 
 async function lessonFaults(lesson, models = modelsOf(lesson)) {
   const faults = [];
+  const stages = Object.entries(STAGES).map(([stage, size]) => [stage, size, createLayoutCache()]);
   for await (const step of models) {
     for (const model of restingModels(step)) {
-      for (const [stage, size] of Object.entries(STAGES)) {
-        const lanes = lanesOf(model, size);
+      for (const [stage, size, layoutOf] of stages) {
+        const lanes = lanesOf(model, size, layoutOf);
         const found = lanes ? [...faultsOf(lanes, model), ...linkFaults(lanes, model)] : [];
         if (model.isQuestionOpen && lanes?.arrows.some(({ leg }) => !leg.isFlying && !leg.loss))
           found.push('a question shows the past');
