@@ -167,6 +167,7 @@ def test_summary_promises_no_commit_while_writes_stall(protocol: str, bug: str) 
     assert correct.simulation.summary().outlook == "commits"
 
 
+@pytest.mark.slow
 @each_run
 def test_story_tells_one_verdict_at_the_harm(protocol: str, bug: str) -> None:
     played, _ = play(protocol, bug)

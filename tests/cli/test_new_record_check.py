@@ -104,6 +104,7 @@ def test_every_library_run_can_be_recorded(lesson: lessons.Lesson) -> None:
     assert [e.data for e in again.simulation.violations] == [e.data for e in before.violations]
 
 
+@pytest.mark.slow
 def test_empty_or_overlong_run_cannot_be_recorded() -> None:
     with pytest.raises(LessonError, check=is_error("record.nothing")):
         lessons.recorded(Simulation(), "mine")

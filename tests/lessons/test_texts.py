@@ -196,6 +196,7 @@ def test_translations_preserve_state_lines_and_answers(lesson: Lesson) -> None:
                     assert translated.choices.index(translated.answer) == right
 
 
+@pytest.mark.slow
 @EACH
 def test_plain_text_fields_contain_no_markdown(lesson: Lesson) -> None:
     for language in ("en", *lesson.texts):

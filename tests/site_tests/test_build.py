@@ -148,6 +148,7 @@ def test_copy_without_builtin_notes_warns_if_they_are_requested(
     assert (console_text("site.notes.omitted", "en") in capsys.readouterr().err) != has_notes
 
 
+@pytest.mark.slow
 def test_site_with_an_engine_has_files_only_for_the_latest_questions(
     tmp_path: Path, lesson: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

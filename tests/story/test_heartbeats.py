@@ -87,6 +87,7 @@ def test_heartbeats_of_a_deposed_leader_are_not_blamed(protocol, is_deposed):
     assert bool(blames(sim)) != is_deposed
 
 
+@pytest.mark.slow
 @each_protocol
 @pytest.mark.parametrize("link", [{"loss": 1}, {"latency": [400, 400]}])
 def test_lost_or_late_heartbeats_are_not_blamed(protocol, link):

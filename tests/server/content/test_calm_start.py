@@ -68,6 +68,7 @@ def test_serving_a_page_does_not_search(drawn):
     assert len(drawn) == 1
 
 
+@pytest.mark.slow
 def test_room_and_detour_search(drawn):
     racing = {"timing": {"election_timeout": [150, 151]}}
     with closing(MeteredServer()) as server:

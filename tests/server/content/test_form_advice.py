@@ -157,6 +157,7 @@ QUESTION = {"question": "Why?", "choices": ["A", "B"], "answer": "A"}
 PAXOS = {"protocol": "paxos"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "words"),
     [
