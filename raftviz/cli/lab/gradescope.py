@@ -54,7 +54,7 @@ def register(commands: Subparsers) -> None:
         help=f"number of random schedules in stage 5 (default: {SCHEDULES})",
     )  # fmt: skip
     command.add_argument(
-        "--strict", action="store_true", help="give no credit if there is a warning"
+        "--strict", action="store_true", help="give no credit for a stage that has a warning"
     )
     add_output(command, ARCHIVE)
     add_program(command)
