@@ -93,8 +93,10 @@ function isReplacement(facts, words) {
   return isDeletion(facts, words) && !facts.holds(words, facts.turn.at(-1).seq);
 }
 
-const isRefusal = ({ turn }) =>
-  turn.some(({ kind, data }) => kind === 'message_sent' && data.reply && Object.values(data).includes(false));
+/** The reply to InstallSnapshot has no flag, so it refuses only by its newer term. */
+const refuses = (reply) => Object.values(reply).includes(false) || reply.term > reply.requestTerm;
+
+const isRefusal = ({ turn }) => turn.some(({ kind, data }) => kind === 'message_sent' && data.reply && refuses(data));
 
 const isCampaign = ({ turn, data: sent }, type, term = sent.term) =>
   turn.some(({ kind, data }) => kind === 'message_sent' && data.type === type && data.term === Number(term));

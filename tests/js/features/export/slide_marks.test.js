@@ -122,3 +122,13 @@ test('a snapshot that arrives too late is marked as ignored', async () => {
   assert.ok(textsOf(room, 'plain').includes('ignores snapshot'));
   assertTrue(deckOf(room), 'a late snapshot');
 });
+
+test("a deposed leader's snapshot is rejected for its term, even if it is also too late", async () => {
+  const room = await openLedRoom();
+  await room.run({ isolate: 'node3' }, WRITE, { advance: 40 }, { snapshot: 'node1' }, { heal: true });
+  const snapshot = { to: 'node3', type: 'InstallSnapshot' };
+  await room.run({ heartbeat: 'node1' }, { deliver: snapshot }, { heartbeat: 'node1' });
+  await room.run({ timeout: 'node3' }, { deliver: snapshot });
+  assert.deepEqual(textsOf(room, 'refusal'), ['rejects']);
+  assertTrue(deckOf(room), 'a stale snapshot');
+});
