@@ -15,6 +15,7 @@ const ACTIONS_PER_RUN = 80;
 
 const idLineOf = (text) => text.split('\n')[0];
 const withoutId = (text) => text.slice(idLineOf(text).length);
+const withoutIdAndTitle = (text) => text.split('\n').slice(2).join('\n');
 
 /** Opens a tab, whose editor saves its text as the page's does. It reloads an earlier tab if `storage` is that tab's. */
 function openTab(storage = createStorage()) {
@@ -66,6 +67,13 @@ function run(seed) {
     return lesson;
   }
 
+  /** Adds the copy that a long Undo has just listed after the lesson. Only its id and its title may be new. */
+  function addBackup(undone) {
+    const { text } = readMyLessons()[1];
+    assert.equal(withoutIdAndTitle(text), withoutIdAndTitle(undone), `seed ${seed}: the copy lacks the undone text`);
+    return { lesson: add(text), text };
+  }
+
   /** Makes a change that must stay within the tab's lesson, whose texts all start with its first one. */
   function edit(tab, change) {
     const before = tab.code.text();
@@ -82,8 +90,8 @@ function run(seed) {
     const needsBackup = undone > 2 && after !== tab.beforeUndo;
     // Redo takes the copy back, but after a new edit, it stays.
     const isDiscarded = !needsBackup && undone > 0;
-    if (isDiscarded && tab.backup?.text === tab.beforeUndo) lessons.delete(tab.backup);
-    tab.backup = needsBackup ? (tab.backup ?? add(tab.beforeUndo)) : null;
+    if (isDiscarded && tab.backup && tab.backup.lesson.text === tab.backup.text) lessons.delete(tab.backup.lesson);
+    tab.backup = needsBackup ? (tab.backup ?? addBackup(tab.beforeUndo)) : null;
     tab.undone = undone;
     if (!tab.own || isChangedElsewhere) tab.own = {};
     lessons.add(Object.assign(tab.own, { text: after }));
