@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.layout import PHONE, measure
+from tests.browser.phone import open_on_phone, start_experiment
 from tests.browser.room import Room, elected, leader_of
 
 Open = Callable[..., Room]
@@ -179,3 +180,21 @@ def test_phone_keeps_the_nodes_of_an_answer_in_view(open_room: Open) -> None:
     room.page.locator(".why-link button").last.click()
     for node in room.model("nodes"):
         expect(room.node(node).locator(".card-ground")).to_be_in_viewport(ratio=0.95)
+
+
+def test_phone_keeps_the_node_of_a_task_in_view(open_room: Open) -> None:
+    room = open_on_phone(open_room, "/lesson/log-repair")
+    start_experiment(room)
+    room.page.evaluate("raftviz.dispatch({type: 'task', index: 2})")
+    expect(room.node("f").locator(".card-ground")).to_be_in_viewport(ratio=0.95)
+
+
+def test_why_keeps_nodes_in_view_in_a_comparison_on_a_busy_page(context, open_room: Open) -> None:
+    page = context(viewport=PHONE).new_page()
+    # The stage's lazy parts then load after the comparison has moved it.
+    page.add_init_script("window.requestIdleCallback = () => 0")
+    room = open_room("/lesson/partition?step=5&compare=paper", page=page)
+    expect(page.locator(".compare-runs #stage")).to_be_visible()
+    room.evaluate("raftviz.dispatch({type: 'why', question: {kind: 'all', at: 3}})")
+    room.wait_for("model.waits?.found.length")
+    expect(room.node("node1").locator(".card-ground")).to_be_in_viewport()

@@ -42,7 +42,8 @@ function nodesToShow(model, question) {
  * @returns {{update: (model: Model, layout: Layout) => void}}
  */
 export function createNodesInView(stage) {
-  const scroller = /** @type {HTMLElement} */ (stage.parentElement);
+  // This view loads late, so a comparison may already have wrapped the stage.
+  const scroller = /** @type {HTMLElement} */ (stage.closest('.stage-card'));
   const foot = /** @type {HTMLElement} */ (scroller.querySelector('.stage-foot'));
   /** Lists the cards to show. If they do not all fit, the later ones win. @type {() => Array<{y: number, height: number}>} */
   let listCards = () => [];
