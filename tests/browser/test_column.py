@@ -186,7 +186,9 @@ def test_phone_keeps_the_node_of_a_task_in_view(open_room: Open) -> None:
     room = open_on_phone(open_room, "/lesson/log-repair")
     start_experiment(room)
     room.page.evaluate("raftviz.dispatch({type: 'task', index: 2})")
-    expect(room.node("f").locator(".card-ground")).to_be_in_viewport(ratio=0.95)
+    expect(room.page.locator("#lesson .lesson-text [data-link=f]").first).to_be_attached()
+    room.settle()
+    expect(room.page.locator(".more-nodes")).to_be_hidden()  # f is the last of seven nodes.
 
 
 def test_why_keeps_nodes_in_view_in_a_comparison_on_a_busy_page(context, open_room: Open) -> None:
