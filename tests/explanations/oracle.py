@@ -174,9 +174,10 @@ def _repairs_suffice(facts: Facts, answer: WaitAnswer) -> bool:
 
 def _lasting_fault(facts: Facts) -> set[str]:
     """Return the words by which a catalog key can name the simulator's most important fault."""
-    if links := cuts(facts):
-        # If only the links of crashed nodes are cut, the crash is at least as important.
-        is_moot = all(any(facts.nodes[end]["crashed"] for end in link) for link in links)
+    if cuts(facts):
+        # If a node is both down and cut off, its crash is the greater fault.
+        down = {name for name, node in facts.nodes.items() if node["crashed"]}
+        is_moot = any(all(facts.is_cut(a, b) for b in facts.nodes.keys() - down) for a in down)
         return {"cut", "cuts", "back", *(["down"] if is_moot else [])}
     for word, flag in FLAGS.items():
         if any(node[flag] for node in facts.nodes.values()):
