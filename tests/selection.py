@@ -1,7 +1,8 @@
 """A pytest plugin that selects a suite. The default one is short and needs only Python.
 
 CI adds the suite `rest`, which has a fixed sample of each sweep and each proof's `SHORT_CASE`.
-The suite `all` is both of these, and `proof` has every case of the sweeps and the proofs.
+The suite `all` is both of these. The suite `proof` has every case of the sweeps and the proofs,
+and the tests marked `proof`.
 """
 
 import sys
@@ -23,6 +24,8 @@ NOT_COLLECTED = ("browser", "conventions", "docs", "fuzz", "test_comparison.py")
 
 SAMPLE_STRIDE = 7
 """CI runs every seventh case of a sweep. A prime keeps all parameters of a product varying."""
+
+NON_DEFAULT_MARKERS = {"integration", "proof", "slow", "sweep"}
 
 EXTERNAL_FIXTURES = {"chrome", "firefox"}
 
@@ -73,7 +76,7 @@ def _is_not_collected(path: Path) -> bool:
 def _is_default(item: pytest.Item) -> bool:
     return (
         EXTERNAL_FIXTURES.isdisjoint(getattr(item, "fixturenames", ()))
-        and {"slow", "sweep", "integration"}.isdisjoint(mark.name for mark in item.iter_markers())
+        and NON_DEFAULT_MARKERS.isdisjoint(mark.name for mark in item.iter_markers())
         and not _is_not_collected(item.path)
     )
 
@@ -104,13 +107,14 @@ def _function(item: pytest.Item) -> str:
 
 
 def _sample(items: list[pytest.Item]) -> list[pytest.Item]:
-    """Thin out each test function's `sweep` cases, always keeping the function's first case."""
+    """Drop the tests marked `proof`, and thin out each function's `sweep` cases after its first."""
     seen: Counter[str] = Counter()
     kept = []
     for item in items:
         function = _function(item)
         is_swept = item.get_closest_marker("sweep") and not _is_proof(item.path)
-        if not is_swept or seen[function] % SAMPLE_STRIDE == 0:
+        is_sampled = not is_swept or seen[function] % SAMPLE_STRIDE == 0
+        if is_sampled and not item.get_closest_marker("proof"):
             kept.append(item)
         seen[function] += 1
     return kept

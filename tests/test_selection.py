@@ -1,4 +1,4 @@
-"""CI runs every test function and each proof's short case, and `make proof` the other cases."""
+"""CI runs the tests, a sample of each sweep and each proof's short case, and `make proof` the rest."""
 
 import sys
 
@@ -25,6 +25,9 @@ def test_scenario(run): pass
 @pytest.mark.integration
 @pytest.mark.parametrize("tool", "ab")
 def test_tool(tool): pass
+
+@pytest.mark.proof
+def test_tour(): pass
 """
 
 PROOF = """
@@ -35,7 +38,7 @@ def test_short(): pass
 
 
 @pytest.mark.slow
-def test_suites_cover_every_function_and_the_proof_every_other_case(tmp_path):
+def test_proof_suite_has_every_case_that_ci_leaves_out(tmp_path):
     def collected(*arguments):
         done = run_pytest(tmp_path, "--collect-only", "-q", *arguments)
         assert done.returncode == 0, done.stdout
@@ -50,8 +53,8 @@ def test_suites_cover_every_function_and_the_proof_every_other_case(tmp_path):
     assert collected() == collected("--suite=default", "test_a.py") == default
     assert collected("--suite=rest") == rest
     assert collected("--suite=all") == default | rest
-    assert collected("--suite=proof") == {*sweeps, "short", "long", "special"}
-    assert collected("test_a.py", "prove_b.py") == {*sweeps, *unswept, "long"}
+    assert collected("--suite=proof") == {*sweeps, "short", "long", "special", "tour"}
+    assert collected("test_a.py", "prove_b.py") == {*sweeps, *unswept, "long", "tour"}
 
 
 @pytest.mark.slow
