@@ -2,6 +2,7 @@
 
 import { t } from '../lib/i18n.js';
 import { leaderOf } from '../queries/cluster/roles.js';
+import { areLinked, isCut, isCutBothWays } from '../queries/cluster/links.js';
 
 /** @import { Model } from '../types.js' */
 /** @import { MenuItem } from '../views/stage/menu_items.js' */
@@ -21,14 +22,14 @@ export function linkMenuItems(model, a, b) {
     { from: a, to: b },
     { from: b, to: a },
   ];
-  const all = Boolean(forward?.cut && back?.cut);
-  const none = !forward?.cut && !back?.cut;
+  const all = isCutBothWays(model.view.links, a, b);
+  const none = areLinked(model.view.links, a, b);
   /** @type {MenuItem[]} */
   const cuts = [
     { group, label: t('verb.cut'), commands: [{ cut: [a, b] }], danger: true, why: all ? t('not.uncut') : null },
     { group, label: t('verb.heal'), commands: [{ heal: [a, b] }], why: none ? t('not.cut') : null },
     ...directions.map((direction) =>
-      model.view.links[`${direction.from}>${direction.to}`]?.cut
+      isCut(model.view.links, direction.from, direction.to)
         ? { group, label: t('verb.heal.way', direction), commands: [{ heal: direction }] }
         : { group, label: t('verb.cut.way', direction), commands: [{ cut: direction }] },
     ),

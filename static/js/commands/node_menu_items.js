@@ -9,6 +9,7 @@ import { fromIdleClient, nextWrite, withIdleClient } from './quick_commands.js';
 import { configurationOf, currentConfiguration, leaderOf, membershipOf } from '../queries/cluster/roles.js';
 import { offeredOptions } from '../queries/cluster/options.js';
 import { offers } from '../queries/screen/offers.js';
+import { areLinked, isCut, isCutBothWays } from '../queries/cluster/links.js';
 
 /** @import { Model } from '../types.js' */
 /** @import { MenuItem } from '../views/stage/menu_items.js' */
@@ -310,7 +311,7 @@ const syncItem = (id, down) => ({
  * @param {string} id
  */
 function isIsolated({ view, nodes, events, seq, first, viewAhead }, id) {
-  if (nodes.some((each) => each !== id && !view.links[`${id}>${each}`]?.cut)) return false;
+  if (nodes.some((each) => each !== id && !isCut(view.links, id, each))) return false;
   for (let at = viewAhead ? events.length - 1 : seq - first; at >= 0; at -= 1) {
     const { isolate, heal, partition } = events[at].data?.command ?? {};
     if (isolate === id) return true;
@@ -326,7 +327,7 @@ function isIsolated({ view, nodes, events, seq, first, viewAhead }, id) {
  */
 function reconnectCommands(model, id) {
   const { links } = model.view;
-  const cutOff = model.nodes.filter((each) => links[`${id}>${each}`]?.cut || links[`${each}>${id}`]?.cut);
+  const cutOff = model.nodes.filter((each) => !areLinked(links, id, each));
   // A challenge counts each command as a move.
   const peers = offers(model, 'moves') ? cutOff : cutOff.filter((each) => !isIsolated(model, each));
   const isWholeNode = peers.length === cutOff.length || peers.length === 0;
@@ -342,12 +343,12 @@ function reconnectCommands(model, id) {
 function networkItems(model, id) {
   const group = /** @type {const} */ ('network');
   const others = model.nodes.filter((each) => each !== id);
-  const cut = (/** @type {string} */ a, /** @type {string} */ b) => Boolean(model.view.links[`${a}>${b}`]?.cut);
+  const { links } = model.view;
   const never = others.length === 0;
-  const alreadyIsolated = others.every((each) => cut(each, id) && cut(id, each))
+  const alreadyIsolated = others.every((each) => isCutBothWays(links, id, each))
     ? t('not.together', { node: id })
     : null;
-  const fullyConnected = others.some((each) => cut(each, id) || cut(id, each)) ? null : t('not.whole', { node: id });
+  const fullyConnected = others.every((each) => areLinked(links, id, each)) ? t('not.whole', { node: id }) : null;
   return [
     { group, label: t('verb.isolate'), commands: [{ isolate: id }], never, why: alreadyIsolated },
     { group, label: t('verb.reconnect'), commands: reconnectCommands(model, id), never, why: fullyConnected },

@@ -4,6 +4,7 @@ import { lastIndex } from '../queries/cluster/log.js';
 import { kindOf, protocolText } from '../queries/cluster/protocol.js';
 import { isVoter, quorumSize } from '../queries/cluster/quorums.js';
 import { t } from '../lib/i18n.js';
+import { areLinked } from '../queries/cluster/links.js';
 
 /** @typedef {'election'|'commit'} Milestone */
 /** @import { View } from '../types.js' */
@@ -38,9 +39,8 @@ function stableLeader(view, protocol) {
   const up = runningNodes(view);
   const voters = Object.keys(view.nodes).filter((id) => isVoter(protocol, view.options, id));
   const found = up.filter(([, { state }]) => kindOf(state) === 'leading').sort(([, a], [, b]) => b.term - a.term);
-  const isCut = (/** @type {string} */ from, /** @type {string} */ to) => Boolean(view.links[`${from}>${to}`]?.cut);
   const reached = (/** @type {string} */ leader) =>
-    up.filter(([id]) => voters.includes(id) && !isCut(leader, id) && !isCut(id, leader)).length;
+    up.filter(([id]) => voters.includes(id) && areLinked(view.links, leader, id)).length;
   const needed = Math.max(
     quorumSize(view.options, 'commit', voters.length),
     voters.length - quorumSize(view.options, 'election', voters.length) + 1,

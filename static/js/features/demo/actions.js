@@ -10,6 +10,7 @@ import {
   writeCommand,
 } from '../../commands/quick_commands.js';
 import { leaderOf } from '../../queries/cluster/roles.js';
+import { isCut } from '../../queries/cluster/links.js';
 
 /** @typedef {Pick<import('../../types.js').Model, 'nodes'|'view'>} Cluster */
 
@@ -37,7 +38,7 @@ export function narrate(cluster) {
   const { nodes, links } = cluster.view;
   const running = cluster.nodes.filter((id) => !nodes[id].crashed);
   const hasQuorum = (/** @type {string} */ from) =>
-    2 * running.filter((to) => !links[`${from}>${to}`]?.cut).length > cluster.nodes.length;
+    2 * running.filter((to) => !isCut(links, from, to)).length > cluster.nodes.length;
   if (!running.some(hasQuorum)) return t('demo.says.stuck');
   const leader = leaderOf(cluster);
   const candidate = running.find((id) => nodes[id].state === 'candidate' && hasQuorum(id));

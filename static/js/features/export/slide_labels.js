@@ -9,6 +9,7 @@ import { TIMING, linkEnds, sharedValue } from '../../queries/cluster/timing.js';
 import { stepMove } from '../../queries/lesson/step_move.js';
 import { eventsInStep } from '../../queries/run/steps.js';
 import { bugNoticeText } from '../../views/banners/bug_notice.js';
+import { isCut, isCutBothWays } from '../../queries/cluster/links.js';
 
 /** @import { Model, View, WireEvent } from '../../types.js' */
 /** @import { Journal } from '../../store/journal.js' */
@@ -32,13 +33,10 @@ const MAX_VIOLATIONS = 4;
 /** @param {Array<string|false|undefined>} items */
 const list = (items) => items.filter(Boolean).join(t('comma.list'));
 
-/** @param {View} view @param {string} from @param {string} to */
-const isCut = ({ links }, from, to) => Boolean(links[`${from}>${to}`]?.cut);
-
 /** Groups the nodes so that no message passes between two groups, in either direction. @param {View} view */
 export function sidesOf(view) {
   const ids = Object.keys(view.nodes);
-  const severed = linkEnds(ids).filter(({ from, to }) => isCut(view, from, to) && isCut(view, to, from));
+  const severed = linkEnds(ids).filter(({ from, to }) => isCutBothWays(view.links, from, to));
   return connectedGroups(ids, Object.fromEntries(severed.map(({ from, to }) => [`${from}>${to}`, { cut: true }])));
 }
 
@@ -46,11 +44,11 @@ export function sidesOf(view) {
 export function cutsText(view) {
   const cuts = sidesOf(view)
     .flatMap(linkEnds)
-    .filter(({ from, to }) => isCut(view, from, to));
+    .filter(({ from, to }) => isCut(view.links, from, to));
   const twoWay = cuts
-    .filter(({ from, to }) => isCut(view, to, from) && from < to)
+    .filter(({ from, to }) => isCut(view.links, to, from) && from < to)
     .map(({ from, to }) => `${from}–${to}`);
-  const oneWay = cuts.filter(({ from, to }) => !isCut(view, to, from)).map(({ from, to }) => `${from} → ${to}`);
+  const oneWay = cuts.filter(({ from, to }) => !isCut(view.links, to, from)).map(({ from, to }) => `${from} → ${to}`);
   return [
     twoWay.length > 0 && t('slide.cut', { links: list(twoWay) }),
     oneWay.length > 0 && t('slide.cut.oneway', { links: list(oneWay) }),

@@ -1,8 +1,9 @@
 /** Computes the sides of a network partition, their quorums, and their places in the ring. */
 
 import { quorumSize } from './quorums.js';
+import { isCut } from './links.js';
 
-/** @typedef {Record<string, {cut: boolean}|undefined>} Links The links by "from>to". */
+/** @import { Links } from './links.js' */
 
 /**
  * @typedef {object} Side
@@ -21,7 +22,7 @@ import { quorumSize } from './quorums.js';
  * @returns {string[][]} A single group if there is no partition.
  */
 export function connectedGroups(ids, links) {
-  const reach = ids.map((from) => ids.map((to) => !links[`${from}>${to}`]?.cut));
+  const reach = ids.map((from) => ids.map((to) => !isCut(links, from, to)));
   for (let via = 0; via < ids.length; via += 1) {
     for (let from = 0; from < ids.length; from += 1) {
       for (let to = 0; to < ids.length; to += 1) {

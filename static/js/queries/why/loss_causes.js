@@ -7,6 +7,7 @@ import { entryAt, isDecided, snapshotIndex } from '../cluster/log.js';
 import { kindOf } from '../cluster/protocol.js';
 import { causesOf, changesField } from '../run/causes.js';
 import { commandBehind, faultBehind, isCopy, latestEvent } from './run_facts.js';
+import { isCut } from '../cluster/links.js';
 
 /** @import { Entry, Model, StoryMoment, WireEvent } from '../../types.js' */
 /** @typedef {Pick<Model, 'event'|'events'|'first'|'viewAt'|'protocol'|'session'>} Run Its `events` end with the loss. */
@@ -83,12 +84,12 @@ function faultBehindDrop(run, write, leader) {
   if (isStored) return [];
 
   const { why, from } = drop.data;
-  const isCut = (/** @type {number} */ seq) => run.viewAt(seq).links[`${from}>${leader}`]?.cut;
+  const isCutAt = (/** @type {number} */ seq) => isCut(run.viewAt(seq).links, from, leader);
   /** @type {Record<string, (event: WireEvent) => boolean>} */
   const isFaultFor = {
     user: (event) => event === drop,
     crash: ({ kind, node }) => kind === 'crashed' && node === leader,
-    cut: ({ kind, seq }) => kind === 'link_changed' && isCut(seq) && !isCut(seq - 1),
+    cut: ({ kind, seq }) => kind === 'link_changed' && isCutAt(seq) && !isCutAt(seq - 1),
   };
   const fault = why in isFaultFor && latestEvent(run, drop.seq, isFaultFor[why], run.first);
   return fault ? [commandBehind(run, fault)] : [];

@@ -2,6 +2,7 @@
 
 import { entryLabel } from '../words/format.js';
 import { isVoter } from '../cluster/quorums.js';
+import { isCut } from '../cluster/links.js';
 
 /** @import { Entry, View, WireEvent } from '../../types.js' */
 /** @import { Run } from './answers.js' */
@@ -10,7 +11,7 @@ const FAULTS = new Set(['crashed', 'paused', 'link_changed']);
 
 /** @param {View} view @param {string} from @param {string} to @returns {boolean} Whether `to` cannot hear `from`. */
 export const isSilenced = ({ nodes, links }, from, to) =>
-  Boolean(nodes[from]?.crashed || nodes[from]?.paused || links[`${from}>${to}`]?.cut);
+  Boolean(nodes[from]?.crashed || nodes[from]?.paused || isCut(links, from, to));
 
 /**
  * Lists the voters of a configuration, by default the latest one that the node `id` knows.

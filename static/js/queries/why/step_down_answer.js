@@ -4,6 +4,7 @@ import { isLeading, termText } from '../cluster/protocol.js';
 import { quorumSize } from '../cluster/quorums.js';
 import { commandBehind, electorateOf, faultBehind, latestEvent } from './run_facts.js';
 import { nodeList } from '../words/format.js';
+import { isCutBothWays } from '../cluster/links.js';
 
 /** @import { View, WireEvent } from '../../types.js' */
 /** @import { Reason, Run } from './answers.js' */
@@ -20,7 +21,7 @@ function separatedFrom({ nodes, links }, id) {
   const all = Object.keys(nodes);
   const side = new Set([id]);
   for (const near of side) {
-    for (const far of all) if (!links[`${near}>${far}`]?.cut || !links[`${far}>${near}`]?.cut) side.add(far);
+    for (const far of all) if (!isCutBothWays(links, near, far)) side.add(far);
   }
   return all.filter((each) => !side.has(each));
 }

@@ -6,6 +6,7 @@ import { entryAt, snapshotIndex } from '../cluster/log.js';
 import { fieldLabel, hasLog, isAsking, kindOf } from '../cluster/protocol.js';
 import { requestText } from '../words/request_text.js';
 import { commandBehind, latestEvent } from './run_facts.js';
+import { isCut } from '../cluster/links.js';
 
 /** @import { Model, Question, WireEvent } from '../../types.js' */
 /** @import { TranslationKey } from '../../lib/i18n.js' */
@@ -108,7 +109,7 @@ function cutSentence(model, source) {
 
 /** @type {Lead} */
 function healedSentence({ viewAt }, { seq, time }, { from, to }) {
-  const wasCut = viewAt(seq - 1).links[`${from}>${to}`]?.cut;
+  const wasCut = isCut(viewAt(seq - 1).links, String(from), String(to));
   return wasCut ? t('why.link.healed', { time: milliseconds(time) }) : undefined;
 }
 

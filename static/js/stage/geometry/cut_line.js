@@ -3,6 +3,7 @@
 import { centerOf } from './labels.js';
 import { firstCrossing } from './message_path.js';
 import { pairsOf, routePoints } from './routes.js';
+import { isCutBothWays } from '../../queries/cluster/links.js';
 
 /** @import { Point } from './message_path.js' */
 /** @typedef {[a: string, b: string]} Pair The two nodes of a link, in ring order. */
@@ -36,7 +37,7 @@ export function crossedLinks(from, to, { ids, arrangement, boxes, link }) {
  * @returns {Plan}
  */
 export function planCut(pairs, links) {
-  const uncut = pairs.filter(([a, b]) => !links[`${a}>${b}`]?.cut || !links[`${b}>${a}`]?.cut);
+  const uncut = pairs.filter(([a, b]) => !isCutBothWays(links, a, b));
   if (uncut.length > 0) return { kind: 'cut', pairs: uncut, commands: uncut.map((pair) => ({ cut: pair })) };
   return { kind: pairs.length > 0 ? 'heal' : 'none', pairs, commands: pairs.map((pair) => ({ heal: pair })) };
 }

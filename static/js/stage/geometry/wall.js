@@ -6,7 +6,7 @@ import { pairsOf, routePoints } from './routes.js';
 
 /** @import { Point } from './message_path.js' */
 /** @import { Box } from './labels.js' */
-/** @import { Links } from '../../queries/cluster/sides.js' */
+/** @import { Links } from '../../queries/cluster/links.js' */
 /** @typedef {import('../layout.js').Layout} StageGeometry */
 
 /**

@@ -4,6 +4,7 @@ import { isQuiet } from '../../queries/cluster/message_weight.js';
 import { purposeOf, verdictOf } from '../../queries/cluster/messages.js';
 import { requestOf } from '../../queries/run/requests.js';
 import { inputOf } from '../../queries/run/steps.js';
+import { isCut } from '../../queries/cluster/links.js';
 
 /** @import { Arrow, Message, Model, WireEvent } from '../../types.js' */
 
@@ -35,9 +36,10 @@ const DECISIVE = ['asks', 'repairs'];
 
 /** @param {Model} model @param {Arrow} arrow @returns {Leg} */
 function legOf({ seq, view }, { message, end, endSeq, why }) {
-  const isCut = Boolean(view.links[`${message.from}>${message.to}`]?.cut);
-  if (endSeq === null || endSeq > seq) return { message, fate: 'flying', why: null, isCut, isDrawn: false };
-  return { message, fate: end === 'dropped' ? 'lost' : 'delivered', why, isCut, isDrawn: why === 'cut' || !isCut };
+  const isLinkCut = isCut(view.links, message.from, message.to);
+  if (endSeq === null || endSeq > seq) return { message, fate: 'flying', why: null, isCut: isLinkCut, isDrawn: false };
+  const fate = end === 'dropped' ? 'lost' : 'delivered';
+  return { message, fate, why, isCut: isLinkCut, isDrawn: why === 'cut' || !isLinkCut };
 }
 
 /**

@@ -15,6 +15,7 @@ import { attr, html, svg, text, toggle } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { createSides, sideLayers } from '../../stage/sides.js';
 import { offers } from '../../queries/screen/offers.js';
+import { isCut, isCutBothWays } from '../../queries/cluster/links.js';
 
 /** @import { Model } from '../../types.js' */
 /** @import { Point } from '../../stage/geometry/message_path.js' */
@@ -144,10 +145,7 @@ export function createDragPreview(svgRoot, links, root) {
     const shown = command ? linksBetween(result) : now;
     previewSides(model, layout, shown);
     const changedPairs = (/** @type {boolean} */ cut) =>
-      pairsOf(layout.ids).filter(([a, b]) => {
-        const was = Boolean(now[`${a}>${b}`]?.cut && now[`${b}>${a}`]?.cut);
-        return was !== cut && Boolean(shown[`${a}>${b}`]?.cut) === cut;
-      });
+      pairsOf(layout.ids).filter(([a, b]) => isCutBothWays(now, a, b) !== cut && isCut(shown, a, b) === cut);
     const cuts = command ? changedPairs(true) : [];
     const kind = cuts.length > 0 ? 'cut' : command ? 'heal' : 'none';
     highlightLinks(kind, kind === 'heal' ? changedPairs(false) : cuts);

@@ -33,6 +33,7 @@ import {
 import { requestText } from '../../queries/words/request_text.js';
 import { leaderOf, membershipOf } from '../../queries/cluster/roles.js';
 import { entryInFlight, latestAction, latestMark, writeBeforeCrash } from './sandbox_state.js';
+import { areLinked } from '../../queries/cluster/links.js';
 
 /** @import { Entry, Mark, Model, NodeView } from '../../types.js' */
 /** @import { Chosen } from '../../queries/cluster/chosen_value.js' */
@@ -73,13 +74,10 @@ const actionTime = (model) => model.event(latestAction(model)?.from ?? 0)?.time 
 /** @param {Model} model @returns {number} The time since the user's last action, in maximum election timeouts. */
 const timeoutsSinceAction = (model) => (model.view.time - actionTime(model)) / model.session.timing.election_timeout[1];
 
-/** Returns whether two nodes can exchange messages. @param {Model} model @param {string} a @param {string} b */
-const areLinked = ({ view: { links } }, a, b) => !links[`${a}>${b}`]?.cut && !links[`${b}>${a}`]?.cut;
-
 /** Returns whether a running node can reach a quorum, which single-decree Paxos's situation omits. @param {Model} model */
 const canElect = (model) =>
   model.protocol.hasQuorums &&
-  runningNodes(model).some((id) => hasElectionQuorum(model, id, (voter) => areLinked(model, id, voter)));
+  runningNodes(model).some((id) => hasElectionQuorum(model, id, (voter) => areLinked(model.view.links, id, voter)));
 
 /** Returns whether the cluster can be expected to make progress by itself, at least on one side. @param {Model} model */
 const isWorthWatching = (model) =>
@@ -119,7 +117,7 @@ function reachableFollowers(model, leader) {
   const { nodes, options } = model.view;
   return model.nodes
     .filter((id) => id !== leader && !nodes[id].crashed && membershipOf(model, id) !== 'outside')
-    .filter((id) => areLinked(model, leader, id))
+    .filter((id) => areLinked(model.view.links, leader, id))
     .filter((id) => paxosRolesOf(model.protocol, options, id).join() !== 'acceptor')
     .map((id) => nodes[id]);
 }

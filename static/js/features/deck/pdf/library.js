@@ -1,6 +1,7 @@
 /** pdf.js, as a bundle that loads only for a deck. Its `legacy` build has the polyfills that older browsers need. */
 
 import { getDocument, PDFWorker } from 'pdfjs-dist/legacy/build/pdf.mjs';
+import { decodeBase64 } from '../../../lib/base64.js';
 
 /** Gives pdf.js a character map or a symbol font that a PDF does not embed. Most decks never load this archive. */
 class ArchivedFiles {
@@ -8,7 +9,7 @@ class ArchivedFiles {
   async fetch({ filename }) {
     const { default: files } = await import('pdfjs-resources');
     if (!Object.hasOwn(files, filename)) throw new Error(`pdf.js has no file ${filename}`);
-    return Uint8Array.from(atob(files[filename]), (letter) => letter.charCodeAt(0));
+    return decodeBase64(files[filename]);
   }
 }
 

@@ -1,5 +1,7 @@
 /** Ranks node steps, to find the one that a text and its trail are about. */
 
+import { isCut } from '../../../queries/cluster/links.js';
+
 /** @import { Algorithm, NodeStep, Row } from '../../../algorithm/types.js' */
 /** @import { Model } from '../../../types.js' */
 
@@ -18,8 +20,8 @@ export function citedRows({ citedLines, trace }, model, step, sources) {
 
 /** Returns whether the picture contradicts a step's message. @param {Model} model @param {NodeStep} step */
 function isOutdated({ view }, { input: { kind, node, data } }) {
-  if (kind !== 'message_delivered') return false;
-  return Boolean(view.links[`${data.from}>${node}`]?.cut) || [data.from, node].some((id) => view.nodes[id]?.crashed);
+  if (kind !== 'message_delivered' || node === null) return false;
+  return isCut(view.links, data.from, node) || [data.from, node].some((id) => view.nodes[id]?.crashed);
 }
 
 /**
