@@ -71,10 +71,8 @@ def test_room_exists_only_from_the_first_click_until_leaving(
     home.expect_rooms(0)
 
 
-def test_first_click_crashes_the_leader_and_the_cluster_recovers(
-    context: Contexts, server: Server
-) -> None:
-    home = Home(context().new_page(), server)
+def crash_leader(home: Home) -> str:
+    """Press Crash leader as the first click on the page, and return the crashed node."""
     expect(home.button("Play")).to_be_visible()  # Reduced motion starts it paused.
     expect(home.button("Heal")).to_be_disabled()
     leader = home.nodes("leader term 1 .*commit 2").get_attribute("data-node")
@@ -85,7 +83,25 @@ def test_first_click_crashes_the_leader_and_the_cluster_recovers(
     expect(home.caption).to_contain_text("There is no leader.")
     expect(home.button("Crash leader")).to_be_focused()
     assert home.sockets() != []
+    return leader
 
+
+def test_first_click_crashes_the_leader_and_heal_restarts_it(
+    context: Contexts, server: Server
+) -> None:
+    home = Home(context().new_page(), server)
+    crash_leader(home)
+    expect(home.button("Pause")).to_be_visible()
+    home.button("Heal").click()
+    expect(home.nodes("crashed")).to_have_count(0)
+
+
+@pytest.mark.proof
+def test_first_click_crashes_the_leader_and_the_cluster_recovers(
+    context: Contexts, server: Server
+) -> None:
+    home = Home(context().new_page(), server)
+    leader = crash_leader(home)
     expect(home.caption).to_contain_text(re.compile(rf"^(?!{leader})node\d is the leader for term"))
     home.button("Heal").click()
     expect(home.nodes("crashed")).to_have_count(0)

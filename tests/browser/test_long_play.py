@@ -73,7 +73,7 @@ def use(room: Room, frames: int) -> None:
 @pytest.mark.parametrize("frames", sweep(10, 20))
 def test_page_does_not_leak_during_long_playback(open_room: Open, frames: int) -> None:
     room = open_room("/sandbox?nodes=5&seed=1", reduced_motion="no-preference")
-    room.page.evaluate("raftviz.dispatch({ type: 'command', command: { advance: 3000 } })")
+    room.do("advance: 3000")
     room.wait_for("model.last > 500")
     room.wait_until_idle()
     room.inspect("Space-time")

@@ -58,10 +58,13 @@ class Opening:
         for route in held:
             route.continue_()
 
-    def attach(self) -> None:
-        """Release the assets, and wait until the page's views have replaced the opening."""
+    def attach(self, *, settle: bool = True) -> None:
+        """Release the assets, and wait until the page's views have replaced the opening.
+
+        A page with a command to send does not settle before it connects, so pass `settle=False`.
+        """
         self.release()
-        Room(self.page).wait_for("true")
+        Room(self.page).wait_for("true", settle=settle)
 
     def connect(self) -> None:
         """Let the socket connect, and wait for the room."""
@@ -127,7 +130,7 @@ def test_sandbox_keeps_the_clicks_that_precede_its_room(context: Context, server
     room = Room(context().new_page())
     opening = Opening(room.page, f"{server.url}/sandbox")
     room.button("Partition").click()
-    opening.attach()
+    opening.attach(settle=False)
     room.page.locator("[data-tool=write]").click()
     opening.connect()
     room.wait_for("raftviz.store.playing().on")
@@ -140,7 +143,7 @@ def test_challenge_keeps_the_click_that_precedes_its_room(context: Context, serv
     room = Room(context().new_page())
     opening = Opening(room.page, f"{server.url}/challenge/two-down")
     room.page.locator("[data-tool=write]").click()
-    opening.attach()
+    opening.attach(settle=False)
     opening.connect()
     expect(room.page.locator(".challenge-moves b")).to_have_text("1")
     room.wait_for(f"model.{COMMANDS}.at(-1) === 'settle'")

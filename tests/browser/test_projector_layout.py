@@ -228,6 +228,7 @@ def test_presented_lesson_offers_the_tools_to_the_pointer(open_room: Open) -> No
     room.expect_step(20)
     bar.locator("[data-tool=crash-leader]").click()
     room.wait_for("!model.lesson && model.nodes.some((id) => model.view.nodes[id].crashed)")
+    dispatch(room, "rate", value=0.5)
     room.wait_for("model.live && model.nodes.some((id) => model.view.nodes[id].term > 4)")
     bar.get_by_role("button", name="Pause").click()
     room.wait_until_idle()

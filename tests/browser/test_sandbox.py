@@ -156,6 +156,7 @@ def test_command_in_the_past_forks_and_keeps_the_old_branch(open_room: Open) -> 
     expect(room.node("node1", "crashed")).to_have_count(0)
 
 
+@pytest.mark.proof
 def test_suggested_partition_pauses_before_a_zab_leader_steps_down(open_room: Open) -> None:
     room = open_room("/sandbox?protocol=zab&nodes=3&seed=1")
     room.page.evaluate("raftviz.dispatch({type: 'rate', value: 5})")

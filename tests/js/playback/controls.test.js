@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 
+import { t } from '../../../static/js/lib/i18n.js';
 import { test } from '../suite.js';
 import { startPages } from './pages.js';
 import { button } from './presses.js';
@@ -9,6 +10,7 @@ import { button } from './presses.js';
 const PARTITION = button('Partition', 1, '[data-tool=partition]');
 const CRASH = button('Crash leader', 1, '[data-tool=crash-leader]');
 const HEAL = button('Heal', 1, '[data-tool=heal]');
+const WRITE_TOOL = button('Write', 1, '[data-tool=write]');
 const SUGGESTION = button('Suggestion', 1, '#suggestion button');
 const WRITE = { write: { key: 'x', value: 1 } };
 
@@ -77,3 +79,30 @@ test.slow('a new transaction is not suggested during another, or over lossy link
     assert.notEqual(page.root.querySelector('#suggestion').dataset.move, 'block');
   }
 });
+
+test.slow(
+  'the suggested partition pauses, so that a write reaches a ZAB leader before it steps down',
+  async (context) => {
+    const { open, until, wait } = await startPages(context);
+    const page = await open({ sandbox: { protocol: 'zab', nodes: 3, seed: 1 } }, { speed: { rate: 1 / 5 } });
+    const suggestion = page.root.querySelector('#suggestion');
+    const pointer = () => suggestion.querySelector('b').textContent;
+    const pressWrite = t('suggest.press', { button: t('tool.write') });
+
+    await until(() => pointer() === pressWrite);
+    WRITE_TOOL.press(page);
+    await until(() => SUGGESTION.isAvailable(page));
+    assert.equal(suggestion.querySelector('button').textContent, t('suggest.partition.do'));
+    SUGGESTION.press(page);
+    await wait(2000);
+    assert.ok(page.model().marks.some(({ kind }) => kind === 'cut'));
+    assert.deepEqual([page.model().running, suggestion.dataset.move, pointer()], [false, 'stranded', pressWrite]);
+
+    WRITE_TOOL.press(page);
+    await wait();
+    assert.equal(pointer(), t('suggest.play'));
+    await page.act('play');
+    await until(() => suggestion.dataset.move === 'quorum' && pointer() === pressWrite);
+    assert.ok(page.model().events.some(({ data }) => data.request?.key === 'y'));
+  },
+);
