@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.room import Room
@@ -10,6 +11,7 @@ from tests.browser.room import Room
 Open = Callable[..., Room]
 
 
+@pytest.mark.proof
 def test_admin_actions_work_from_the_node_menu(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     room.do_to_node("node2", "Node options…")

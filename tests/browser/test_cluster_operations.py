@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.browser.room import Room, elected, follower_of, leader_of
@@ -27,6 +28,7 @@ def committed(open_room: Open, path: str = THREE, **options: object) -> Room:
     return room
 
 
+@pytest.mark.proof
 def test_joint_consensus_is_labeled_while_it_lasts(open_room: Open) -> None:
     room = committed(
         open_room, "/sandbox?nodes=5&seed=3&noop_on_election=1&membership=joint&leader_stickiness=1"
@@ -46,6 +48,7 @@ def test_joint_consensus_is_labeled_while_it_lasts(open_room: Open) -> None:
         expect(room.node(name, "not a member")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_disk_stalls_and_compacted_log_shows_one_snapshot_cell(open_room: Open) -> None:
     room = committed(open_room)
     name = follower_of(room)
@@ -87,6 +90,7 @@ def test_clock_form_validates_and_sets_the_rate(open_room: Open) -> None:
     expect(room.node(name, "clock rate ×1.05")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_automatic_client_retries_until_it_finds_the_leader(open_room: Open) -> None:
     room = committed(open_room)
     form = room.request_form()

@@ -422,6 +422,7 @@ def test_idle_page_draws_nothing(open_room: Open) -> None:
     assert room.page.evaluate(COUNT_FRAME_REQUESTS, 30) == 0
 
 
+@pytest.mark.proof
 def test_leadership_transfer_from_the_menu_of_either_node(open_room: Open) -> None:
     room = elected(open_room)
     first = leader_of(room)
