@@ -59,8 +59,8 @@ settings.load_profile("raftviz")
 ONE_PROCESS = "--renderer-process-limit=1"
 """Runs a context's pages in one renderer process, which reuses its compiled scripts."""
 
-NO_OPTIMIZER = "--js-flags=--max-optimized-bytecode-size=0 --no-maglev"
-"""Pages in tests are too short-lived to repay the cost of V8's optimizing compilers."""
+NO_OPTIMIZER = "--js-flags=--max-optimized-bytecode-size=0 --no-maglev --liftoff-only"
+"""Pages in tests are too short-lived to repay V8's optimizing compilers, even the one for WebAssembly."""
 
 DISABLED_FEATURES = (
     # Without these two, a tab keeps its frame and compositor from one document to the next.
@@ -107,8 +107,18 @@ def pytest_runtest_logfinish() -> None:
     gc.collect(0)
 
 
+def _rank(item: pytest.Item) -> int:
+    """Order the long folders before the proofs, and those before all other tests.
+
+    Several proofs need the engine, so at the start of a run they would all wait for its build.
+    """
+    if item.path.name.startswith("prove_"):
+        return 1
+    return 2 if RUN_FIRST.isdisjoint(item.nodeid.split("/")[:2]) else 0
+
+
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    items.sort(key=lambda item: RUN_FIRST.isdisjoint(item.nodeid.split("/")[:2]))
+    items.sort(key=_rank)
 
 
 @pytest.fixture(scope="module", autouse=True)
