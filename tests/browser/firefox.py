@@ -81,12 +81,20 @@ class Firefox(Window):
         )
         self.command("session.new", capabilities={})
         self.command("session.subscribe", events=["log.entryAdded"])
-        self._page = self.command("browsingContext.getTree")["contexts"][0]["context"]
-        self.command(
-            "browsingContext.setViewport",
-            context=self._page,
-            viewport={"width": width, "height": height},
-        )
+        self._viewport = {"width": width, "height": height}
+        self._use_tab(self.command("browsingContext.getTree")["contexts"][0]["context"])
+
+    def _use_tab(self, tab: str) -> None:
+        self._page = tab
+        self.command("browsingContext.setViewport", context=tab, viewport=self._viewport)
+
+    def reset(self) -> None:
+        """Replace the tab with one that has empty storage, which is faster than a new Firefox."""
+        old, user = self._page, self.command("browser.createUserContext")["userContext"]
+        new = self.command("browsingContext.create", type="tab", userContext=user)["context"]
+        self.command("browsingContext.close", context=old)
+        self._use_tab(new)
+        self.console_errors.clear()
 
     def _address(self) -> str:
         """Read Firefox's output until it prints its BiDi address, and return that address."""

@@ -4,6 +4,7 @@ import base64
 import json
 import struct
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
@@ -33,11 +34,16 @@ PICTURE_WIDTH = """async (data, type) => {
 """Script that decodes a picture, and returns its width."""
 
 
+@pytest.fixture(scope="module")
+def shared_window(firefox: str) -> Iterator[Firefox]:
+    with closing(Firefox(firefox, animates=True)) as window:
+        yield window
+
+
 @pytest.fixture
-def window(firefox: str) -> Iterator[Firefox]:
-    window = Firefox(firefox, animates=True)
-    yield window
-    window.close()
+def window(shared_window: Firefox) -> Iterator[Firefox]:
+    yield shared_window
+    shared_window.reset()
 
 
 def test_lesson_plays_and_its_downloads_open(window: Firefox, server: Server) -> None:

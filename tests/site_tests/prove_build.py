@@ -130,7 +130,7 @@ def build_version(folder: Path, title: str) -> Path:
     lesson, out = folder / "mine.yaml", folder / "out"
     lesson.write_text(starter_lesson("mine", title), "utf-8")
     only = ["mine", "partition"]
-    build_site(out, base=BASE, lessons=[lesson], engine=False, questions=2, only=only)
+    build_site(out, base=BASE, lessons=[lesson], engine=False, questions=3, only=only)
     return out
 
 

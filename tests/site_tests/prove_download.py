@@ -16,6 +16,8 @@ def test_downloaded_lecture_ends_with_the_engine(
 ) -> None:
     with browser.new_page() as page:
         page.goto(f"{built_site.url}/teach/")
+        for box in page.locator(".plan-lessons:visible input:checked").all()[:0:-1]:
+            box.uncheck()  # The first lesson is enough, and Pyodide takes a while for each.
         with page.expect_download(timeout=180_000) as download:
             menu_item(page, "Download", "For students").click()
         file = download.value.path().read_text("utf-8")

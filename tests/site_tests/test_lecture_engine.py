@@ -7,6 +7,7 @@ import re
 import zlib
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 from run_pyodide import evaluate
@@ -98,15 +99,6 @@ def failing_imports(statements: list[str]) -> list[str]:
     return failures
 
 
-@pytest.mark.integration
-def test_trimmed_engine_covers_every_import_of_the_room_code(engine_folder: Path) -> None:
-    """If this fails, add the standard module to `RARE_MODULES`, or keep the package in `room_files`."""
-    statements = [*room_imports(), "import tomllib"]
-    assert "import raftviz.server.room.variants" in statements
-    *failures, control = evaluate(engine_folder, f"failing_imports({statements})", failing_imports)
-    assert failures == [] and "tomllib" in control
-
-
 def use_file_host(source: str) -> list[object]:
     """Experiment in a lesson and reopen the run, and then open a bug's run in the sandbox."""
 
@@ -124,16 +116,6 @@ def use_file_host(source: str) -> list[object]:
     bug_run = json.loads(sandbox.bug_runs("zab"))["share-epoch"]
     send(sandbox, "open", protocol=1, session=bug_run["session"])
     return [saved, reopened["session"]["lesson"]["id"], bug_run, sandbox.bug_runs("../course")]
-
-
-@pytest.mark.integration
-def test_engine_runs_a_lesson_and_a_sandbox_as_python_does(engine_folder: Path) -> None:
-    source = lessons.find(
-        "election"
-    ).tree.text  # It has an earlier edition, which the engine lacks.
-    imports = "from raftviz.server.single_user import Host"
-    found = evaluate(engine_folder, f"use_file_host({source!r})", imports, use_file_host)
-    assert found == use_file_host(source)
 
 
 def start_lesson(source: str) -> dict[str, object]:
@@ -156,11 +138,44 @@ def start_lesson(source: str) -> dict[str, object]:
     }
 
 
+@pytest.fixture(scope="module")
+def source() -> str:
+    """Return the text of a lesson that has an earlier edition, which the engine lacks."""
+    return lessons.find("election").tree.text
+
+
+@pytest.fixture(scope="module")
+def under_pyodide(engine_folder: Path, source: str) -> Any:
+    """Return the results of all checks in the engine, which is slow to start."""
+    statements = [*room_imports(), "import tomllib"]
+    assert "import raftviz.server.room.variants" in statements
+    # `start_lesson` comes first, because it reports everything that has been imported so far.
+    return evaluate(
+        engine_folder,
+        f"dict(start=start_lesson({source!r}), runs=use_file_host({source!r}),"
+        f" failures=failing_imports({statements}))",
+        "from raftviz.server.single_user import Host",
+        start_lesson,
+        use_file_host,
+        failing_imports,
+    )
+
+
 @pytest.mark.integration
-def test_first_command_waits_only_for_what_it_needs(engine_folder: Path) -> None:
-    source = lessons.find("election").tree.text
-    imports = "from raftviz.server.single_user import Host"
-    found = evaluate(engine_folder, f"start_lesson({source!r})", imports, start_lesson)
+def test_trimmed_engine_covers_every_import_of_the_room_code(under_pyodide: Any) -> None:
+    """If this fails, add the standard module to `RARE_MODULES`, or keep the package in `room_files`."""
+    *failures, control = under_pyodide["failures"]
+    assert failures == [] and "tomllib" in control
+
+
+@pytest.mark.integration
+def test_engine_runs_a_lesson_and_a_sandbox_as_python_does(under_pyodide: Any, source: str) -> None:
+    assert under_pyodide["runs"] == use_file_host(source)
+
+
+@pytest.mark.integration
+def test_first_command_waits_only_for_what_it_needs(under_pyodide: Any) -> None:
+    found = dict(under_pyodide["start"])
     unneeded = {"importlib.resources", "raftviz.course.lessons.record", "raftviz.explore"}
     assert unneeded.isdisjoint(found.pop("modules"))
     assert found == {

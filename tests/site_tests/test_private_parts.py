@@ -13,7 +13,7 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.reload import LessonFiles
 from raftviz.server.core import sources
 from raftviz.server.http.site import WHEEL_NAME, Site
-from raftviz.site import build, engine
+from raftviz.site import build, engine, render
 from raftviz.site.lesson_copies import copy_for_site
 from raftviz.site.routes import RENDERED, Contents
 from tests.conventions.files import ROOT
@@ -96,6 +96,10 @@ def test_package_and_engine_have_the_builtin_solutions_only_on_request(
     monkeypatch.setattr(engine, "archive", archive)
     monkeypatch.setattr(build, "check_tools", lambda _: None)
     monkeypatch.setattr(build, "lecture_engine", lambda _: "")
+    # The other pages and the practice questions would take most of the time.
+    routes = {name: RENDERED[name] for name in ("challenges.replay", "pages.lectures")}
+    monkeypatch.setattr(render, "RENDERED", routes)
+    monkeypatch.setattr(build, "KINDS", {})
     out = tmp_path / "site"
     build.build_site(out, solutions=solutions, questions=1, only=["two-leaders"])
 

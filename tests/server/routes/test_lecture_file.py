@@ -18,6 +18,7 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.core.proxy import Deployment
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.simulation import Simulation, session
+from tests.campaigns import sweep
 from tests.conventions.files import ROOT
 from tests.server.offline_files import baked, lecture_file, only_page, pages, sources
 from tests.server.publishing_helpers import SAMPLE, browser, post
@@ -200,7 +201,7 @@ def test_events_of_all_predictions_are_limited_together() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("language", ["en", "zh"])
+@pytest.mark.parametrize("language", sweep("zh", "en"))
 def test_default_plan_is_small_and_its_students_copy_has_no_note(language: str) -> None:
     names = [each["lesson"] for each in lecture_plans(language)[0]["lectures"][0]["lessons"]]
     client = course()
