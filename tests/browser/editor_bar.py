@@ -2,6 +2,8 @@
 
 from playwright.sync_api import Locator, Page
 
+from tests.server.process import Server
+
 
 def menu_item(page: Page, menu: str, item: str) -> Locator:
     """Open a menu, such as "Open" or "Share", and return one of its items."""
@@ -21,3 +23,10 @@ LATEST_DRAFT = "JSON.parse(localStorage.getItem('raftviz:open-lesson'))?.text"
 def latest_draft(page: Page) -> str:
     """Return the text that an editor last saved in the page's browser."""
     return str(page.evaluate(LATEST_DRAFT))
+
+
+def store_lessons(page: Page, server: Server, texts: list[str]) -> None:
+    """Put lessons under My lessons, which is much quicker than loading the editor."""
+    page.goto(f"{server.url}/healthz")
+    stored = {"version": 1, "lessons": texts}
+    page.evaluate("list => localStorage.setItem('raftviz:lessons', JSON.stringify(list))", stored)

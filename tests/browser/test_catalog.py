@@ -4,6 +4,7 @@ import json
 import re
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
 from raftviz.course import challenges, lessons
@@ -34,7 +35,15 @@ def open_chapters(page: Page) -> list[str]:
     return names
 
 
-def test_lessons_can_be_searched_and_filtered(context: Contexts, server: Server) -> None:
+def assert_only_home_scripts(asked: list[str]) -> None:
+    """Check that the requested URLs have none of a room's code."""
+    scripts = [url for url in asked if re.search(r"\.js\b", url)]
+    own = re.compile("-raftviz-(home|demo|site|old_browser)")
+    assert [url for url in scripts if not own.search(url)] == []
+    assert [url for url in asked if "socket.io" in url] == []
+
+
+def test_lessons_can_be_searched(context: Contexts, server: Server) -> None:
     page = context().new_page()
     asked: list[str] = []
     page.on("request", lambda request: asked.append(request.url))
@@ -48,9 +57,6 @@ def test_lessons_can_be_searched_and_filtered(context: Contexts, server: Server)
     page.keyboard.press("/")
     field, found = page.get_by_role("searchbox"), page.locator("#found")
     expect(field).to_be_focused()
-    field.fill("选举 figure 8")
-    lesson_links = page.locator('#results .course-link[href^="/lesson/"]')
-    expect(lesson_links.first).to_have_attribute("href", "/lesson/figure-8")
     field.fill("electon")
     expect(page.locator('#results [href="/lesson/election"]')).to_be_visible()
     for text, path in (
@@ -77,6 +83,21 @@ def test_lessons_can_be_searched_and_filtered(context: Contexts, server: Server)
     expect(field).to_be_focused()
     expect(page.locator(".chapter:visible")).to_have_count(len(chapters()) - 1)
     assert open_chapters(page) == ["chapter-core"]
+    assert_only_home_scripts(asked)
+
+
+@pytest.mark.proof
+def test_search_mixes_languages_and_keeps_its_level_in_another_language(
+    context: Contexts, server: Server
+) -> None:
+    page = context().new_page()
+    asked: list[str] = []
+    page.on("request", lambda request: asked.append(request.url))
+    page.goto(f"{server.url}/?lang=en")
+    field = page.get_by_role("searchbox")
+    field.fill("选举 figure 8")
+    lesson_links = page.locator('#results .course-link[href^="/lesson/"]')
+    expect(lesson_links.first).to_have_attribute("href", "/lesson/figure-8")
 
     page.goto(f"{server.url}/?level=beginner")
     everything = [*lessons.library(), *challenges.builtin().values()]
@@ -90,10 +111,7 @@ def test_lessons_can_be_searched_and_filtered(context: Contexts, server: Server)
     expect(page).to_have_url(re.compile("level=beginner.*q=split"))
     expect(page.get_by_role("link", name="选票瓜分", exact=True).first).to_be_visible()
     expect(field).to_have_value("split")
-    scripts = [url for url in asked if re.search(r"\.js\b", url)]
-    own = re.compile("-raftviz-(home|demo|site|old_browser)")
-    assert [url for url in scripts if not own.search(url)] == []
-    assert [url for url in asked if "socket.io" in url] == []
+    assert_only_home_scripts(asked)
 
 
 def test_step_is_looked_up_from_a_lesson_without_changing_where_to_resume(
@@ -120,6 +138,7 @@ def test_step_is_looked_up_from_a_lesson_without_changing_where_to_resume(
     expect(page.locator("#resume")).to_have_attribute("href", "/lesson/election?step=3")
 
 
+@pytest.mark.proof
 def test_slow_search_does_not_show_its_results_after_a_later_one(
     context: Contexts, server: Server
 ) -> None:

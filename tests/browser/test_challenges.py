@@ -38,6 +38,7 @@ def expect_offer(room: Room, in_pane: bool, in_menu: bool) -> None:
     expect(menu.locator(offers)).to_have_count(int(in_menu))
 
 
+@pytest.mark.proof
 def test_stored_solution_is_offered_only_in_the_students_own_attempt(
     open_room: OpenRoom, server: Server
 ) -> None:
@@ -93,8 +94,6 @@ def test_make_it_happen_by_clicks_then_hand_in_the_solution(
     download.value.save_as(file := tmp_path / "solution.json")
     commands = json.loads(file.read_text("utf-8"))["commands"]
     assert challenges.verify(challenges.builtin()["two-leaders"], commands).solved
-    stored = download_in_new_tab(page, f"{server.url}/challenge/two-leaders")
-    assert stored == file.read_text("utf-8")
 
     page.goto(f"{server.url}/#challenges")
     card = page.locator('[data-challenge="two-leaders"]')
@@ -104,6 +103,26 @@ def test_make_it_happen_by_clicks_then_hand_in_the_solution(
     room.button("Reset my progress").click()
     assert page.evaluate("localStorage.getItem('raftviz:practice')") is None
     expect(card).not_to_contain_text("Solved")
+    kept = page.evaluate("JSON.parse(localStorage['raftviz:challenges'])['two-leaders']")
+    assert kept["best"]["solution"]["commands"] == commands
+
+
+@pytest.mark.proof
+def test_solution_outlasts_a_reset_and_its_file_opens_as_a_replay(
+    open_room: OpenRoom, server: Server, tmp_path: Path
+) -> None:
+    room = open_room("/challenge/two-leaders")
+    page = room.page
+    for node, verb in [("node1", "Isolate"), ("node2", "Time out"), ("node2", "Write here")]:
+        move(room, node, verb)
+    with page.expect_download() as download:
+        room.press("Download solution")
+    download.value.save_as(file := tmp_path / "solution.json")
+    stored = download_in_new_tab(page, f"{server.url}/challenge/two-leaders")
+    assert stored == file.read_text("utf-8")
+
+    page.goto(f"{server.url}/#challenges")
+    room.button("Reset my progress").click()
     assert download_in_new_tab(page, f"{server.url}/challenge/two-leaders") == stored
     after_reset = page.evaluate("localStorage['raftviz:challenges']")
     page.locator("#saved summary").click()
@@ -118,6 +137,7 @@ def test_make_it_happen_by_clicks_then_hand_in_the_solution(
     )
 
 
+@pytest.mark.proof
 def test_break_it_by_clicks_with_a_pause_and_a_reset(open_room: OpenRoom) -> None:
     room = open_room("/challenge/skip-the-log-check")
     press(room, "Crash leader")

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
 from raftviz.course import lessons
@@ -22,6 +23,7 @@ def open_template(page: Page, server: Server) -> None:
     expect(page.get_by_text(GOOD)).to_be_visible()
 
 
+@pytest.mark.proof
 def test_draft_is_edited_validated_saved_and_opened(
     context: Callable[..., BrowserContext], server: Server, tmp_path: Path
 ) -> None:
@@ -93,6 +95,7 @@ def test_draft_is_edited_validated_saved_and_opened(
     expect(solved).to_be_visible()
 
 
+@pytest.mark.proof
 def test_sandbox_run_can_be_exported_as_a_lesson(
     open_room: Callable[..., Room],
 ) -> None:
@@ -137,6 +140,32 @@ def test_sandbox_run_can_be_exported_as_a_lesson(
     with editor.context.expect_page() as opened:
         editor.get_by_role("button", name="Try the challenge").click()
     expect(opened.value.get_by_text("Make node2 the leader").first).to_be_visible()
+
+
+def test_exercise_is_solved_by_typing_in_the_yaml_view(
+    context: Callable[..., BrowserContext], server: Server
+) -> None:
+    page = context().new_page()
+    page.goto(f"{server.url}/edit?exercise=elect-node3")
+    page.get_by_role("button", name="leader: expected node3, got none").click()
+    expect(page.get_by_role("textbox", name="Lesson source (YAML)")).to_be_focused()
+    page.get_by_text("settle", exact=True).click()
+    page.keyboard.press("End")
+    for command in ("timeout: node3", "settle: true"):
+        page.keyboard.press("Enter")
+        page.keyboard.insert_text(command)
+        page.keyboard.press("Escape")  # If the completion list has opened, Enter would accept it.
+    as_challenge = page.get_by_role("link", name="Try it as a challenge")
+    expect(as_challenge).to_have_attribute("href", "/challenge/elect-node3")
+    expect(page.get_by_role("link", name="Next exercise: Cause a split vote")).to_be_visible()
+
+    # The fixture fails the test if typing over a selection logs a console error.
+    page.keyboard.press("Control+A")
+    page.keyboard.type("id: a")
+    expect(page.locator(".cm-line")).to_have_text(["id: a"])
+    page.keyboard.press("Enter")
+    page.keyboard.press("Control+Space")
+    expect(page.get_by_text("list the ids of the lessons to take next")).to_be_visible()
 
 
 def test_snippets_run_and_a_flat_question_shows_its_corrected_block(

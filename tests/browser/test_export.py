@@ -11,6 +11,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
 from raftviz.course import lessons
@@ -271,6 +272,7 @@ def fork(room: Room) -> None:
     room.wait_until_idle()
 
 
+@pytest.mark.proof
 def test_exported_session_can_be_reopened(
     open_room: Open, context: Callable[..., BrowserContext], server: Server, tmp_path: Path
 ) -> None:
@@ -311,7 +313,9 @@ def test_saved_run_lacks_an_undone_branch_and_opens_again_over_itself(
     sheet = dialog(room)
     choose(sheet, "Format", "Session")
     file = save(sheet, "Session", tmp_path)
-    assert (room.model("branches.length"), len(json.loads(file.read_bytes())["branches"])) == (3, 2)
+    saved = json.loads(file.read_bytes())
+    assert (room.model("branches.length"), len(saved["branches"])) == (3, 2)
+    assert saved["moment"]["event"] == room.model("seq")
 
     for _ in range(2):
         with room.page.expect_event("load"):
@@ -358,7 +362,8 @@ def test_long_session_opens_from_its_file(
         )
         harness.request(Do({"write": {"key": "x", "value": value, "to": "node1"}}, None))
     file = tmp_path / "long.json"
-    file.write_text(json.dumps(harness.room.save(None)["session"], indent=1))
+    moment = {"branch": "main", "event": harness.room.active.last - 1}
+    file.write_text(json.dumps({**harness.room.save(None)["session"], "moment": moment}, indent=1))
     page = context().new_page()
     page.goto(server.url)
     page.locator("#session-file").set_input_files(file)
@@ -366,6 +371,7 @@ def test_long_session_opens_from_its_file(
     expect(page.get_by_text("connected", exact=True)).to_be_attached()
     back.wait_until_open()
     assert back.model("last") == harness.room.active.last
+    assert back.model("seq") == moment["event"]
     assert back.model("session.replayed") == {"differs": []}
 
 
@@ -391,6 +397,7 @@ def open_link(guest: BrowserContext, link: str) -> Room:
     return room
 
 
+@pytest.mark.proof
 def test_links_open_the_same_moment(
     open_room: Open, context: Callable[..., BrowserContext]
 ) -> None:

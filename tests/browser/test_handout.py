@@ -179,6 +179,7 @@ def test_handout_link_does_not_rejoin_the_class_of_its_tab(context, server):
     assert teacher.model("room") != taught
 
 
+@pytest.mark.proof
 def test_answers_need_the_teacher_key_and_students_get_no_handout(context, start_server):
     server = start_server(RAFTVIZ_TEACHER_KEY="open sesame")
     visitor = Room(context().new_page())

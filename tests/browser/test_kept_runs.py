@@ -4,8 +4,10 @@ import json
 import re
 import signal
 from collections.abc import Callable
+from contextlib import closing
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
 from tests.browser.classroom import close_dialog, dispatch, start_class, teach_dialog
@@ -23,6 +25,7 @@ def enter_key(page: Page) -> None:
     expect(page.locator("#teacher-key")).to_have_count(0)
 
 
+@pytest.mark.proof
 def test_teacher_finds_the_runs_of_a_class_in_another_browser(
     context: Callable[..., BrowserContext], start_server: Callable[..., Server], tmp_path: Path
 ) -> None:
@@ -76,6 +79,38 @@ def test_teacher_finds_the_runs_of_a_class_in_another_browser(
     page.get_by_role("button", name="Delete run").click()
     expect(rows).to_have_count(2)
     expect(rows.first.get_by_role("button", name="Open")).to_be_focused()
+
+
+def test_report_opens_and_deletes_a_run_after_a_restart(
+    context: Callable[..., BrowserContext], start_server: Callable[..., Server], tmp_path: Path
+) -> None:
+    settings = {"RAFTVIZ_DATA": str(tmp_path), "RAFTVIZ_TEACHER_KEY": KEY}
+    server = start_server(port=5562, **settings)
+    with closing(Client(server, Authorization=f"Bearer {KEY}")) as teacher:
+        teacher.open(sandbox={"nodes": 3})
+        teacher.request_ok("teach", {"on": True})
+        teacher.request_ok("do", {"command": {"crash": "node2"}})
+        teacher.request_ok("goto", {"lesson": "election"})
+        teacher.request_ok("do", {"command": {"crash": "node2"}})
+        teacher.request_ok("end")
+    server.stop(signal.SIGKILL)
+    server = start_server(port=server.port, **settings)
+
+    page = context(viewport=LAPTOP).new_page()
+    page.goto(f"{server.url}/teacher?next=/teach")
+    enter_key(page)
+    page.locator("#class-list").get_by_role("link", name="Report").click()
+    rows = page.locator(".report-runs li")
+    expect(rows).to_have_text([re.compile(each) for each in ("Sandbox", "Experiment")])
+    with page.expect_popup() as popup:
+        rows.last.get_by_role("button", name="Open").click()
+    popup.value.wait_for_url(re.compile("/run"))
+    Room(popup.value).wait_for("model.branch === 'b1'")
+    popup.value.close()
+    rows.first.get_by_role("button", name="Delete…").click()
+    page.get_by_role("button", name="Delete run").click()
+    expect(rows).to_have_count(1)
+    expect(rows.get_by_role("button", name="Open")).to_be_focused()
 
 
 def test_class_needs_the_key_again_without_the_sign_in(

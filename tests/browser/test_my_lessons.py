@@ -2,9 +2,10 @@
 
 from urllib.parse import quote
 
+import pytest
 from playwright.sync_api import expect
 
-from tests.browser.editor_bar import lesson_menu_item, menu_item
+from tests.browser.editor_bar import lesson_menu_item, menu_item, store_lessons
 
 STEPS = "steps: [{elect: node1}, {write: C1, reaches: node2}]"
 
@@ -111,15 +112,14 @@ def test_browser_history_of_a_field_never_edits_another_lesson(context, server):
 
 def test_long_list_on_the_teach_page_ends_in_a_partly_visible_row(context, server):
     page = context().new_page()
-    page.goto(f"{server.url}/glossary")
-    stored = {"version": 1, "lessons": [f"title: Week {week}" for week in range(10)]}
-    page.evaluate("list => localStorage.setItem('raftviz:lessons', JSON.stringify(list))", stored)
+    store_lessons(page, server, [f"title: Week {week}" for week in range(10)])
     page.goto(f"{server.url}/teach")
     button = page.get_by_role("button", name="Teach Week 9")
     expect(button).to_be_in_viewport(ratio=0.3)
     expect(button).not_to_be_in_viewport(ratio=0.9)
 
 
+@pytest.mark.proof
 def test_tab_keeps_its_lesson_across_a_reload_and_opens_a_link(context, server):
     browser = context()
     first, second = browser.new_page(), browser.new_page()
@@ -136,3 +136,14 @@ def test_tab_keeps_its_lesson_across_a_reload_and_opens_a_link(context, server):
         second.goto(f"{server.url}/teach")
         lesson_menu_item(second, name, "Present").click()
         expect(second).to_have_title(f"{name} · raftviz")
+
+
+def test_teach_page_presents_the_chosen_lesson(context, server):
+    page = context().new_page()
+    texts = [
+        f"id: {day.lower()}\ntitle: {day}\nsummary: A.\n{STEPS}" for day in ("Friday", "Monday")
+    ]
+    store_lessons(page, server, texts)
+    page.goto(f"{server.url}/teach")
+    lesson_menu_item(page, "Monday", "Present").click()
+    expect(page).to_have_title("Monday · raftviz")

@@ -10,7 +10,7 @@ from playwright.sync_api import BrowserContext, Page, expect
 from raftviz.course import lessons
 from tests.browser.axe import axe_violations
 from tests.browser.classroom import PHONE, close_dialog, dispatch, join, press_forward, teach_dialog
-from tests.browser.editor_bar import lesson_menu_item, menu_item
+from tests.browser.editor_bar import lesson_menu_item, menu_item, store_lessons
 from tests.browser.room import Room
 from tests.server.process import Server
 from tests.server.sockets.classes import ELECT, LEADER, SECRET, SPOILER, source
@@ -19,9 +19,12 @@ Contexts = Callable[..., BrowserContext]
 BUILT_IN = "When the leader crashes"
 
 
-def write_lesson(page: Page, server: Server, title: str, node: str = "node1") -> None:
-    source = f"id: {title.lower()}\ntitle: {title}\nsteps: [{{elect: {node}}}]"
-    page.goto(f"{server.url}/edit#yaml={quote(source)}")
+def lesson_text(title: str, node: str = "node1") -> str:
+    return f"id: {title.lower()}\ntitle: {title}\nsummary: A lesson.\nsteps: [{{elect: {node}}}]"
+
+
+def write_lesson(page: Page, server: Server, title: str, node: str) -> None:
+    page.goto(f"{server.url}/edit#yaml={quote(lesson_text(title, node))}")
     expect(page.get_by_label("Lesson title")).to_have_value(title)
 
 
@@ -32,8 +35,7 @@ def add(page: Page, title: str) -> None:
 
 def customize(page: Page, server: Server) -> None:
     """Put together a lecture of Monday, a built-in lesson and Friday."""
-    for title in ("Monday", "Friday"):
-        write_lesson(page, server, title)
+    store_lessons(page, server, [lesson_text(title) for title in ("Friday", "Monday")])
     page.goto(f"{server.url}/teach")
     for box in page.get_by_role("table").get_by_role("checkbox").all():
         box.set_checked(box.get_attribute("value") == "leader-crash")

@@ -3,12 +3,15 @@
 import json
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
 from raftviz.course.practice.catalog import KINDS
 from tests.browser.layout import PHONE
 from tests.browser.lesson_review import review_lesson
+from tests.browser.pool import PAGE_OPTIONS
 from tests.browser.room import Room
+from tests.campaigns import sweep
 from tests.server.process import Server
 
 
@@ -45,16 +48,18 @@ def test_practice_mistakes_are_asked_in_another_tab_until_they_are_correct(
     expect(other.locator("#review")).to_be_hidden()
 
 
+@pytest.mark.parametrize(
+    ("key", "viewport"),
+    sweep(("open sesame", PHONE), ("none", PAGE_OPTIONS["viewport"])),
+    ids=["withheld answers on a phone", "public answers on a laptop"],
+)
 def test_lesson_mistakes_are_asked_again_in_turn(
-    open_room: Callable[..., Room], server: Server
+    open_room: Callable[..., Room],
+    start_server: Callable[..., Server],
+    key: str,
+    viewport: dict[str, int],
 ) -> None:
-    room = open_room("/lesson/election?review=yes")
+    url = start_server(RAFTVIZ_TEACHER_KEY=key).url
+    room = open_room("/lesson/election?review=yes", url=url, viewport=viewport)
     room.expect_step(1)  # An unfinished lesson has no review.
-    review_lesson(room, server.url)
-
-
-def test_lesson_mistakes_are_asked_again_on_a_phone_although_answers_are_withheld(
-    open_room: Callable[..., Room], start_server: Callable[..., Server]
-) -> None:
-    url = start_server(RAFTVIZ_TEACHER_KEY="open sesame").url
-    review_lesson(open_room("/lesson/election", url=url, viewport=PHONE), url)
+    review_lesson(room, url)

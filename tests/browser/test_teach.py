@@ -231,6 +231,7 @@ def test_unchecked_lessons_leave_the_plan_and_its_length(server: Server, context
     assert open_projector(page).model("classroom.plan") == [last.input_value()]
 
 
+@pytest.mark.proof
 def test_second_section_gets_a_class_of_its_own(start_server, context: Context) -> None:
     server = start_server(port=0)  # The page would list the shared server's other classes.
     page = context().new_page()

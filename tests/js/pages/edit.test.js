@@ -1,4 +1,4 @@
-/** Checks that the editor's page loses no lesson. The server never answers a check. */
+/** Checks that the editor's page loses no lesson, and what it shows of a check. Only `check` answers one. */
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -6,13 +6,14 @@ import { EditorView } from '@codemirror/view';
 import { Socket } from 'socket.io-client';
 import { rememberTaught } from '../../../static/js/saved/taught_rooms.js';
 import { t } from '../../../static/js/lib/i18n.js';
-import { readExercise } from '../../../static/js/saved/draft.js';
+import { readExercise, storeExercise } from '../../../static/js/saved/draft.js';
 import { readLatestDraft } from '../../../static/js/saved/latest_draft.js';
 import { readMyLessons } from '../../../static/js/saved/my_lessons.js';
 import { GRAMMAR, WORDS } from '../english.js';
 import { useHappyDom } from '../happy_dom.js';
 import { createStorage, listedTexts, openTab } from '../saved/own_lessons.js';
 import { test } from '../suite.js';
+import { until } from '../until.js';
 
 const lesson = (title) => `title: ${title}\nsteps:\n  - title: Start\n`;
 const [STARTER, MONDAY, FRIDAY] = ['Starter', 'Monday', 'Friday'].map(lesson);
@@ -31,10 +32,19 @@ const viewShown = () =>
 
 let pageCount = 0;
 
-/** Opens the YAML view with `MONDAY` as the saved draft. The user declines every question. */
-async function openPage(context) {
+const EXERCISES = [
+  { id: 'first', title: 'Exercise' },
+  { id: 'second', title: 'Another exercise' },
+];
+
+/**
+ * Opens the YAML view with `MONDAY` as the saved draft. The user declines every question.
+ * @param {{url?: string, prepare?: () => void}} [options] `prepare` runs just before the page loads.
+ */
+async function openPage(context, { url = '/edit', prepare = () => {} } = {}) {
   context.mock.timers.enable({ apis: ['setTimeout'] });
   useHappyDom();
+  window.history.replaceState(null, '', url);
   Object.assign(globalThis, {
     localStorage: createStorage(),
     history: window.history,
@@ -52,10 +62,11 @@ async function openPage(context) {
   document.documentElement.lang = 'en';
   document.body.innerHTML = BODY;
   document.body.popover = null;
-  byId('open').dataset.examples = JSON.stringify({ lessons: [], exercises: [{ id: 'first', title: 'Exercise' }] });
+  byId('open').dataset.examples = JSON.stringify({ lessons: [], exercises: EXERCISES });
   byId('steps-bar').dataset.starter = STARTER;
   byId('steps').dataset.grammar = JSON.stringify(GRAMMAR);
   openTab().open(MONDAY, 'import');
+  prepare();
   // The query makes Node run the module again.
   await import(`../../../static/js/pages/edit.js?page=${(pageCount += 1)}`);
   const view = EditorView.findFromDOM(byId('code').shadowRoot.querySelector('.cm-editor'));
@@ -75,6 +86,13 @@ async function openPage(context) {
       document.querySelector('[popover]').showPopover();
       [...document.querySelectorAll('[popover] button')].find((each) => each.textContent === label).click();
     },
+    /** Ends the pause after the last edit, and answers the check of the text with `response`. */
+    async check(response) {
+      fetch.mock.mockImplementationOnce(async () => Response.json(response));
+      window.setTimeout.mock.calls.at(-1).arguments[0]();
+      await until(() => byId('state').dataset.state !== 'checking');
+    },
+    line: () => view.state.doc.lineAt(view.state.selection.main.head).number,
     fillStorage() {
       localStorage.setItem = () => assert.fail('full');
     },
@@ -332,4 +350,71 @@ test('a second click starts no second class while the first is opening', async (
   void teachDraft(MONDAY);
   await new Promise(setImmediate);
   assert.equal(connect.mock.callCount(), 1);
+});
+
+const PASSED = { ok: true, failures: [], warnings: [], lines: [3], session: { lesson: { steps: [{}] } }, events: [] };
+
+test('errors are listed with their lines, and keep a lesson from being presented until they are fixed', async (context) => {
+  const page = await openPage(context);
+  const shown = () => [byId('state').textContent, byId('present').disabled, byId('preview-note').hidden];
+  const passed = [t('edit.good', { count: 1 }), false, true];
+  await page.check(PASSED);
+  assert.deepEqual(shown(), passed);
+
+  page.type('stpes: 1');
+  await page.check({ ok: false, error: {}, errors: [2, 4].map((line) => ({ line, message: 'unknown key `stpes`' })) });
+  assert.deepEqual(shown(), [t('edit.errors', { count: 2 }), true, false]);
+  assert.equal(byId('preview-note').textContent, t('edit.stale'));
+  const problem = byId('problems').querySelector('button');
+  assert.equal(problem.textContent, `${t('edit.line', { line: 2 })}unknown key stpes`);
+  problem.click();
+  assert.equal(page.line(), 2);
+
+  byId('undo').click();
+  await page.check(PASSED);
+  assert.deepEqual(shown(), passed);
+});
+
+test('a file that is too large leaves the lesson open, and Download saves its text', async (context) => {
+  const page = await openPage(context);
+  const files = [new File(['#'.repeat(1_000_000)], 'big.yaml')];
+  window.dispatchEvent(Object.assign(new window.Event('drop'), { dataTransfer: { files } }));
+  await until(() => byId('kept').textContent);
+  assert.match(byId('kept').textContent, /1000 KB/);
+  await page.check(PASSED);
+  const save = context.mock.method(URL, 'createObjectURL', () => '#file');
+  byId('share-menu').showPopover();
+  byId('share-menu').querySelector('button:last-child').click();
+  assert.equal(await save.mock.calls[0].arguments[0].text(), MONDAY);
+});
+
+test('only a challenge can be tried, in a new tab', async (context) => {
+  const page = await openPage(context);
+  await page.check(PASSED);
+  assert.equal(byId('try').hidden, true);
+  page.type('# Now a challenge');
+  await page.check({ ...PASSED, challenge: { ok: true, moves: 1 } });
+  assert.deepEqual([byId('state').textContent, byId('try').hidden], [t('edit.challenge.good', { count: 1 }), false]);
+  byId('try').click();
+  assert.equal(open.mock.calls[0].arguments[0], '/draft');
+});
+
+test('an exercise opens with the work that was saved for it', async (context) => {
+  const page = await openPage(context, { url: '/edit?exercise=first', prepare: () => storeExercise('first', FRIDAY) });
+  await until(page.text);
+  assert.equal(page.text(), FRIDAY);
+});
+
+test("a reload keeps the tab's own lesson, and a link opens another without a reload", async (context) => {
+  function editInAnotherTab() {
+    const ownStorage = sessionStorage;
+    openTab().open(FRIDAY, 'import');
+    Object.assign(globalThis, { sessionStorage: ownStorage });
+  }
+  const page = await openPage(context, { prepare: editInAnotherTab });
+  assert.equal(page.text(), MONDAY);
+  history.replaceState(null, '', `#yaml=${encodeURIComponent(lesson('Linked'))}`);
+  window.dispatchEvent(new window.Event('hashchange'));
+  await until(() => page.text() !== MONDAY);
+  assert.match(page.text(), /title: Linked/);
 });

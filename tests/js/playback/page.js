@@ -51,8 +51,8 @@ function mountViews(dispatch) {
  * @param {Awaited<ReturnType<typeof import('./network.js').createNetwork>>} network
  * @param {string} name
  * @param {{sandbox?: object, lesson?: string, draft?: string, room?: string, token?: string, position?: object,
- *   session?: object, tab?: object}} address A new sandbox, a lesson, a lesson's source, a saved run or an open room.
- *   After a reload, it has the page's saved position and its tab.
+ *   session?: object, query?: object, tab?: object}} address A new sandbox, a lesson, a lesson's source, a saved run or
+ *   an open room, with the step, branch and event in its `query`. After a reload, it has the page's saved position and its tab.
  * @param {{speed?: object|null, reducesMotion?: boolean, inactivityTimeout?: number, adaptLink?: Function}} [settings]
  *   Without a speed, the page chooses its own. `adaptLink` takes the network's link and `whenLeft`, and returns the room's.
  */
@@ -65,7 +65,7 @@ export function openPage(network, name, { tab = createTab(), ...address }, setti
 function loadPage(
   network,
   name,
-  { sandbox, lesson: lessonId, draft, session, position = null, tab, ...address },
+  { sandbox, lesson: lessonId, draft, session, position = null, query = {}, tab, ...address },
   settings,
 ) {
   const {
@@ -90,8 +90,8 @@ function loadPage(
   const changed = () => void (dirty = true);
   const context = { store, player, lessonPlayer, uiState, now: network.now, changed };
   const followed = {
-    asked: { kind: sandbox ? 'sandbox' : lessonId ? 'lesson' : draft ? 'draft' : 'room' },
-    event: () => null,
+    asked: { kind: sandbox ? 'sandbox' : lessonId ? 'lesson' : draft ? 'draft' : 'room', ...query },
+    event: () => (query.event ? Number(query.event) : null),
     speed,
     cursors: createCursors(player, lessonPlayer, store),
     autosave: { scheduleSave: noop, save: noop, onRoomGone: noop },

@@ -93,3 +93,10 @@ for (const [classroom, title] of [
     assert.deepEqual(texts('#teach-title'), [t(title)]);
   });
 }
+
+test('a class without teacher access links to the sign-in, which returns to the class', async (context) => {
+  await setUp(context, OPEN, { byTeacher: false });
+  assert.equal(all('header a')[0]?.getAttribute('href'), '/teacher?next=%2Froom%2Fabc');
+  await setUp(context, OPEN, { byTeacher: true });
+  assert.deepEqual(texts('header a'), []);
+});
