@@ -59,7 +59,10 @@ settings.load_profile("raftviz")
 ONE_PROCESS = "--renderer-process-limit=1"
 """Runs a context's pages in one renderer process, which reuses its compiled scripts."""
 
-NO_OPTIMIZER = "--js-flags=--max-optimized-bytecode-size=0 --no-maglev --liftoff-only"
+NO_OPTIMIZER = (
+    "--js-flags=--max-optimized-bytecode-size=0 --no-maglev"
+    " --no-wasm-tier-up --no-wasm-dynamic-tiering"
+)
 """Pages in tests are too short-lived to repay V8's optimizing compilers, even the one for WebAssembly."""
 
 DISABLED_FEATURES = (

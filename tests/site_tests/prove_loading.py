@@ -28,6 +28,9 @@ COVERED = """panel => {
     .map((each) => each.outerHTML.slice(0, 100));
 }"""
 
+SKIP_WAIT = "button => button.getAnimations().forEach((each) => (each.currentTime = 10_000))"
+"""Script that skips ten seconds, because an animation shows Cancel only during a slow start."""
+
 STARTED_BY = {
     "/sandbox/": None,
     "/challenge/elect-node3/": None,
@@ -57,7 +60,8 @@ def test_progress_blocks_no_control_and_can_be_canceled(
     panel = page.locator("[data-engine=loading]")
     expect(panel).to_have_css("position", "fixed")
     assert panel.evaluate(COVERED) == []
-    expect(panel.get_by_role("button")).to_be_in_viewport(ratio=1, timeout=10_000)
+    panel.locator("button").evaluate(SKIP_WAIT)
+    expect(panel.get_by_role("button")).to_be_in_viewport(ratio=1)
     panel.get_by_role("button").click()
     expect(panel).to_be_hidden()
 

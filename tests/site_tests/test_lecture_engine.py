@@ -55,6 +55,8 @@ def imports_in(node: ast.AST) -> Iterator[ast.Import | ast.ImportFrom]:
     for child in ast.iter_child_nodes(node):
         if isinstance(child, ast.Import | ast.ImportFrom):
             yield child
+        elif isinstance(child, ast.expr):
+            continue  # Most nodes are in expressions, which contain no statements.
         elif not (isinstance(child, ast.If) and ast.unparse(child.test) in NEVER_IN_A_BROWSER):
             yield from imports_in(child)
 

@@ -15,6 +15,7 @@ from zipfile import ZipFile
 import pytest
 from flask.testing import FlaskClient
 
+from raftviz.cli import main
 from raftviz.course import challenges, lessons
 from raftviz.course.lessons.material.exercises import exercise_file, exercises
 from raftviz.server.content import library, wheel
@@ -120,7 +121,9 @@ def test_only_the_key_gets_solutions_and_notes(monkeypatch: pytest.MonkeyPatch) 
 
 
 @pytest.mark.slow
-def test_students_package_grades_and_serves_like_the_complete_one(tmp_path: Path) -> None:
+def test_students_package_grades_and_serves_like_the_complete_one(
+    tmp_path: Path, capsysbinary: pytest.CaptureFixture[bytes]
+) -> None:
     package = visit(GeneratedKey(lambda: KEY)).get(URL).data
     assert private_parts(package) == set()
     installed, handed_in = tmp_path / "installed", tmp_path / "solutions"
@@ -137,10 +140,11 @@ def test_students_package_grades_and_serves_like_the_complete_one(tmp_path: Path
         (blank := tmp_path / f"{name}.yaml").write_text(exercise_file(exercise, "en"))
         assigned.append(f"--challenge={blank}")
     for folder, options in ((handed_in, []), (exercises_in, assigned)):
-        grade = [sys.executable, "-m", "raftviz", "grade", str(folder), *options]
-        grades = subprocess.check_output(grade, cwd=installed)
+        grade = ["grade", str(folder), *options]
+        grades = subprocess.check_output([sys.executable, "-m", "raftviz", *grade], cwd=installed)
         assert grades.count(b",solved,") == len(list(folder.iterdir()))
-        assert grades == subprocess.check_output(grade, cwd=sources.WEB)
+        assert main(grade) == 0
+        assert grades == capsysbinary.readouterr().out
     served = subprocess.check_output([sys.executable, "-c", SERVE_WITHOUT_SOLUTIONS], cwd=installed)
     assert served == package
 
