@@ -36,7 +36,7 @@ function createPage(welcome, options) {
   const context = { store, player, lessonPlayer, uiState, room, now: () => 0, changed() {}, dispatch };
   const actions = withLessonActions(context, createHandlers(context, { leaveCompare() {} }));
   const classroom = withClassActions(
-    { ...context, ...options, showDialog() {}, later: (call) => timers.push(call) },
+    { ...context, showDialog() {}, ...options, later: (call) => timers.push(call) },
     {
       ...actions.handlers,
       outcome: ({ step }) => lessonPlayer.show(step, [], store.journal().now(), 0),
