@@ -11,6 +11,13 @@ from tests.server.process import Client, Server
 
 SMALL_PHONE = {"viewport": {"width": 390, "height": 664}, "has_touch": True, "is_mobile": True}
 
+SHOWS_OWN_CHOICE = """() => {
+  const box = (selector) => document.querySelector(selector).getBoundingClientRect();
+  const own = box('li:has(> [data-mine])');
+  return own.top >= box('#class-question').bottom - 1 && own.bottom <= box('.class-question-ends').top + 1;
+}"""
+"""Returns whether the student's choice and its explanation are between the heading and the status."""
+
 _IS_OPEN = "model.connection === 'open'"
 _HIDDEN_CHOICES = """() => [...document.querySelectorAll('button.class-choice')].filter((choice) => {
     const { left, top, bottom } = choice.getBoundingClientRect();

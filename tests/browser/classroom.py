@@ -9,6 +9,13 @@ from tests.server.process import Server
 
 PHONE = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True}
 
+_SKIP_TIME = """(ms) => {
+  const [now, requestFrame] = [performance.now.bind(performance), requestAnimationFrame];
+  performance.now = () => now() + ms;
+  window.requestAnimationFrame = (draw) => requestFrame((time) => draw(time + ms));
+}"""
+"""Advances one document's clock. Playwright's clock would make the context unfit for later tests."""
+
 
 def teach_dialog(room: Room) -> Locator:
     """Return the "Start a class" dialog, which has another title during a class."""
@@ -20,7 +27,7 @@ def start_class(context: BrowserContext, server: Server, path: str) -> tuple[Roo
     teacher = Room(context.new_page())
     teacher.page.goto(server.url + path)
     teacher.wait_until_open()
-    teacher.press("Teach")
+    dispatch(teacher, type="teach")
     return teacher, teach_dialog(teacher).locator(".teach-code").inner_text()
 
 
@@ -60,14 +67,10 @@ def project(room: Room) -> None:
 
 
 def join(page: Page, server: Server, code: str) -> Room:
-    """Join a class by entering its code on the home page."""
-    page.goto(server.url)
-    page.locator("#join-code").fill(code)  # By id, to work in any language.
-    page.keyboard.press("Enter")
-    page.wait_for_url("**/room/*")
-    expect(page.locator("[data-node-line]").first).to_be_attached()
+    """Join a class by its code, and wait for the room."""
+    page.goto(f"{server.url}/join?code={code}")
     room = Room(page)
-    room.wait_for("model.connection === 'open'")
+    room.wait_for("model.connection === 'open' && document.querySelector('[data-node-line]')")
     return room
 
 
@@ -84,7 +87,7 @@ def forward_button(remote: Room) -> Locator:
 def press_forward(remote: Room, label: str) -> None:
     """Press the remote's main button once it has `label`, skipping the guard after the last press."""
     expect(forward_button(remote).locator("strong")).to_have_text(with_any_move(label))
-    remote.page.clock.fast_forward(400)
+    remote.page.evaluate(_SKIP_TIME, 400)
     forward_button(remote).click()
 
 

@@ -4,7 +4,8 @@ from collections.abc import Callable
 
 from playwright.sync_api import BrowserContext, expect
 
-from tests.browser.ballot import SMALL_PHONE, open_ballot
+from tests.browser.ballot import SHOWS_OWN_CHOICE, SMALL_PHONE, open_ballot
+from tests.browser.classroom import expect_class_bar
 from tests.server.process import Server
 
 Context = Callable[..., BrowserContext]
@@ -23,6 +24,33 @@ def test_choices_are_in_view_or_announced(context: Context, server: Server) -> N
         more.page.touchscreen.tap(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
         expect(more).to_be_hidden()
         assert "F" not in ballot.hidden_choices()
+
+
+def test_own_choice_is_in_view_after_the_reveal(context: Context, server: Server) -> None:
+    with open_ballot(context(**SMALL_PHONE), server, lesson="election") as ballot:
+        page = ballot.student.page
+        ballot.teacher.press("go", step=2)
+        page.locator(".class-choice[data-letter=C]").tap()
+        expect(page.get_by_text("Answer C received")).to_be_visible()
+        ballot.teacher.press("reveal")
+        expect(page.locator(".class-reason:visible")).to_have_count(3)
+        page.wait_for_function(SHOWS_OWN_CHOICE)
+
+
+def test_student_looks_around_and_follows_the_teacher_again(
+    context: Context, server: Server
+) -> None:
+    with open_ballot(context(**SMALL_PHONE), server, lesson="leader-crash") as ballot:
+        teacher, student = ballot.teacher, ballot.student
+        teacher.press("go", step=0)
+        student.overflow("Look around on your own")
+        expect_class_bar(student, "You are exploring on your own")
+        student.press("Next step")
+        teacher.press("go", step=2)
+        student.wait_for("model.classroom.teacherPosition.step === 2")
+        student.expect_step(2)
+        student.press("Follow the teacher")
+        student.expect_step(3)
 
 
 def test_private_copy_stays_in_the_class(context: Context, server: Server) -> None:

@@ -6,6 +6,7 @@ import signal
 from collections.abc import Callable
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import BrowserContext, expect
 
 from tests.browser.classroom import (
@@ -30,6 +31,7 @@ def teach(context: Context, server: Server, path: str) -> tuple[Room, str]:
     return teacher, code
 
 
+@pytest.mark.proof
 def test_lecture_from_join_code_to_summary(
     context: Context, start_server: Callable[..., Server], tmp_path: Path
 ) -> None:
@@ -98,6 +100,7 @@ def test_lecture_from_join_code_to_summary(
         student.wait_for("model.ended")
 
 
+@pytest.mark.proof
 def test_student_and_teacher_can_leave_and_rejoin_the_class(
     context: Context, server: Server
 ) -> None:
@@ -142,6 +145,14 @@ def test_student_and_teacher_can_leave_and_rejoin_the_class(
     expect(student.page.get_by_role("alertdialog")).to_contain_text("The class has ended")
 
 
+def test_home_page_leads_the_teacher_back_to_the_class(context: Context, server: Server) -> None:
+    teacher, code = start_class(context(), server, "/sandbox?nodes=3&play=no")
+    teacher.page.goto(server.url)
+    teacher.page.get_by_text("Your room is still open").get_by_role("link").click()
+    expect(teacher.page.locator(".class-code:visible")).to_have_text(code)
+
+
+@pytest.mark.proof
 def test_vote_is_confirmed_only_after_a_killed_server_returns(
     context: Context, start_server: Callable[..., Server], tmp_path: Path
 ) -> None:
@@ -206,6 +217,7 @@ def test_student_without_the_teacher_key_gets_feedback(
     expect(room.page.locator(".feedback")).to_have_text(feedback)
 
 
+@pytest.mark.proof
 def test_report_offers_answers_after_a_vote_and_saves_them_once(
     context: Context, start_server: Callable[..., Server], tmp_path: Path
 ) -> None:

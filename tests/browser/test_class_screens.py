@@ -3,13 +3,13 @@
 import re
 import signal
 from collections.abc import Callable
-from functools import partial
 from pathlib import Path
 
 import pytest
 from playwright.sync_api import BrowserContext, Locator, expect
 
 from tests.browser.axe import axe_violations
+from tests.browser.ballot import SHOWS_OWN_CHOICE
 from tests.browser.classroom import (
     PHONE,
     close_dialog,
@@ -68,9 +68,14 @@ def solve(student: Room) -> None:
 def test_class_runs_on_three_screens_and_survives_a_killed_server(
     context: Context, start_server: Callable[..., Server], tmp_path: Path
 ) -> None:
-    context = partial(context, reduced_motion="no-preference")  # Presses then interrupt animations.
-    server = start_server(port=5520, RAFTVIZ_DATA=str(tmp_path))
-    laptop = context(viewport={"width": 1280, "height": 720}, permissions=CLIPBOARD)
+    settings = {"RAFTVIZ_DATA": str(tmp_path), "RAFTVIZ_TEACHER_KEY": "open sesame"}
+    server = start_server(port=5520, **settings)
+    laptop = context(
+        viewport={"width": 1280, "height": 720},
+        permissions=CLIPBOARD,
+        reduced_motion="no-preference",  # Presses then interrupt animations.
+    )
+    laptop.request.post(f"{server.url}/teacher", form={"key": "open sesame"})
     projector, code = start_class(laptop, server, LESSON)
     projector.press("Show pairing code")
     projector.press("Copy pairing link")
@@ -81,22 +86,30 @@ def test_class_runs_on_three_screens_and_survives_a_killed_server(
     expect(projector.button("Copy pairing link")).to_have_count(0)
     project(projector)
     expect(projector.page.locator(".projector-join")).to_contain_text(code)
-    ann, bob = students = [join(context(**PHONE).new_page(), server, code) for _ in range(2)]
+    ann = Room(context(**PHONE).new_page())
+    ann.page.goto(server.url)
+    ann.page.locator("#join-code").fill(code)
+    ann.page.keyboard.press("Enter")
+    bob = join(context(**PHONE).new_page(), server, code)
+    students = (ann, bob)
     everyone = (projector, remote, ann, bob)
     expect(projector.page.locator(".projector-join")).to_contain_text("2 connected")
 
-    def restart_server(running: Server) -> Server:
+    def kill(running: Server) -> None:
         running.stop(signal.SIGKILL)
         for screen in everyone:
             screen.wait_for("model.connection === 'reconnecting'")
-        restarted = start_server(port=running.port, RAFTVIZ_DATA=str(tmp_path))
+
+    def restart(killed: Server) -> Server:
+        restarted = start_server(port=killed.port, **settings)
         for screen in everyone:
             screen.wait_for("model.connection === 'open'")
         return restarted
 
     # The poll: only the remote shows the tally.
     press_forward(remote, "Start")
-    for step in range(1, projector.model(FIRST_QUESTION) + 1):
+    question = projector.model(FIRST_QUESTION)
+    for step in range(1, question + 1):
         press_forward(remote, "Next step")
         projector.wait_for(f"model.step === {step}")
     order = lettered(projector)
@@ -117,14 +130,22 @@ def test_class_runs_on_three_screens_and_survives_a_killed_server(
         expect(screen.page.get_by_text("Discuss with a neighbor")).to_be_visible()
         expect(screen.page.locator(revealing)).to_have_count(0)
     vote(ann, right)
-    server = restart_server(server)
-    vote(bob, right)
+    kill(server)
+    choice = bob.page.locator(f".class-choice[data-letter={right}]")
+    choice.tap()
+    expect(bob.page.locator(".class-answered")).to_contain_text("has not been submitted")
+    expect(choice).to_have_css("border-top-style", "dashed")
+    server = restart(server)
+    expect(bob.page.get_by_text(f"Answer {right} received")).to_be_visible()
+    expect(choice).to_have_css("border-top-style", "solid")
     expect(status(projector)).to_have_text("2 of 2 answered")
+    assert bob.model(f"lesson.steps[{question}].ask.answer") is None
     press_forward(remote, "Reveal answer")
     for screen in (projector, ann, bob):
         counts = screen.page.locator(f"[data-mark=right][data-letter={right}] .class-count")
         expect(counts).to_have_text(["50%", "100%"])
         assert lettered(screen) == order
+    bob.wait_for(f"model.lesson.steps[{question}].ask.why")
     assert axe_violations(projector.page) == []
     assert axe_violations(bob.page) == []
 
@@ -135,7 +156,8 @@ def test_class_runs_on_three_screens_and_survives_a_killed_server(
     expect(status(projector)).to_contain_text("0 of 2 solved")
     solve(ann)
     expect(status(projector)).to_contain_text("1 of 2 solved")
-    restart_server(server)
+    kill(server)
+    restart(server)
     solve(bob)
     expect(status(projector)).to_contain_text("2 of 2 solved")
     remote.button("Replay on projector").first.click()
@@ -154,8 +176,9 @@ def test_class_runs_on_three_screens_and_survives_a_killed_server(
     expect(report).to_contain_text("Round 2: 2 answers, 100% correct")
     expect(report).to_contain_text("Solved by 2 students")
     expect(report).to_contain_text(f"Answer {wrong}: ")
+    expect(remote.button("Download answers (CSV)")).to_be_focused()
     with remote.page.expect_download() as download:
-        remote.press("Download answers (CSV)")
+        remote.page.keyboard.press("Enter")
     assert "Make node3 the leader" in Path(download.value.path()).read_text("utf-8-sig")
     remote.press("End class…")
     remote.press("End class")
@@ -211,8 +234,11 @@ def test_keyboard_runs_the_class_from_the_projector(context: Context, server: Se
     expect(projector.button("Present")).to_be_hidden()
     press("Escape")
     expect(projector.button("Present")).to_be_visible()
+    projector.press("Back to lesson")
+    student.expect_step(question + 2)
 
 
+@pytest.mark.proof
 def test_teacher_lets_the_class_act_after_a_reveal(context: Context, server: Server) -> None:
     projector, code = start_class(context(), server, "/lesson/election")
     with projector.page.expect_popup() as popup:
@@ -311,6 +337,7 @@ def test_projector_survives_a_write_during_a_question_and_a_change_of_lesson(
     student.wait_for("model.session.lesson?.id === 'partition'")
 
 
+@pytest.mark.proof
 def test_remote_shows_and_reveals_an_answer_without_students(
     context: Context, server: Server
 ) -> None:
@@ -356,6 +383,7 @@ def test_pairing_code_is_never_on_a_projected_screen(context: Context, server: S
     expect_no_pairing()
 
 
+@pytest.mark.proof
 def test_phone_shows_its_own_choice_and_a_skipped_poll_is_answered_on_every_screen(
     context: Context, server: Server
 ) -> None:
@@ -370,13 +398,7 @@ def test_phone_shows_its_own_choice_and_a_skipped_poll_is_answered_on_every_scre
     vote(student, "C")
     press_forward(remote, "Reveal answer")
     expect(student.page.locator(".class-reason:visible")).to_have_count(3)
-    student.page.wait_for_function(
-        """() => {
-          const box = (selector) => document.querySelector(selector).getBoundingClientRect();
-          const own = box('li:has(> [data-mine])');
-          return own.top >= box('#class-question').bottom - 1 && own.bottom <= box('.class-question-ends').top + 1;
-        }"""
-    )
+    student.page.wait_for_function(SHOWS_OWN_CHOICE)
 
     press_forward(remote, "Next step")
     student.wait_for("model.classroom.question?.step === 3")
@@ -390,7 +412,7 @@ def test_phone_shows_its_own_choice_and_a_skipped_poll_is_answered_on_every_scre
         expect(screen.page.locator(RIGHT_CHOICE)).to_be_visible()
 
 
-@pytest.mark.sweep
+@pytest.mark.proof
 @pytest.mark.parametrize("revealer", ["remote", "projector"])
 def test_student_who_did_not_vote_sees_only_revealed_answers_on_return(
     context: Context, server: Server, revealer: str
@@ -428,7 +450,7 @@ def test_student_who_did_not_vote_sees_only_revealed_answers_on_return(
 
 
 def test_sandbox_class_survives_reopening_its_screens(context: Context, server: Server) -> None:
-    teacher, code = start_class(context(cold=True), server, "/sandbox?play=yes")
+    teacher, code = start_class(context(), server, "/sandbox?play=yes")
     close_dialog(teacher)
     url = f"{server.url}/room/{teacher.model('room')}"
     student = join(context(**PHONE).new_page(), server, code).page
@@ -447,7 +469,7 @@ def test_sandbox_class_survives_reopening_its_screens(context: Context, server: 
     teacher.page.goto(f"{url}?screen=projector")
     expect(teacher.page.locator("[data-screen=projector][data-activity=vote]")).to_be_attached()
 
-    teacher.page.route("**/class*.css*", lambda _: None)  # The styles never arrive.
+    teacher.page.route("**/*-class.css*", lambda _: None)  # The styles never arrive.
     teacher.page.goto(f"{url}?screen=remote", wait_until="commit")
     expect(teacher.page.locator("html[data-screen=remote]")).to_be_attached()
     expect(teacher.page.locator("#desk")).to_be_hidden()

@@ -1,11 +1,13 @@
 """A class whose file is corrected, and a question that is presented without the teacher key."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.classroom import close_dialog, dispatch, join, start_class
 from tests.server.sockets.classes import ELECT, LEADER, source
 
 
+@pytest.mark.proof
 def test_reload_brings_a_corrected_file_to_the_class(context, start_server, tmp_path):
     file = tmp_path / "mine.yaml"
     file.write_text(source(ELECT, LEADER), "utf-8")

@@ -12,7 +12,7 @@ from tests.server.sockets.classes import ELECT, source
 
 @pytest.mark.parametrize("is_full_screen", [False, True])
 def test_presenter_window_stays_and_shows_the_new_notes(context, server, is_full_screen):
-    teacher, _ = start_class(context(cold=True), server, "/lesson/election")
+    teacher, _ = start_class(context(), server, "/lesson/election")
     close_dialog(teacher)
     page, room = teacher.page, teacher.model("room")
     with page.expect_popup() as popup:

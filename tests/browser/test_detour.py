@@ -5,15 +5,17 @@ import signal
 from collections.abc import Callable
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import BrowserContext, expect
 
 from raftviz import Simulation
 from raftviz.simulation import session
-from tests.browser.classroom import PHONE, close_dialog, dispatch, start_class
+from tests.browser.classroom import PHONE, close_dialog, dispatch, join, start_class
 from tests.browser.room import Room
 from tests.server.process import Server
 
 
+@pytest.mark.proof
 def test_class_returns_to_its_poll_after_detours_and_a_restart(
     context: Callable[..., BrowserContext], start_server: Callable[..., Server], tmp_path: Path
 ) -> None:
@@ -79,6 +81,54 @@ def test_class_returns_to_its_poll_after_detours_and_a_restart(
     student.wait_for("model.nodes.length === 7")
     remote.button("Back to the lesson").click()
     expect_poll()
+
+
+def test_rules_the_picker_and_the_settings_each_start_a_detour(
+    context: Callable[..., BrowserContext], server: Server
+) -> None:
+    laptop = context(viewport={"width": 1366, "height": 650})
+    teacher, code = start_class(laptop, server, "/lesson/why-majority?step=2")
+    close_dialog(teacher)
+    page = teacher.page
+
+    def expect_detour(number: int) -> None:
+        expect(page.locator("body")).to_have_attribute("data-detour", str(number))
+        teacher.wait_until_open()
+
+    teacher.overflow("Change a rule…")
+    expect_detour(1)
+    page.locator(".rules-pane textarea").fill("votes >= 2")
+    page.keyboard.press("Enter")
+    expect_detour(2)
+    teacher.wait_for("model.session.options.rules.wins === 'votes >= 2' && model.seq > 1")
+    teacher.press("Find a failure")
+    page.get_by_role("button", name="Watch it").click()
+    expect_detour(3)
+    expect(page.locator(".finding-story [aria-current]")).to_contain_text("votes (2)")
+    student = join(context(**PHONE).new_page(), server, code)
+    expect(student.nodes("leader")).not_to_have_count(2)
+    teacher.press("Continue")
+    expect(student.nodes("leader")).to_have_count(2)
+
+    dispatch(teacher, type="project", on=True)
+    page.locator(".projector-return").click()
+    for screen in (teacher, student):
+        screen.wait_for("model.step === 1 && model.classroom.question?.open")
+    student.page.close()
+
+    dispatch(teacher, type="project", on=False)
+    dispatch(teacher, type="chooseLesson")
+    expect(page.locator(".class-picks [aria-current]").first).to_be_in_viewport()
+    expect(teacher.button("Open a sandbox")).to_be_focused()
+    page.get_by_role("combobox", name="Nodes").select_option("4")
+    teacher.button("Open a sandbox").click()
+    expect_detour(4)
+    teacher.wait_for("model.seq > 1 && model.nodes.length === 4")
+    page.locator("#cluster-button").click()
+    page.get_by_role("radio", name="3").check()
+    page.locator(".sandbox-submit button").click()
+    expect_detour(5)
+    assert teacher.model("nodes.length") == 3
 
 
 def test_class_that_began_in_a_sandbox_follows_a_file_and_returns(

@@ -4,6 +4,7 @@ import signal
 from collections.abc import Callable
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import BrowserContext, expect
 
 from tests.browser.axe import axe_violations
@@ -27,10 +28,16 @@ def expect_lesson(room: Room, lesson: str) -> None:
     room.wait_for(f"model.lesson?.id === '{lesson}' && model.step === 0")
 
 
+@pytest.mark.parametrize("restarts", [False, pytest.param(True, marks=pytest.mark.proof)])
 def test_lecture_keeps_its_class_and_its_report(
-    context: Callable[..., BrowserContext], start_server: Callable[..., Server], tmp_path: Path
+    context: Callable[..., BrowserContext],
+    server: Server,
+    start_server: Callable[..., Server],
+    tmp_path: Path,
+    restarts: bool,
 ) -> None:
-    server = start_server(port=5540, RAFTVIZ_DATA=str(tmp_path))
+    if restarts:
+        server = start_server(port=5540, RAFTVIZ_DATA=str(tmp_path))
     laptop = context(viewport={"width": 1280, "height": 720})
     projector, remote = Room(laptop.new_page()), Room(laptop.new_page())
     student = Room(context(**PHONE).new_page())
@@ -69,11 +76,12 @@ def test_lecture_keeps_its_class_and_its_report(
         expect_lesson(screen, "one-value")
     expect(projector.page.locator(".projector-code")).to_contain_text(code[-4:])
 
-    server.stop(signal.SIGKILL)
-    start_server(port=server.port, RAFTVIZ_DATA=str(tmp_path))
-    for screen in (projector, remote, student):
-        screen.page.reload()
-        expect_lesson(screen, "one-value")
+    if restarts:
+        server.stop(signal.SIGKILL)
+        start_server(port=server.port, RAFTVIZ_DATA=str(tmp_path))
+        for screen in (projector, remote, student):
+            screen.page.reload()
+            expect_lesson(screen, "one-value")
     forward("Next step")
     student.expect_step(2)
     poll()

@@ -17,6 +17,7 @@ from tests.browser.classroom import (
     start_class,
 )
 from tests.browser.room import Room
+from tests.campaigns import sweep
 from tests.server.process import Server
 
 FAILING_WEBSOCKET = """WebSocket = class extends WebSocket {
@@ -51,7 +52,7 @@ def test_remote_hides_the_projected_text_until_z_shows_it(context, server) -> No
     remote.wait_for("!model.pictureOnly")
 
 
-@pytest.mark.parametrize("language", ["en", "zh"])
+@pytest.mark.parametrize("language", sweep("zh", "en"))
 def test_remote_without_the_key_reveals_a_prediction_while_a_copy_waits(
     context: Callable[..., BrowserContext], start_server: Callable[..., Server], language: str
 ) -> None:

@@ -18,6 +18,7 @@ def from_network(url: str) -> str:
     return url.replace("127.0.0.1", "phone.localhost")
 
 
+@pytest.mark.proof
 def test_class_continues_after_a_restart_during_a_poll(
     context: Callable[..., BrowserContext], tmp_path: Path, request: pytest.FixtureRequest
 ) -> None:
