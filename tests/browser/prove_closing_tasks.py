@@ -22,7 +22,7 @@ from tests.browser.live_page import open_item
 from tests.browser.room import Room
 from tests.live_file import write_live_file
 
-SHORT_CASE = "test_closing_tasks_can_be_done[flp]"
+SHORT_CASE = "test_closing_tasks_can_be_done[same-partition]"
 
 
 EVENTS = """(count) => Array.from({ length: count }, (_, at) => raftviz.store.journal().event(at + 1))
