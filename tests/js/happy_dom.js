@@ -1,6 +1,6 @@
 // A DOM with selectors, events and forms, for views that need more than fake_dom.js. It has no layout and no CSS.
 
-import { Window } from 'happy-dom';
+import { GlobalWindow } from 'happy-dom';
 
 const never = () => 0;
 
@@ -20,7 +20,8 @@ export const closeWindows = () => Promise.all(openWindows.splice(0).map((window)
 
 /** Installs an empty page as the globals, in which every observed element is 1000 by 700 px. */
 export function useHappyDom() {
-  const window = new Window({ url: 'http://localhost/' });
+  // A plain `Window` would create a V8 context for its page's scripts, which no test runs.
+  const window = new GlobalWindow({ url: 'http://localhost/' });
   openWindows.push(window);
   const names = 'document location innerWidth innerHeight CSS MutationObserver Node Element HTMLElement PointerEvent';
   for (const name of `${names} HTMLInputElement SVGElement SVGGElement SVGRectElement`.split(' ')) {

@@ -2,13 +2,14 @@
 
 import assert from 'node:assert/strict';
 
-import { test } from '../suite.js';
+import { sampleOf, test } from '../suite.js';
 import { checkSequence } from './checks.js';
 
 /** Enough for every protocol with three and five nodes, and for one cluster of nine. */
-const SEQUENCES = 7;
+const SEEDS = [0, 1, 2, 3, 4, 5, 6];
 
-for (let seed = 0; seed < SEQUENCES; seed += 1) {
+// The sample has every protocol, every size and a class.
+for (const seed of sampleOf(SEEDS, [4, 5, 6])) {
   test.slow(`the page's words stay true while sequence ${seed} plays`, async () => {
     const { report } = await checkSequence(seed);
     assert.ok(!report, report);

@@ -30,7 +30,7 @@ const byKey = ({ say }) => ({ text: say?.[0] });
 
 /** Opens a sandbox with a leader, and listens to its live region. */
 async function listen(readSuggestion, readSituation) {
-  const room = await openRoom({ sandbox: { nodes: 5, seed: 1 } });
+  const room = await openRoom({ sandbox: { nodes: 5, seed: 1 } }, { views: ['suggestion'] });
   const region = { textContent: '' };
   const timers = [];
   const announcer = createAnnouncer(

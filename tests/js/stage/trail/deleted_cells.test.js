@@ -10,7 +10,7 @@ import { cardOf, columnsFor, createSceneCache, regionsFor } from '../../../../st
 import { accessibleName } from '../../../../static/js/stage/node_description.js';
 import { event } from '../../recorded.js';
 import { LESSONS } from '../../lessons.js';
-import { test } from '../../suite.js';
+import { sampleOf, test } from '../../suite.js';
 import { LAYOUTS, flatten, modelsOf } from '../card/lesson_cards.js';
 
 const FULL = { card: { shape: 'full', width: 282, height: 170 } };
@@ -130,10 +130,13 @@ function faultsOf(card, deleted) {
   ].filter(Boolean);
 }
 
+/** These delete entries in every protocol with a log, beside a violation, and from a long log. */
+const DELETING_LESSONS = ['figure-8', 'log-repair', 'reordered-appends', 'promises', 'breaking-paxos', 'breaking-zab'];
+
 test.slow('in every lesson, a deleted entry is shown once, inside its slot and with text', async () => {
   const faults = [];
   let count = 0;
-  for (const lesson of LESSONS) {
+  for (const lesson of sampleOf(LESSONS, DELETING_LESSONS)) {
     for await (const model of modelsOf(lesson)) {
       if (model.aside || model.screen.hidden.includes('logs')) continue;
       const { start, end } = model.lesson.steps[model.step];

@@ -46,9 +46,10 @@ function playLive() {
   );
 }
 
+/** Creates a stage in a parent of its own. It searches its parent, which would be slow among other stages. */
 function mountStage() {
   const root = document.createElement('div');
-  document.body.append(root);
+  document.createElement('div').append(root);
   return { root, stage: createStage(root, never) };
 }
 

@@ -2,10 +2,12 @@
 
 import { execFileSync } from 'node:child_process';
 
-const PRELUDE = `import json, sys
+const PRELUDE = `import gc, json, sys
 from raftviz.course import lessons
 from raftviz.course.lessons.diagnostics.normalized_text import normalize_text
 from raftviz.errors import LessonError
+
+gc.set_threshold(500_000)  # Lessons allocate many objects but few cycles.
 
 def attempt(function, text):
     try:

@@ -132,16 +132,17 @@ test.slow('the form shows the same lesson in every spelling', () => {
 });
 
 test.slow('an edit keeps all comments, and changes only what it names, in every spelling', () => {
-  const cases = formTexts(SPELLINGS).flatMap((text) => EDITS.map(([edit, change]) => ({ text: edit(text), change })));
-  for (const { text } of cases) assert.deepEqual(commentsOf(text), commentsOf(LESSON), text);
-  const loaded = sampleOf(
-    cases,
-    cases.filter((_, index) => index % 7 === 0),
+  const pairs = formTexts(SPELLINGS).flatMap((text) => EDITS.map(([edit, change]) => ({ text, edit, change })));
+  // The sample still has every spelling and every edit.
+  const cases = sampleOf(
+    pairs,
+    pairs.filter((_, index) => index % 7 === 0),
   );
-  const texts = loaded.map(({ text }) => text);
+  const texts = cases.map(({ text, edit }) => edit(text));
+  for (const text of texts) assert.deepEqual(commentsOf(text), commentsOf(LESSON), text);
   evaluate('lessons.loads(text, "a").tree.value', texts).forEach((data, index) => {
     const expected = parse(LESSON);
-    loaded[index].change(expected);
+    cases[index].change(expected);
     // An answer is compared as text, so the form may quote it.
     for (const { steps = [] } of [data, expected]) {
       for (const { ask } of steps) if (ask) Object.assign(ask, { choices: `${ask.choices}`, answer: `${ask.answer}` });

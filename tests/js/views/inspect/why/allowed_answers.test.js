@@ -80,6 +80,12 @@ function assertAllowed(pairs) {
   assert.equal(formatPairs([...pairs].filter(([pair]) => !allowed.has(pair))).join('\n'), '');
 }
 
+/** Returns the first two and the last two events with each sentence. Most others are repeated heartbeats. */
+const fewOfEachSentence = (events) =>
+  [...Map.groupBy(events, ({ say }) => say[0]).values()].flatMap((alike) =>
+    alike.length > 4 ? [...alike.slice(0, 2), ...alike.slice(-2)] : alike,
+  );
+
 if (process.env.UPDATE === 'yes') {
   test.slow('the list of allowed answers is rewritten', async () => {
     writeFileSync(LIST, `${[HEADER, ...formatPairs(await collectPairs(LECTURE_RUNS))].join('\n')}\n`);
@@ -92,7 +98,8 @@ if (process.env.UPDATE === 'yes') {
   }
   for (const run of sampleOf(LECTURE_RUNS, SAMPLE_RUNS)) {
     test.slow(`every question about the run "${runName(run)}" gets an allowed answer`, async () => {
-      assertAllowed(await collectPairs([run]));
+      const chooseEvents = (events) => sampleOf(events, fewOfEachSentence(events));
+      assertAllowed(await collectPairs([run], (room) => iterAnswers(room, chooseEvents)));
     });
   }
 }

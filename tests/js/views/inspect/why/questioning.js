@@ -83,9 +83,12 @@ export async function* iterStateAnswers(room, stops) {
   }
 }
 
-/** Yields the answers about the state at each stop, and then about every event that has a sentence. */
-export async function* iterAnswers(room) {
+/**
+ * Yields the answers about the state at each stop, and then about every event that has a sentence.
+ * `chooseEvents` may reduce those events to a sample.
+ */
+export async function* iterAnswers(room, chooseEvents = (events) => events) {
   yield* iterStateAnswers(room, stopsOf(room.model()));
   const [ask, model] = [createAsker(room), room.model()];
-  for (const { seq, say } of model.events) if (say) yield ask({ kind: 'event', seq }, model);
+  for (const { seq } of chooseEvents(model.events.filter(({ say }) => say))) yield ask({ kind: 'event', seq }, model);
 }
