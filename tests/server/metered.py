@@ -72,7 +72,7 @@ class WorkMeter:
                 greenlet.settrace(switch_tracer)
                 self._on_switch()
 
-    def _on_call(self, *_: object) -> None:
+    def _on_call(self, _code: object, _offset: int) -> None:
         self.work += 1
 
     def _on_switch(self, *_: object) -> None:

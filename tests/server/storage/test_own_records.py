@@ -20,12 +20,19 @@ from raftviz.server.storage.redis_own_records import RedisRecordStore
 from raftviz.server.storage.sqlite_own_records import FILE_NAME, SqliteRecordStore
 from tests.errors import is_error
 from tests.server.own_records import INDEX, KEY, TEACHER, VERSIONS, upload
-from tests.server.process import DEADLINE, Server
+from tests.server.process import DEADLINE, RUN_APP, Server
 from tests.server.redis_helpers import RedisServer, open_client
 
 SAMPLES = Path(__file__).parents[2] / "fixtures" / "own_records"
 DAY = 86_400
 BOTH = ["sqlite", pytest.param("redis", marks=pytest.mark.integration)]
+
+SHORT_SYNCS = f"""
+from raftviz.server.storage import redis
+redis.SYNC_SECONDS = 0.01
+{RUN_APP}
+"""
+"""Script for a server that hardly waits for Redis to sync its writes to the drive."""
 
 
 @dataclass
@@ -257,7 +264,7 @@ def test_servers_on_two_ports_share_the_lessons_and_one_may_be_killed(
     if storage == "redis":
         redis_server = request.getfixturevalue("redis_server")
         redis_server.client.flushall()
-        settings["RAFTVIZ_REDIS_URL"] = redis_server.url
+        settings |= {"RAFTVIZ_REDIS_URL": redis_server.url, "script": SHORT_SYNCS}
     first, second = Server(port=0, **settings), Server(port=0, **settings)
     try:
         assert fetch(second, VERSIONS, upload("A"))["isStored"]
