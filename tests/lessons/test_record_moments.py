@@ -258,6 +258,7 @@ def assert_recorded(simulation: Simulation) -> None:
 SETUPS = list(product(registered(), ["auto", "manual"]))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "timers"), SETUPS)
 def test_short_run_is_repeated_and_told(protocol: str, timers: str) -> None:
     assert_recorded(seeded_run(protocol, timers, seed=1, actions=3))

@@ -302,6 +302,7 @@ def count_calls(run, index):
     return calls.count("call")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
 def test_caption_takes_about_as_many_calls_late_in_a_run(protocol):
     writes = [f"write: V{number}" for number in range(40)]
@@ -309,6 +310,7 @@ def test_caption_takes_about_as_many_calls_late_in_a_run(protocol):
     assert count_calls(run, -1) < 1.05 * count_calls(run, 3)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
 @pytest.mark.parametrize(
     ("fault", "repair"),

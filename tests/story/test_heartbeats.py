@@ -43,6 +43,7 @@ def test_summary_of_elections_tells_an_untold_timeout():
     assert blames(slow("raft", 3, 170, 0.2)).keys() == {"heartbeats.earlier"}
 
 
+@pytest.mark.slow
 @each_protocol
 @pytest.mark.parametrize("fault", ["crash", "pause", "disk", "isolate", "deaf", "timeout"])
 def test_heartbeats_are_not_blamed_if_something_else_is_wrong(protocol, fault):

@@ -250,6 +250,7 @@ def test_viewer_can_save_a_session_and_open_it_in_a_new_room(join: Join) -> None
     assert fresh["events"] == wire(simulation)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("file", "where", "hint"),
     [
