@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { toldMoments } from '../../../static/js/queries/run/moments.js';
 import '../../../static/js/views/tools/random_faults.js'; // Loaded now, so that the lazy import ends within a frame.
-import { sampleOf, test } from '../suite.js';
+import { test } from '../suite.js';
 import { lastOn, startPages } from './pages.js';
 
 const WRITE = { command: { write: { key: 'x', value: 9 } } };
@@ -97,7 +97,7 @@ test.slow(
 test.slow('each action of an experiment plays, whenever it comes', async (context) => {
   const room = await startPages(context);
   const page = await openLesson(room, 'partition', 2);
-  for (const value of sampleOf([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12], [1, 4, 8, 12])) {
+  for (let value = 1; value <= 12; value += 1) {
     await page.act('command', WRITE);
     await room.wait(value * 300);
     await page.act('command', { command: { write: { key: 'x', value } } });
