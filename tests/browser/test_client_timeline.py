@@ -1,5 +1,6 @@
 """The client history under the stage, in a lesson and in a challenge."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.axe import PHONE, axe_violations
@@ -18,6 +19,7 @@ def test_lesson_marks_the_conflicting_operations_on_a_phone(open_room: OpenRoom)
     expect(room.page.locator("#history li")).to_have_count(4)
 
 
+@pytest.mark.proof
 def test_challenge_draws_the_students_reads(open_room: OpenRoom) -> None:
     room = open_room("/challenge/new-then-old")
     operations = room.page.locator("#history li")

@@ -110,6 +110,19 @@ def test_automatic_client_retries_until_it_finds_the_leader(open_room: Open) -> 
     assert room.model("view.clients.ann.to") == leader_of(room)
 
 
+def test_form_of_a_refused_change_writes_and_resubmits_by_keyboard(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=3&seed=1&play=no")
+    room.do("timeout: 'node1'", "settle: true")
+    form = room.act("Add a node")
+    form.locator("[type=submit]").click()
+    form.get_by_text("Write x=1").press("Enter")
+    room.do("settle: true")
+    room.page.keyboard.press("Enter")
+    expect(form).to_be_hidden()
+    room.wait_for("model.events.some((event) => event.data.command?.add_node)")
+
+
+@pytest.mark.proof
 def test_refused_membership_change_offers_the_write_that_it_needs(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1&play=no")
     room.do("timeout: 'node1'", "settle: true")

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import Locator, expect
 
 from raftviz.course import lessons
@@ -45,6 +46,40 @@ def lower_sheet(room: Room) -> None:
     room.button("Expand panels (currently half open)").press("ArrowDown")
 
 
+def test_comparison_fits_keeps_the_focus_and_is_exported_and_shared(open_room: Open) -> None:
+    room = open_room("/lesson/partition?event=86&compare=paper")
+    page = room.page
+    room.wait_for("model.compare === 'paper'")
+    page.keyboard.press("s")
+    picture = page.locator("dialog[open] img")
+    expect(picture).to_have_attribute("alt", re.compile(r"node1: leader.* \| node1: follower"))
+    expect(picture).to_have_attribute("width", "2240")
+    page.keyboard.press("Escape")
+    page.locator("#share-button").click()
+    link = page.get_by_label("Link to this step", exact=True)
+    expect(link).to_have_value(re.compile(r"&event=86&compare=paper$"))
+    page.keyboard.press("Escape")
+    page.locator(".compare-skipped").click()
+    expect(page.locator("#compare-skipped li").first).to_be_visible()
+    page.keyboard.press("Escape")
+
+    choose = page.locator(".compare-bar").get_by_text("Compare with…")
+    choose.click()
+    page.locator("[data-what=paper]").click()
+    expect(choose).to_be_focused()
+
+    room.resize(390, 844)
+    lower_sheet(room)
+    assert_bar_is_usable(room)
+    room.resize(1280, 640)
+    logs = room.inspect("Logs")
+    expect(logs.locator("th[data-log=node3]")).to_be_in_viewport(ratio=1)
+    room.close_inspect()
+    page.keyboard.press("x")
+    expect(page.locator("#stage")).to_be_focused()
+
+
+@pytest.mark.proof
 def test_lesson_compared_with_plain_figure_2_rules(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=5&compare=paper")
     expect(other(room, "Basic Raft")).to_be_visible()

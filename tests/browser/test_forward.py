@@ -58,6 +58,7 @@ def test_healing_in_the_first_lesson_commits_the_write_on_simple_cards(open_room
     prompt = invitation.locator("p").inner_text()
     invitation.get_by_role("button").click()
     room.wait_for("model.trying")
+    room.evaluate("raftviz.dispatch({type: 'rate', value: 1})")
     room.tools().get_by_role("button", name="Heal").click()
     room.wait_for("Object.values(model.view.nodes).every((node) => node.stateMachine.x === 2)")
     hidden.remove("verdicts")  # Only the step hides them.

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.phone import open_on_phone
@@ -181,6 +182,29 @@ def test_partition_wall_can_be_dragged_and_healed(open_room: Open) -> None:
     expect(heal_button).to_be_hidden()
 
 
+def test_branches_are_reached_and_renamed_by_keyboard(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=3&seed=1")
+    page, keys = room.page, room.page.keyboard
+    room.do("crash: 'node2'")
+    keys.press("Control+z")
+    room.wait_for("model.branches.length === 2")
+    room.do("pause: 'node3'")
+    tree = room.branches()
+    views = page.locator(".tab-views:visible button:visible")
+    for control in (views.first, views.last, tree.locator("[aria-selected=true]")):
+        keys.press("Tab")
+        expect(control).to_be_focused()
+    keys.press("ArrowLeft")
+    expect(tree.locator("[data-branch=main]")).to_be_focused()
+    keys.press("Enter")
+    room.wait_for("model.view.nodes.node2.crashed")
+    field = page.locator(".branch-rename input")
+    field.fill("")
+    page.locator(".branch-rename button").click()
+    expect(field).to_be_focused()
+
+
+@pytest.mark.proof
 def test_undo_redo_and_branch_renaming(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1")
     watching = open_room(f"/room/{room.model('room')}")

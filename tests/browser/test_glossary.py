@@ -75,11 +75,13 @@ def test_search_leads_to_a_term_and_on_to_its_lesson_step(context, server):
     entry = page.locator(":target")
     expect(entry).to_contain_text(TERMS["split-brain"]["definition"])
     expect(page.locator(".glossary dt")).to_have_count(len(TERMS))
+    expect(page.get_by_role("searchbox")).to_have_id("term-search")
+    field = page.locator("#term-search")  # Each search by role is slow on this long page.
     for text, term in (("Split Brains", "split-brain"), ("sharding", "sharding")):
-        page.get_by_role("searchbox").fill(text)
+        field.fill(text)
         expect(page.locator(".glossary > :visible")).to_have_id(term)
-    page.get_by_role("searchbox").fill("zzz")
+    field.fill("zzz")
     expect(page.locator("#no-terms")).to_be_visible()
-    page.get_by_role("searchbox").fill("")
+    field.fill("")
     entry.get_by_role("link").click()
     expect(word(page, "split-brain")).to_be_visible()

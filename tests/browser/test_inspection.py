@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.browser.room import Room, elected
@@ -130,6 +131,26 @@ HELD = """
 """
 
 
+def test_log_table_follows_its_end_and_the_arrows_reach_its_start(open_room: Open) -> None:
+    room = elected(open_room, viewport={"width": 1280, "height": 600})
+    page = room.page
+    page.evaluate(WRITE, [0, 15])
+    room.do("advance: 200")
+    cells = room.log_entries("node1")
+    page.evaluate(WRITE, [15, 18])
+    room.do("advance: 200")
+    expect(cells.last).to_contain_text("k=17")
+    expect(cells.last).to_be_in_viewport(ratio=0.9)
+    assert cells.count() < 18
+    cells.last.focus()
+    for _ in range(room.model("view.nodes.node1.log.length") - 1):
+        page.keyboard.press("ArrowUp")
+        room.settle()
+    page.keyboard.press("Enter")
+    expect(heading(room, "at index 1?")).to_be_visible()
+
+
+@pytest.mark.proof
 def test_log_cells_are_reused_and_updated_after_a_seek(open_room: Open) -> None:
     room = elected(open_room)
     page = room.page

@@ -175,6 +175,7 @@ def test_viewer_sees_the_summary_and_can_open_a_private_sandbox(
     assert len(owner.model("branches")) == 1
 
 
+@pytest.mark.proof
 def test_predict_mode_works_in_lessons_and_sandboxes(open_room: Open) -> None:
     room = open_room("/lesson/election")
     room.page.keyboard.press("p")

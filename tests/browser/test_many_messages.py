@@ -2,6 +2,7 @@
 
 import json
 
+import pytest
 from playwright.sync_api import expect
 
 SLOW_NETWORK = (
@@ -19,6 +20,7 @@ def test_canvas_draws_the_messages_only_while_there_are_many(open_room):
     expect(canvas).to_be_hidden()
 
 
+@pytest.mark.proof
 def test_stop_at_the_limit_of_messages_offers_to_continue(open_room):
     room = open_room("/sandbox?nodes=9&seed=1&play=no")
     timeouts = json.dumps(dict.fromkeys(room.model("nodes"), 60_000))

@@ -121,6 +121,31 @@ def test_first_click_after_system_sleep_works(open_room: Open) -> None:
     expect(room.page.get_by_role("alert")).to_have_count(0)
 
 
+def test_viewers_return_button_covers_nothing_and_stays_put(open_room: Open) -> None:
+    teacher = elected(open_room)
+    viewer = open_room(f"/room/{teacher.model('room')}", reduced_motion="no-preference")
+    viewer.seek(0.1)
+    pill = viewer.page.locator("#past .back-to-now")
+    expect(pill).to_be_visible()
+    for name in ("Rows", "Inspect"):
+        viewer.button(name).click(trial=True)  # No invisible element covers it.
+    mouse = viewer.page.mouse
+    for width, height in ((390, 844), (844, 390)):
+        viewer.page.set_viewport_size({"width": width, "height": height})
+        pill.hover()  # Nothing covers it.
+        before = pill.bounding_box()
+        mouse.down()
+        pill.evaluate("pill => Promise.all(pill.getAnimations().map(each => each.finished))")
+        held = pill.bounding_box()
+        assert before is not None and held is not None
+        assert abs(held["y"] - before["y"]) < 2, "the button must not move while pressed"
+        mouse.move(5, 5)
+        mouse.up()
+    pill.click()
+    expect(pill).to_be_hidden()
+
+
+@pytest.mark.proof
 def test_viewer_sees_how_far_behind_it_is_and_can_jump_to_live(open_room: Open) -> None:
     teacher = elected(open_room)
     viewer = open_room(f"/room/{teacher.model('room')}", reduced_motion="no-preference")

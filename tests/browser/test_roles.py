@@ -13,9 +13,7 @@ from tests.browser.room import Room
 Open = Callable[..., Room]
 
 
-def test_exam_question_is_set_up_in_the_form_and_played_from_the_menus(
-    open_room: Open,
-) -> None:
+def test_exam_question_is_set_up_in_the_form(open_room: Open) -> None:
     room = open_room("/sandbox")
     page = room.page
     room.open_setup()
@@ -39,6 +37,14 @@ def test_exam_question_is_set_up_in_the_form_and_played_from_the_menus(
     room.submit_setup()
 
     expect(page.get_by_role("note")).to_contain_text("Unsafe quorums: 2 of 3 acceptors in phase 1")
+    assert room.model("view.options.proposers") == ["node1", "node2"]
+
+
+@pytest.mark.proof
+def test_exam_question_is_played_from_the_menus(open_room: Open) -> None:
+    roles = "proposers=node1,node2&acceptors=node3,node4,node5&learners="
+    room = open_room(f"/sandbox?protocol=paxos&nodes=5&{roles}&commit_quorum=1")
+    page = room.page
     room.do_to_node("node2", "Propose with ballot…")
     room.menu().get_by_label("ballot", exact=True).fill("1.5")
     room.menu().get_by_role("button", name="Propose", exact=True).click()

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.room import Room, elected
@@ -10,6 +11,20 @@ from tests.browser.room import Room, elected
 Open = Callable[..., Room]
 
 
+def test_violated_property_moves_to_the_top(open_room: Open) -> None:
+    room = open_room("/sandbox?nodes=3&seed=1&bugs=majority-minus-one")
+    room.do("timeout: 'node2'", "timeout: 'node3'")
+    room.evaluate("raftviz.dispatch({type: 'tab', id: 'panel-safety'})")
+    broken = room.page.locator(".lamp-row.broken")
+    expect(broken).to_be_visible()
+    # Election Safety is the first row anyway, so move it to the end of the markup.
+    broken.evaluate("row => row.parentElement.append(row)")
+    rows = room.page.locator(".lamp-row")
+    *others, top = rows.evaluate_all("all => all.map(row => row.getBoundingClientRect().top)")
+    assert top < min(others)
+
+
+@pytest.mark.proof
 def test_violated_property_is_listed_first_and_links_to_its_event(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=3&seed=1&bugs=majority-minus-one")
     room.inspect("Safety")

@@ -18,6 +18,7 @@ from tests.server.process import Server
 Open = Callable[..., Room]
 
 
+@pytest.mark.proof
 def test_five_nodes_play_and_elect(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=5&seed=3", reduced_motion="no-preference")
     expect(room.nodes("follower")).to_have_count(5)
@@ -178,6 +179,14 @@ def test_paxos_demo_is_suggested_on_a_projector(open_room: Open) -> None:
     expect(room.button("Run until chosen")).to_be_in_viewport()
 
 
+def test_start_over_passes_the_focus_to_propose(open_room: Open) -> None:
+    room = open_room("/sandbox?protocol=paxos&nodes=3&seed=1")
+    room.do("propose: {node: 'node1', value: 1}", "settle: true")
+    room.page.locator(".tools").get_by_text("Start over").click()
+    expect(room.page.locator("[data-tool=write]")).to_be_focused()
+
+
+@pytest.mark.proof
 def test_paxos_starts_over_once_a_value_is_chosen(open_room: Open) -> None:
     room = open_room("/sandbox?protocol=paxos&nodes=3&seed=1")
     room.page.evaluate("raftviz.dispatch({type: 'rate', value: 5})")

@@ -48,6 +48,7 @@ def length(room: Room) -> float:
     return float(room.model("timeWindow.p1 - raftviz.model().timeWindow.p0"))
 
 
+@pytest.mark.proof
 def test_navigation_between_steps_and_key_moments(open_room: Open) -> None:
     room = open_room("/lesson/partition")
     page, keys = room.page, room.page.keyboard
@@ -215,6 +216,7 @@ def test_lost_message_is_restored_when_seeking_back(open_room: Open) -> None:
     expect(cross).to_have_count(0)
 
 
+@pytest.mark.proof
 def test_late_joiner_can_load_earlier_events(open_room: Open) -> None:
     room = open_room("/sandbox?nodes=9&seed=1")
     while (last := room.model("last")) < 21_000:

@@ -36,7 +36,7 @@ export function useHappyDom() {
     requestAnimationFrame: never,
     ResizeObserver: class {
       constructor(callback) {
-        this.observe = () => callback([{ contentRect: { width: 1000, height: 700 } }]);
+        this.observe = (target) => callback([{ target, contentRect: { width: 1000, height: 700 } }]);
       }
       unobserve() {}
       disconnect() {}

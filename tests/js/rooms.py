@@ -112,8 +112,8 @@ def main() -> None:
                 response = record_script(**settings)
             case {"bugs": protocol}:
                 response = [describe_bug_run(run) for run in load_runs(protocol).values()]
-            case "server":
-                server, response = Server(library), None
+            case {"server": limits}:
+                server, response = Server(library, Limits(**limits)), None
             case {"now": now, "messages": messages}:
                 response = server.exchange(now, messages)
             case {"summarize": moments}:

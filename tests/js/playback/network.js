@@ -23,11 +23,11 @@ function createDelay(frames) {
 
 /**
  * Starts a server without rooms, and replaces the wall clock and the timers until `close` is called.
- * @param {{roundTrip?: number}} [options] The round trip is in ms, rounded up to whole frames. With 0, even a chain of
- *   requests is answered before the next frame.
+ * @param {{roundTrip?: number, limits?: object}} [options] The round trip is in ms, rounded up to whole frames. With 0,
+ *   even a chain of requests is answered before the next frame. `limits` replaces fields of the server's `Limits`.
  */
-export async function createNetwork({ roundTrip = FRAME } = {}) {
-  await request('server');
+export async function createNetwork({ roundTrip = FRAME, limits = {} } = {}) {
+  await request({ server: limits });
   const realTimers = { setTimeout, clearTimeout };
   const timers = new Map();
   const links = new Map();

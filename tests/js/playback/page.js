@@ -1,6 +1,7 @@
 // A room's page, with the views that make claims and those that have buttons.
 
 import { createDepartures } from '../../../static/js/controllers/departures.js';
+import { createDialogs } from '../../../static/js/controllers/dialogs.js';
 import { createPresence } from '../../../static/js/controllers/presence.js';
 import { createRunAutosave } from '../../../static/js/controllers/run_autosave.js';
 import { createSituationFetcher } from '../../../static/js/controllers/situation_fetcher.js';
@@ -46,6 +47,20 @@ function mountViews(dispatch) {
   return { root, views: [...views, { update: (model) => drawSides(model, layouts(model, STAGE_SIZE)) }] };
 }
 
+/** Creates only the views with these ids, in place of any earlier page's. `tabs` includes its panels. */
+function mountChosenViews(dispatch, ids) {
+  const root = document.createElement('div');
+  root.innerHTML = SKELETON;
+  const panels = ids.includes('tabs') ? [...root.querySelectorAll('#story, #state, #tabs [id]')] : [];
+  for (const each of root.querySelectorAll('[id]')) {
+    if (!ids.includes(each.id) && !panels.includes(each)) each.removeAttribute('id');
+  }
+  // Without the view of the tabs, nothing else would show the drawer's panels.
+  for (const each of root.querySelectorAll('.tabs, .panel')) each.hidden = false;
+  document.body.replaceChildren(root);
+  return { root, views: createViews(dispatch) };
+}
+
 /**
  * Opens a page.
  * @param {Awaited<ReturnType<typeof import('./network.js').createNetwork>>} network
@@ -53,8 +68,10 @@ function mountViews(dispatch) {
  * @param {{sandbox?: object, lesson?: string, draft?: string, room?: string, token?: string, position?: object,
  *   session?: object, query?: object, tab?: object}} address A new sandbox, a lesson, a lesson's source, a saved run or
  *   an open room, with the step, branch and event in its `query`. After a reload, it has the page's saved position and its tab.
- * @param {{speed?: object|null, reducesMotion?: boolean, inactivityTimeout?: number, adaptLink?: Function}} [settings]
+ * @param {{speed?: object|null, reducesMotion?: boolean, inactivityTimeout?: number, adaptLink?: Function,
+ *   views?: string[]}} [settings]
  *   Without a speed, the page chooses its own. `adaptLink` takes the network's link and `whenLeft`, and returns the room's.
+ *   With `views`, the page has the views with these ids instead of the usual ones, and the dialogs.
  */
 export function openPage(network, name, { tab = createTab(), ...address }, settings = {}) {
   const page = tab.run(() => loadPage(network, name, { ...address, tab }, settings));
@@ -73,6 +90,7 @@ function loadPage(
     reducesMotion = false,
     inactivityTimeout = Infinity,
     adaptLink = (link) => link,
+    views: viewIds,
   } = settings;
   const store = createStore();
   const uiState = createUiState();
@@ -122,10 +140,13 @@ function loadPage(
     showDialog: noop,
     openNextLesson: noop,
   };
-  const { lesson, classroom } = createActions(services, {}, {});
+  const source = { model: buildModel, journal: () => player.journal(), ask: room.ask, stayBehind: player.stayBehind };
+  const dialogs = viewIds && createDialogs({ ...source, uiState, changed }, services.dispatch, store);
+  const { lesson, classroom } = createActions(services, dialogs?.handlers ?? {}, {});
   const handle = createDispatch(classroom.handlers, changed);
   const dispatch = (action) => tab.run(() => handle(action));
-  const { root, views } = mountViews(dispatch);
+  const { root, views } = viewIds ? mountChosenViews(dispatch, viewIds) : mountViews(dispatch);
+  if (dialogs) views.push(dialogs);
   const presence = createPresence({ ...context, room }, root, inactivityTimeout);
   const situationFetcher = createSituationFetcher({ ...context, room });
   const parts = [...views, lesson.part, departures, situationFetcher, classroom.part, presence];

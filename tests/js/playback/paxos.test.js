@@ -6,8 +6,10 @@ import { createChosenValue } from '../../../static/js/queries/cluster/chosen_val
 import { entryLabel } from '../../../static/js/queries/words/format.js';
 import { latestMoment } from '../../../static/js/queries/run/moments.js';
 import { offersRandomFaults } from '../../../static/js/queries/screen/random_faults.js';
+import { dismissItems } from '../../../static/js/views/story/suggestion_slot.js';
+import { all, texts } from '../room_page.js';
 import { test } from '../suite.js';
-import { startPages } from './pages.js';
+import { findButton, startPages } from './pages.js';
 
 /** The longest wait for a suggestion, ms on the fake clock. */
 const LIMIT = 120_000;
@@ -138,4 +140,32 @@ test.slow('an action during a duel applies to the state on screen', async (conte
   const { time } = page.model().view;
   await page.act('command', { command: { crash: 'node1' } });
   assert.equal(page.model().events.find(({ kind }) => kind === 'crashed').time, time);
+});
+
+test.slow('Start over keeps the bugs on a new branch, and the demo can then end in a duel', async (context) => {
+  const { room, page, offered, follow, press } = await start(context, { rate: 5 });
+  await page.run({ option: { bugs: ['own-value-first'] } });
+  await press('write');
+  await room.until(() => findButton('Start over', page.root));
+  await room.press('Start over', page.root);
+  assert.deepEqual(texts('[data-tool=write] > *', page.root), ['Propose', 'x=1']);
+  assert.deepEqual([page.model().view.options.bugs, page.model().branches.length], [['own-value-first'], 2]);
+
+  await page.run({ option: { bugs: [] } });
+  for (const name of ['choose', 'interrupt']) await follow(name);
+  await offered('overrule');
+  await press('write');
+  await follow('duel');
+  await room.until(() => page.model().events.some(({ data }) => data.command?.duel));
+  assert.deepEqual([page.model().branches.length, page.model().error], [3, null]);
+});
+
+test.slow("hidden suggestions stay hidden in the tab's next sandbox", async (context) => {
+  const room = await startPages(context);
+  const settings = { views: ['suggestion'] };
+  const { tab } = await room.open({ sandbox: { protocol: 'paxos', nodes: 3, seed: 1 } }, settings);
+  assert.equal(all('#suggestion').length, 1);
+  tab.run(() => dismissItems()[0].click());
+  await room.open({ sandbox: { nodes: 3, seed: 1 }, tab }, settings);
+  assert.equal(all('#suggestion').length, 0);
 });

@@ -18,15 +18,18 @@ from raftviz.simulation import Simulation
 
 
 class Server:
-    """Server with the default limits, and its own `Transport`, which collects what it sends."""
+    """Server that is its own `Transport`, and collects what it sends."""
 
-    def __init__(self, library: LessonLibrary) -> None:
+    def __init__(self, library: LessonLibrary, limits: Limits) -> None:
         self._now = 0.0
         self._members: dict[str, str] = {}
         self._sent: list[dict[str, object]] = []
         self._simulations: dict[str, Simulation] = {}
         """The run of each branch, including those that the room has since dropped."""
-        limits, clock = Limits(), lambda: self._now
+
+        def clock() -> float:
+            return self._now
+
         self._rooms = RoomRegistry(limits, clock)
         scheduler = Scheduler(limits, clock, self.sleep, self.create_event)
         self._tasks = PolledTasks(scheduler, clock)

@@ -7,6 +7,7 @@ import { openDropdown } from '../../../static/js/ui/dropdown.js';
 import { createLogs } from '../../../static/js/views/inspect/logs/logs.js';
 import { createCaption } from '../../../static/js/views/story/caption.js';
 import { PHRASES } from '../english.js';
+import { findButton, startPages } from '../playback/pages.js';
 import { all, button, control, fill, nodes, openRoom, texts } from '../room_page.js';
 import { test } from '../suite.js';
 
@@ -120,4 +121,32 @@ test.slow('a new cluster is forced after a warning that it is not needed', async
   assert.match(texts('#stage form').join(), /you do not need to force a new cluster/);
   await room.submit();
   assert.equal(nodes('node1', 'leader', 'term 1').length, 1);
+});
+
+test.slow('the banner of a refused membership change offers the write that it needs', async (context) => {
+  const room = await startPages(context);
+  const page = await room.open({ sandbox: { nodes: 3, seed: 1 } }, { views: ['status'] });
+  await page.act('pause');
+  await page.run({ timeout: 'node1' }, { settle: true });
+  await page.act('command', { command: { crash: 'node9' } });
+  assert.ok(page.model().error);
+  assert.ok(!findButton('Write'));
+  await page.act('command', { command: { remove_node: 'node3' } });
+  await room.press('Write x=1');
+  await page.run({ settle: true }, { remove_node: 'node3' });
+});
+
+test.slow('a proposer takes a whole ballot number from its menu, and its value is chosen', async () => {
+  const roles = { proposers: ['node1', 'node2'], acceptors: ['node3', 'node4', 'node5'] };
+  const room = await openRoom({ sandbox: { protocol: 'paxos', nodes: 5, seed: 1, options: roles } });
+  await room.doToNode('node2', 'Propose with ballot…');
+  await button('Propose', document.getElementById('stage'));
+  fill('ballot', '1.5');
+  assert.match(await room.submit(), /^Enter a ballot from 1/);
+  fill('ballot', '4');
+  fill('value', 'B');
+  assert.equal(await room.submit(), '');
+  assert.equal(room.model().view.nodes.node2.term, 4);
+  await room.run({ settle: true });
+  assert.match(texts('#stage .chosen').join(), /x=BChosen in ballot 4/);
 });

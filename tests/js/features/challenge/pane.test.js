@@ -10,11 +10,13 @@ import { createLessonPlayer } from '../../../../static/js/store/lesson_player.js
 import { createModel, createUiState } from '../../../../static/js/store/model.js';
 import { createPlayer } from '../../../../static/js/store/player.js';
 import { createStore } from '../../../../static/js/store/store.js';
+import { createViews } from '../../../../static/js/views/index.js';
 import { useHappyDom } from '../../happy_dom.js';
 import { createNetwork } from '../../playback/network.js';
 import { all, texts } from '../../room_page.js';
 import { createStorage } from '../../saved/own_lessons.js';
 import { test } from '../../suite.js';
+import { until } from '../../until.js';
 
 const noop = () => {};
 
@@ -66,6 +68,10 @@ async function openChallenge(context, id, { query = '', isReplay = false, best =
     model,
     move(command) {
       view.handlers.command({ command });
+      return waitUntilReady();
+    },
+    undo() {
+      view.handlers.undo({});
       return waitUntilReady();
     },
     press(label) {
@@ -142,3 +148,29 @@ for (const isReplay of [false, true]) {
     assert.deepEqual([...readResults().keys()], isReplay ? [] : ['elect-node3']);
   });
 }
+
+test.slow("the client history draws the student's reads, and drops those that are undone", async (context) => {
+  const { model, move, undo } = await openChallenge(context, 'new-then-old');
+  const root = Object.assign(document.createElement('div'), { id: 'history', hidden: true });
+  const pane = [...document.body.children];
+  document.body.replaceChildren(root);
+  const [history] = createViews(noop);
+  document.body.append(...pane);
+
+  async function operations() {
+    history.update(model(), null);
+    assert.equal(root.hidden, false);
+    await until(() => root.hasChildNodes());
+    return texts('li', root);
+  }
+  const readAt = (to) => move({ read: { key: 'x', to } });
+
+  await move({ timeout: 'node2' });
+  await readAt('node3');
+  assert.deepEqual(await operations(), ['write x=1', 'write x=2 …', 'read x: 1']);
+  await undo();
+  await readAt('node2');
+  await readAt('node3');
+  assert.deepEqual(await operations(), ['write x=1', 'write x=2 …', 'read x: 2', 'read x: 1']);
+  assert.deepEqual(texts('.challenge-success h3'), ['Solved in 3 moves']);
+});
