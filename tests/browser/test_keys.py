@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.room import Room
@@ -30,7 +31,6 @@ STEPS = (
     ("I", "i", "model.inspect"),
     ("L", "l", "model.screen.arrangement !== was.arrangement"),
     ("L", "l", "model.screen.arrangement !== was.arrangement"),
-    ("T", "t", "model.theme !== was.theme"),
     ("P", "p", "model.guess"),
     ("P", "p", "!model.guess"),
     ("End", "End", "model.step === model.lesson.steps.length - 1"),
@@ -57,21 +57,30 @@ DIALOGS = (
 )
 
 
-def test_every_listed_shortcut_works(open_room: Open) -> None:
+@pytest.mark.proof
+def test_shortcuts_control_playback_and_the_view(open_room: Open) -> None:
     room = open_room("/lesson/partition?step=3")
     page = room.page
-    page.evaluate("window.print = () => { window.printed = true; }; window.open = () => null;")
     page.evaluate(AT)
-    done = set()
-    for shown, key, comes in STEPS:
+    for _, key, comes in STEPS:
         page.evaluate(
-            "(({ seq, step, p, rate, theme, timeWindow, screen: { arrangement } }) => {"
-            " window.was = { seq, step, p, rate, theme, arrangement, long: timeWindow.p1 - timeWindow.p0 };"
+            "(({ seq, step, p, rate, timeWindow, screen: { arrangement } }) => {"
+            " window.was = { seq, step, p, rate, arrangement, long: timeWindow.p1 - timeWindow.p0 };"
             " })(raftviz.model())"
         )
         page.keyboard.press(key)
         room.wait_for(comes)
-        done.add(shown)
+
+
+def test_every_other_listed_shortcut_works(open_room: Open) -> None:
+    room = open_room("/lesson/partition?step=3")
+    page = room.page
+    page.evaluate("window.print = () => { window.printed = true; }; window.open = () => null;")
+    theme = room.model("theme")
+    page.keyboard.press("t")
+    room.wait_for(f"model.theme !== '{theme}'")
+    # tests/js/playback/navigation.test.js presses the keys of STEPS.
+    done = {"T", *(shown for shown, _, _ in STEPS)}
     for shown, key, name in DIALOGS:
         page.keyboard.press(key)
         expect(page.get_by_role("dialog", name=name)).to_be_visible()

@@ -96,3 +96,60 @@ test.slow('Safety explains a violation once the cursor has reached it, and links
   await room.press('Jump to violation');
   assert.equal(page.model().seq, seq);
 });
+
+const isAtMark = ({ marks, p, seq }, kind) =>
+  marks.some((mark) => (mark.p === p || mark.seq === seq) && (!kind || mark.kind === kind));
+const windowLength = ({ timeWindow }) => timeWindow.p1 - timeWindow.p0;
+const isNextStep = (now, was) => now.step === was.step + 1;
+const isPreviousStep = (now, was) => now.step === was.step - 1;
+const isRearranged = (now, was) => now.screen.arrangement !== was.screen.arrangement;
+
+/** Keys in the order of their presses, each with its effect on the model. */
+const SHORTCUTS = [
+  ['Shift ArrowRight', (now, was) => now.seq > was.seq],
+  ['Shift ArrowLeft', (now, was) => now.seq < was.seq],
+  ['ArrowRight', isNextStep],
+  ['ArrowLeft', isPreviousStep],
+  ['PageDown', isNextStep],
+  ['PageUp', isPreviousStep],
+  ['e', (now, was) => now.p > was.p && isAtMark(now, 'election')],
+  ['c', (now, was) => now.p > was.p && isAtMark(now, 'commit')],
+  ['n', (now, was) => now.p > was.p && isAtMark(now)],
+  ['Shift N', (now, was) => now.p < was.p && isAtMark(now)],
+  ['+', (now, was) => windowLength(now) < windowLength(was)],
+  ['-', (now, was) => windowLength(now) > windowLength(was)],
+  ['+', (now) => now.timeWindow !== now.whole],
+  ['0', (now) => now.timeWindow === now.whole],
+  [']', (now, was) => now.rate > was.rate],
+  ['[', (now, was) => now.rate < was.rate],
+  ['w', (now) => now.question !== null],
+  ['i', (now) => !now.inspect],
+  ['i', (now) => now.inspect],
+  ['l', isRearranged],
+  ['l', isRearranged],
+  ['p', (now) => now.guess],
+  ['p', (now) => !now.guess],
+  ['End', (now) => now.step === now.lesson.steps.length - 1],
+  ['Home', (now) => now.step === 0],
+  ['Space', (now) => now.playing],
+  ['Space', (now) => !now.playing],
+  ['Ctrl z', (now) => !now.playing],
+  ['Ctrl Shift Z', isNextStep],
+  ['Ctrl z', isPreviousStep],
+  ['Ctrl y', isNextStep],
+];
+
+test.slow('the shortcuts control playback and the view', async (context) => {
+  const room = await startPages(context);
+  const page = await room.open({ lesson: 'partition', query: { step: '3' } }, { views: [], reducesMotion: true });
+  listenToKeys(page.dispatch);
+  for (const [shortcut, holds] of SHORTCUTS) {
+    const keys = shortcut.split(' ');
+    const was = page.model();
+    await room.pressKey(keys.at(-1).replace('Space', ' '), {
+      shiftKey: keys.includes('Shift'),
+      ctrlKey: keys.includes('Ctrl'),
+    });
+    assert.ok(holds(page.model(), was), shortcut);
+  }
+});
