@@ -114,6 +114,19 @@ def test_search_mixes_languages_and_keeps_its_level_in_another_language(
     assert_only_home_scripts(asked)
 
 
+def test_looked_up_step_leads_back_to_the_search_and_saves_no_progress(
+    open_room: Callable[..., Room],
+) -> None:
+    room = open_room("/lesson/election?step=2&lookup=yes")
+    room.expect_step(2)
+    room.page.reload()
+    room.expect_step(2)
+    room.page.locator("#header").get_by_role("link", name="Search").click()
+    expect(room.page.locator("#search-field")).to_be_focused()
+    assert room.evaluate("localStorage.getItem('raftviz:progress')") is None
+
+
+@pytest.mark.proof
 def test_step_is_looked_up_from_a_lesson_without_changing_where_to_resume(
     context: Contexts, server: Server
 ) -> None:

@@ -168,6 +168,7 @@ def test_exercise_is_solved_by_typing_in_the_yaml_view(
     expect(page.get_by_text("list the ids of the lessons to take next")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_snippets_run_and_a_flat_question_shows_its_corrected_block(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:

@@ -202,7 +202,11 @@ def test_gif_export_has_every_frame_and_can_be_canceled(open_room: Open, tmp_pat
     assert len(delays) == round(took / 1e6 * 100 * 20) + 1
     assert (set(delays[:-1]), delays[-1]) == ({5}, 160)
 
+    sheet.get_by_role("combobox", name="Speed").evaluate(CLOSE_AND_PRESS_S)
+    expect(sheet).to_be_visible()
 
+
+@pytest.mark.proof
 def test_gif_duration_is_shown_and_follows_the_chosen_speed(
     open_room: Open, tmp_path: Path
 ) -> None:
@@ -298,6 +302,7 @@ def test_exported_session_can_be_reopened(
     back.expect_step(9)
 
 
+@pytest.mark.proof
 def test_saved_run_lacks_an_undone_branch_and_opens_again_over_itself(
     open_room: Open, tmp_path: Path
 ) -> None:

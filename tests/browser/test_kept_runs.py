@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
+from tests.browser.axe import axe_violations
 from tests.browser.classroom import close_dialog, dispatch, start_class, teach_dialog
 from tests.browser.room import Room
 from tests.server.process import Client, Server
@@ -81,13 +82,13 @@ def test_teacher_finds_the_runs_of_a_class_in_another_browser(
     expect(rows.first.get_by_role("button", name="Open")).to_be_focused()
 
 
-def test_report_opens_and_deletes_a_run_after_a_restart(
+def test_run_is_opened_and_deleted_with_its_class_after_a_restart(
     context: Callable[..., BrowserContext], start_server: Callable[..., Server], tmp_path: Path
 ) -> None:
     settings = {"RAFTVIZ_DATA": str(tmp_path), "RAFTVIZ_TEACHER_KEY": KEY}
     server = start_server(port=5562, **settings)
     with closing(Client(server, Authorization=f"Bearer {KEY}")) as teacher:
-        teacher.open(sandbox={"nodes": 3})
+        room = teacher.open(sandbox={"nodes": 3})["room"]
         teacher.request_ok("teach", {"on": True})
         teacher.request_ok("do", {"command": {"crash": "node2"}})
         teacher.request_ok("goto", {"lesson": "election"})
@@ -112,6 +113,19 @@ def test_report_opens_and_deletes_a_run_after_a_restart(
     expect(rows).to_have_count(1)
     expect(rows.get_by_role("button", name="Open")).to_be_focused()
 
+    page.goto(f"{server.url}/teach")
+    delete, question = page.locator("#class-list button"), page.get_by_role("alertdialog")
+    delete.click()
+    assert not axe_violations(page, "[role=alertdialog]")
+    expect(question.locator(".wrap-row")).to_have_css("justify-content", "end")
+    page.keyboard.press("Enter")  # Cancel has the focus.
+    expect(question).to_have_count(0)
+    assert page.request.get(f"{server.url}/room/{room}").ok
+    delete.click()
+    question.locator(".danger").click()
+    expect(page.locator("#class-list li")).to_have_count(0)
+    assert page.request.get(f"{server.url}/room/{room}").status == 404
+
 
 def test_class_needs_the_key_again_without_the_sign_in(
     context: Callable[..., BrowserContext], start_server: Callable[..., Server]
@@ -119,8 +133,7 @@ def test_class_needs_the_key_again_without_the_sign_in(
     server = start_server(port=0, RAFTVIZ_TEACHER_KEY=KEY)
     laptop = context(cold=True, viewport=LAPTOP, may_log="403")
     page = laptop.new_page()
-    page.goto(f"{server.url}/teacher")
-    enter_key(page)
+    laptop.request.post(f"{server.url}/teacher", form={"key": KEY})
     teacher, _ = start_class(laptop, server, "/lesson/election")
     expect(
         teach_dialog(teacher).get_by_role("link", name="Sign in to keep its results")

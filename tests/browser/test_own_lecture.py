@@ -5,6 +5,7 @@ from collections.abc import Callable
 from pathlib import Path
 from urllib.parse import quote
 
+import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
 from raftviz.course import lessons
@@ -58,6 +59,7 @@ def expect_title(room: Room, title: str) -> None:
     room.wait_until_open()
 
 
+@pytest.mark.proof
 def test_remote_moves_a_class_through_the_lecture_after_a_restart(
     context: Contexts, start_server: Callable[..., Server], tmp_path: Path
 ) -> None:
@@ -128,6 +130,7 @@ def test_present_follows_the_lecture_after_a_new_title_and_a_reload(
 def test_downloaded_lecture_reopens_in_another_browser(context: Contexts, server: Server) -> None:
     page = context().new_page()
     customize(page, server)
+    assert axe_violations(page, "#plans") == []
     files = {}
     for copy in ("For students", "For me"):
         with page.expect_download() as download:

@@ -6,7 +6,9 @@ import json
 import zlib
 from collections.abc import Callable
 from pathlib import Path
+from urllib.parse import quote
 
+import pytest
 from playwright.sync_api import BrowserContext, FrameLocator, Locator, Page, expect
 
 from raftviz.cli import main
@@ -16,6 +18,7 @@ from tests.browser.room import Room
 from tests.browser.sharing import FRAGMENT, SAMPLE, link_in
 from tests.challenges.samples import LEADERS
 from tests.server.process import Server
+from tests.server.publishing_helpers import browser, post
 
 Contexts = Callable[..., BrowserContext]
 
@@ -53,6 +56,36 @@ def open_link(context: Contexts, url: str) -> Room:
     return room
 
 
+def test_markup_stays_text_in_a_link_an_embed_and_a_file(
+    open_room: Callable[..., Room], tmp_path: Path
+) -> None:
+    source = json.dumps({"id": "a", "title": f"Mine {MARKUP}", "summary": "A", "steps": [QUESTION]})
+    reader = open_room(f"/published#yaml={quote(source)}")
+    page = reader.page
+    expect(page).to_have_title(f"Mine {MARKUP} · raftviz")
+    answer_question(page)
+    reader.share()
+    reader.press("Publish…")
+    dialog = page.get_by_role("dialog", name="Publish")
+    link, code = (link_in(dialog, name) for name in ("Permanent link", "Embed code"))
+    assert QUESTION["notes"] not in source_in(link)
+    with page.expect_download() as download:
+        dialog.get_by_role("button", name="Download HTML").click()
+    download.value.save_as(tmp_path / "lesson.html")
+
+    (tmp_path / "course.html").write_text(f"<!doctype html><meta charset=utf-8>{code}", "utf-8")
+    page.goto((tmp_path / "course.html").as_uri())
+    expect(page.locator("body *")).to_have_attribute("title", f"Mine {MARKUP}")
+    embed = page.frame_locator("iframe")
+    answer_question(embed)
+    target = f"/published?step=1#{link.partition('#')[2]}"
+    expect(embed.get_by_role("link", name="Open in raftviz")).to_have_attribute("href", target)
+
+    page.goto((tmp_path / "lesson.html").as_uri())
+    answer_question(page)
+
+
+@pytest.mark.proof
 def test_recorded_lesson_is_published_and_read_on_another_server(
     context: Contexts, server: Server, start_server: Callable[..., Server], tmp_path: Path
 ) -> None:
@@ -186,8 +219,9 @@ def source_in(link: str) -> str:
     return zlib.decompress(base64.urlsafe_b64decode(link.rpartition(".")[2] + "===")).decode()
 
 
-def test_published_challenge_is_solved_handed_in_and_graded(
-    context: Contexts, server: Server, tmp_path: Path
+@pytest.mark.proof
+def test_link_of_a_challenge_has_its_solution_only_on_request(
+    context: Contexts, server: Server
 ) -> None:
     dialog = publish_challenge(context, server, LEADERS)
     link = link_in(dialog, "Permanent link")
@@ -200,6 +234,13 @@ def test_published_challenge_is_solved_handed_in_and_graded(
     expect(dialog.get_by_role("textbox")).not_to_have_value(link)
     assert "timeout: node2" in source_in(link_in(dialog, "Permanent link"))
 
+
+def test_published_challenge_is_solved_handed_in_and_graded(
+    context: Contexts, server: Server, tmp_path: Path
+) -> None:
+    source = post(browser(), "/api/publish", LEADERS)["source"]
+    data = base64.urlsafe_b64encode(zlib.compress(source.encode())).decode().rstrip("=")
+    link = f"{server.url}/published#lesson=1.{len(data)}.{data}"
     student = open_link(context, link)
     page, folder = student.page, tmp_path / "work"
     expect(page.get_by_text("Start an election").first).to_be_visible()

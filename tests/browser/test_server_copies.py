@@ -1,5 +1,6 @@
 """The server's copies of a signed-in teacher's lessons and lectures, in two browsers."""
 
+import pytest
 import requests
 from playwright.sync_api import expect
 
@@ -16,6 +17,7 @@ def is_upload(response):
     return response.request.method == "PUT" and response.ok
 
 
+@pytest.mark.proof
 def test_another_browser_lists_edits_deletes_and_restores(context, start_server):
     server = start_server(RAFTVIZ_TEACHER_KEY=KEY)
     editor, teach = (context(cold=True, extra_http_headers=TEACHER).new_page() for _ in range(2))

@@ -92,6 +92,31 @@ def test_printed_plan_leaves_out_unchecked_lessons(server: Server, context: Cont
     assert re.findall(r"\d+", page.locator("caption span").inner_text()) == minutes
 
 
+def test_signed_in_page_is_accessible_and_fits_a_phone(personal: Server, context: Context) -> None:
+    page = context().new_page()
+    page.goto(f"{personal.url}/teach")
+    page.get_by_role("link", name="Sign in", exact=True).click()
+    page.get_by_label("Teacher key").fill("open sesame")
+    press(page, "Sign in")
+    page.wait_for_url("**/teach")
+    expect(page.get_by_role("link", name="Sign in")).to_have_count(0)
+
+    plan = lecture_plans("en")[1]
+    page.locator(f"[name=plan][value={plan['id']}]").check()
+    press(page, "Homework for this plan")
+    challenges = page.locator("[href^='/challenge/']:visible")
+    expect(challenges).to_have_count(len(plan["homework"]["challenges"]))
+    assert axe_violations(page) == []
+    page.locator("[name=plan][value=single]").check()
+    press(page, "Start a class")
+    page.get_by_text("More", exact=True).click()
+    press(page, "Change permissions")
+    assert axe_violations(page, "dialog[open]") == []
+    page.set_viewport_size(PHONE["viewport"])
+    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+
+
+@pytest.mark.proof
 def test_teacher_signs_in_and_starts_a_later_lecture(personal: Server, context: Context) -> None:
     page = context().new_page()
     page.goto(f"{personal.url}/teach")
@@ -145,6 +170,7 @@ def test_teacher_signs_in_and_starts_a_later_lecture(personal: Server, context: 
     expect(page.get_by_role("dialog", name="Class report")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_single_lesson_is_built_in_or_comes_from_a_file(start_server, context: Context) -> None:
     server = start_server(port=0)  # The page would list the shared server's other classes.
     page = context(**PHONE).new_page()
@@ -215,6 +241,7 @@ def test_question_bank_downloads_and_shows_its_seed(personal: Server, context: C
         assert is_same == (version == "2")
 
 
+@pytest.mark.proof
 def test_unchecked_lessons_leave_the_plan_and_its_length(server: Server, context: Context) -> None:
     page = context().new_page()
     page.goto(f"{server.url}/teach")
@@ -254,6 +281,7 @@ def test_second_section_gets_a_class_of_its_own(start_server, context: Context) 
     )
 
 
+@pytest.mark.proof
 def test_class_of_another_browser_is_listed_opened_and_deleted(
     context: Context, tmp_path: Path, request: pytest.FixtureRequest
 ) -> None:

@@ -1,12 +1,12 @@
 /** Tests starting a class from the Teach page when the last one is still open. */
 
 import assert from 'node:assert/strict';
-import { Socket } from 'socket.io-client';
 
 import { startClass } from '../../../static/js/controllers/start_class.js';
 import { t } from '../../../static/js/lib/i18n.js';
 import { taughtRooms } from '../../../static/js/saved/taught_rooms.js';
 import { useHappyDom } from '../happy_dom.js';
+import { mockSocket } from '../mock_socket.js';
 import { recorded } from '../recorded.js';
 import { all } from '../room_page.js';
 import { createStorage } from '../saved/own_lessons.js';
@@ -16,15 +16,9 @@ import { test } from '../suite.js';
 function mockServer(context) {
   const welcome = recorded('election');
   let rooms = 0;
-  context.mock.method(Socket.prototype, 'emitWithAck', async (name) =>
+  mockSocket(context, (name) =>
     name === 'open' ? { ...welcome, ok: true, room: `room${(rooms += 1)}` } : { ok: true, code: `000000${rooms}` },
   );
-  context.mock.method(Socket.prototype, 'connect', function () {
-    this.connected = true;
-    this.io.engine = { transport: { name: 'websocket' } };
-    this.emitReserved('connect');
-  });
-  context.mock.method(Socket.prototype, 'disconnect', () => {});
   context.mock.method(globalThis, 'fetch', async () => Response.json({ state: 'off' }));
 }
 

@@ -10,10 +10,14 @@ import { readExercise, storeExercise } from '../../../static/js/saved/draft.js';
 import { readLatestDraft } from '../../../static/js/saved/latest_draft.js';
 import { readMyLessons } from '../../../static/js/saved/my_lessons.js';
 import { GRAMMAR, WORDS } from '../english.js';
+import { testWithFiles } from '../file_reader.js';
 import { useHappyDom } from '../happy_dom.js';
+import { mockSocket } from '../mock_socket.js';
 import { createStorage, listedTexts, openTab } from '../saved/own_lessons.js';
+import { downloadAll, startServer } from '../saved/synced_browsers.js';
 import { test } from '../suite.js';
 import { until } from '../until.js';
+import { loadPage } from './load_page.js';
 
 const lesson = (title) => `title: ${title}\nsteps:\n  - title: Start\n`;
 const [STARTER, MONDAY, FRIDAY] = ['Starter', 'Monday', 'Friday'].map(lesson);
@@ -39,9 +43,11 @@ const EXERCISES = [
 
 /**
  * Opens the YAML view with `MONDAY` as the saved draft. The user declines every question.
- * @param {{url?: string, prepare?: () => void}} [options] `prepare` runs just before the page loads.
+ * @param {{url?: string, prepare?: () => void, records?: object}} [options] `prepare` runs just before the page loads.
+ *   `records` is the server that keeps copies.
  */
-async function openPage(context, { url = '/edit', prepare = () => {} } = {}) {
+async function openPage(context, { url = '/edit', prepare = () => {}, records } = {}) {
+  context.mock.restoreAll(); // A method that is mocked twice would stay mocked after the test.
   context.mock.timers.enable({ apis: ['setTimeout'] });
   useHappyDom();
   window.history.replaceState(null, '', url);
@@ -52,11 +58,11 @@ async function openPage(context, { url = '/edit', prepare = () => {} } = {}) {
     open: context.mock.fn(),
     confirm: context.mock.fn(() => false),
   });
-  context.mock.method(globalThis, 'fetch', async (url) =>
-    url.includes('/exercises/')
-      ? new Response(lesson('Exercise'))
-      : Response.json(url.includes('/words/') ? WORDS.en : null),
-  );
+  context.mock.method(globalThis, 'fetch', async (url, request) => {
+    if (url.includes('/exercises/')) return new Response(lesson('Exercise'));
+    if (records && url.includes('/api/own/')) return Response.json(await records.send(url, request));
+    return Response.json(url.includes('/words/') ? WORDS.en : null);
+  });
   context.mock.method(window, 'setTimeout', () => 0);
   localStorage.setItem('raftviz:editor-view', 'yaml');
   document.documentElement.lang = 'en';
@@ -67,8 +73,8 @@ async function openPage(context, { url = '/edit', prepare = () => {} } = {}) {
   byId('steps').dataset.grammar = JSON.stringify(GRAMMAR);
   openTab().open(MONDAY, 'import');
   prepare();
-  // The query makes Node run the module again.
-  await import(`../../../static/js/pages/edit.js?page=${(pageCount += 1)}`);
+  // The query makes Node run the module again. Only syncing depends on the state of other modules.
+  await (records ? loadPage('edit.js') : import(`../../../static/js/pages/edit.js?page=${(pageCount += 1)}`));
   const view = EditorView.findFromDOM(byId('code').shadowRoot.querySelector('.cm-editor'));
 
   function input(anchor, text, userEvent, head = view.state.doc.length) {
@@ -324,13 +330,7 @@ test("Present shows this tab's lesson, even after another tab has saved or stora
 
 test('a running class that has moved to the lesson is linked', async (context) => {
   await openPage(context);
-  context.mock.method(Socket.prototype, 'emitWithAck', async () => ({ ok: true, class: {} }));
-  context.mock.method(Socket.prototype, 'connect', function () {
-    this.connected = true;
-    this.io.engine = { transport: { name: 'websocket' } };
-    this.emitReserved('connect');
-  });
-  context.mock.method(Socket.prototype, 'disconnect', () => {});
+  mockSocket(context, () => ({ ok: true, class: {} }));
   rememberTaught('week-3', 'Week 3');
   const { teachDraft } = await import('../../../static/js/controllers/open_in_class.js');
   await teachDraft(MONDAY);
@@ -417,4 +417,60 @@ test("a reload keeps the tab's own lesson, and a link opens another without a re
   window.dispatchEvent(new window.Event('hashchange'));
   await until(() => page.text() !== MONDAY);
   assert.match(page.text(), /title: Linked/);
+});
+
+test.slow("an edit is uploaded, and another browser's edit arrives with the focus", async (context) => {
+  const records = startServer(context);
+  const synced = () => new Promise((resolve) => addEventListener('records-synced', resolve));
+  const page = await openPage(context, { records });
+  await synced();
+  page.type('# More');
+  const upload = window.setTimeout.mock.calls.find(({ arguments: [, delay] }) => delay === 1000);
+  assert.ok(upload, 'an upload is scheduled');
+  upload.arguments[0]();
+  await synced();
+
+  const [own, ownTab] = [records.openBrowser(localStorage), sessionStorage];
+  await records.openBrowser().use(downloadAll);
+  assert.deepEqual(listedTexts(), [`${MONDAY}# More`]);
+  const other = openTab();
+  other.open(listedTexts()[0], 'list', readMyLessons()[0].id);
+  other.edit(FRIDAY);
+  await downloadAll();
+  Object.assign(globalThis, { sessionStorage: ownTab });
+  own.use(() => window.dispatchEvent(new window.Event('focus')));
+  await until(() => page.text() === FRIDAY);
+});
+
+testWithFiles("a snippet adds a step, and an error's correction is shown as a block", async (context) => {
+  const page = await openPage(context);
+  const snippet = document.querySelector('[data-snippet]');
+  snippet.dataset.snippet = '- title: Added\n';
+  snippet.click();
+  assert.match(page.text(), /^ {2}- title: Start\n+ {2}- title: Added$/m);
+
+  const flat = 'steps:\n- question: Q';
+  Object.defineProperty(byId('file'), 'files', { value: [new File([flat], 'a.yaml')] });
+  byId('file').dispatchEvent(new window.Event('change'));
+  await until(() => page.text() === flat);
+  const block = 'ask:\n  question: Q';
+  await page.check({ ok: false, error: {}, errors: [{ line: 2, message: `put it under \`ask\`:\n${block}` }] });
+  const code = byId('problems').querySelector('code:last-child');
+  assert.deepEqual([code.textContent, code.style.whiteSpace], [block, 'pre-wrap']);
+});
+
+test('the preview follows the cursor to another step', async (context) => {
+  const postMessage = context.mock.fn();
+  const preview = { postMessage, addEventListener() {} };
+  const prepare = () => Object.defineProperty(byId('preview'), 'contentWindow', { value: preview });
+  const page = await openPage(context, { prepare });
+  const ready = { origin: location.origin, source: preview, data: { raftviz: 'ready' } };
+  window.dispatchEvent(new window.MessageEvent('message', ready));
+  page.type('  - title: End');
+  await page.check({ ...PASSED, lines: [3, 4] });
+  page.input(MONDAY.length - 1, '', 'select', MONDAY.length - 1);
+  assert.deepEqual(
+    postMessage.mock.calls.flatMap(({ arguments: [{ step }] }) => step ?? []),
+    [1, 0],
+  );
 });

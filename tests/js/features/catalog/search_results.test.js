@@ -103,3 +103,10 @@ test('only a result that breaks a rule is marked', async (context) => {
   const marked = items.filter((item) => item.querySelector('.course-broken'));
   assert.deepEqual(kindsOf({ items: marked }), ['/lesson/rot']);
 });
+
+test('a lesson links to the step that matches, as a lookup', async (context) => {
+  const steps = [['Buying'], ['Peeling', 'Peel the banana.']];
+  const documents = [documentOf('/lesson/fruit', 'Fruit', 'Peel the banana.', { steps })];
+  const { items } = await search(context, 'peel banana', { collection: { ...COURSE, documents } });
+  assert.equal(items.at(-1).querySelector('.course-step').getAttribute('href'), '/lesson/fruit?step=2&lookup=yes');
+});

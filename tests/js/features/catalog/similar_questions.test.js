@@ -17,6 +17,7 @@ test.slow("a beginner's first questions get their answers first, in both languag
     ['what is paxos?', 'what-is-paxos'],
     ['why odd number of servers', 'odd-size'],
     ['what does a node need to save to disk', 'persistent-state'],
+    ['why are election timeouts random', 'random-timeouts'],
     ['electon', 'election'],
     ['difference between accepted and chosen', 'chosen'],
     ['difference between raft and paxos', 'raft-or-paxos'],

@@ -7,24 +7,39 @@ import { testWithFiles as test } from '../../file_reader.js';
 import { useHappyDom } from '../../happy_dom.js';
 import { until } from '../../until.js';
 
+function choose(picker, content) {
+  const input = picker.querySelector('input');
+  Object.defineProperty(input, 'files', { value: [new File([JSON.stringify(content)], 'a.json')], configurable: true });
+  input.dispatchEvent(new window.Event('change'));
+}
+
 test('the picker rejects an unrelated JSON file, and opens a solution as a replay of its challenge', async (context) => {
   useHappyDom();
   const assign = context.mock.method(location, 'assign', () => {});
   const picker = createSessionPicker();
-  const [input, alert] = ['input', '[role=alert]'].map((selector) => picker.querySelector(selector));
-  function choose(content) {
-    Object.defineProperty(input, 'files', {
-      value: [new File([JSON.stringify(content)], 'a.json')],
-      configurable: true,
-    });
-    input.dispatchEvent(new window.Event('change'));
-  }
+  const alert = picker.querySelector('[role=alert]');
 
-  choose({});
+  choose(picker, {});
   await until(() => alert.textContent);
   assert.ok(alert.textContent.includes(t('takeaway.file.format')));
   const solution = { raftviz_solution: 1, challenge: 'two-leaders', commands: [] };
-  choose(solution);
+  choose(picker, solution);
   await until(() => assign.mock.callCount() > 0);
   assert.deepEqual(assign.mock.calls[0].arguments, [await solutionPath(solution)]);
+});
+
+test('a run that is already open is loaded again', async (context) => {
+  useHappyDom();
+  Object.assign(globalThis, { history: window.history });
+  const loads = [];
+  context.mock.method(location, 'reload', () => loads.push('reload'));
+  context.mock.method(location, 'assign', (url) => {
+    history.replaceState(null, '', url);
+    loads.push(location.pathname);
+  });
+  for (const count of [1, 2]) {
+    choose(createSessionPicker(), { format: 'raftviz-session' });
+    await until(() => loads.length === count);
+  }
+  assert.deepEqual(loads, ['/run', 'reload']);
 });
