@@ -62,6 +62,7 @@ LEADS = {"node3": {"state": "leader", "term": 1}}
 VOTED = {name: {"term": 1, "votedFor": "node3"} for name in ("node1", "node2")}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("do", "changes", "result"),
     [

@@ -81,6 +81,7 @@ def test_cluster_in_a_run_has_no_effect(tmp_path: Path, saved: Any) -> None:
     assert grade_text(tmp_path, run_link(saved)).result == "solved"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "change", [{"at": 1}, {"at": 10**9}, {"parent": "none"}, {"id": "main"}], ids=str
 )

@@ -102,6 +102,7 @@ def test_canvas_gets_each_students_best_result() -> None:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "folders",
     [

@@ -260,6 +260,7 @@ class TestFork:
 
 
 class TestAtomicity:
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         "command",
         [

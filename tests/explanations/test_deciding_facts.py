@@ -99,6 +99,7 @@ def test_election_that_reaches_the_leader_through_another_node_counts():
     assert keys(sim.summary().said)[0] == "leads.cut"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "headline"), [({}, "leads.removed"), ({"pre_vote": True}, "commits.pre_vote")]
 )
@@ -237,6 +238,7 @@ def test_advice_does_not_bring_a_removed_node_back(remedy):
     assert not {"restart", "heal"} & {name for each in sim.waiting()[0].advice[1] for name in each}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos"])
 @pytest.mark.parametrize(("delay", "outlook"), [(1, "commits"), (400, "unsure")])
 def test_side_that_cannot_elect_is_promised_no_commit_before_a_timeout(protocol, delay, outlook):

@@ -48,6 +48,7 @@ def test_bug_in_the_initial_options_voids_the_guarantees():
     assert answer(sim, "entry", "node2").verdict == "open"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["raft", "zab"])
 def test_legacy_rules_void_nothing(protocol):
     sent = (*ELECT, WRITE, {"deliver": "all"})
@@ -84,6 +85,7 @@ def test_messages_queued_at_a_blocked_node_do_not_pass_with_time():
     assert find_faults(sim) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("nodes", "form"), [(2, "one"), (3, "many")])
 def test_reply_at_a_paused_leader_is_queued_and_not_on_its_way(nodes, form):
     sent = {"deliver": "all"}

@@ -43,6 +43,7 @@ def test_every_zab_phrase_has_a_claim():
     assert [key for key in keys_without_claim() if "zab." in key] == []
 
 
+@pytest.mark.slow
 def test_superseded_leader_is_not_trusted():
     sim = run(
         *ELECT_NODE1, {"isolate": "node1"}, write("node1", "bob"), *ELECT_NODE2,

@@ -67,6 +67,7 @@ def test_liveness_bug_is_found_and_named(bug: str) -> None:
     assert bug in yaml.safe_load(text)["summary"]
 
 
+@pytest.mark.slow
 def test_liveness_finding_names_responsible_bug_of_two() -> None:
     options = {"bugs": ["stale-local-read", "never-refill"]}
     finding = search(
@@ -133,6 +134,7 @@ def test_lowest_numbered_failing_schedule_is_reported() -> None:
     assert report.finding is not None and report.finding.number == first == report.schedules
 
 
+@pytest.mark.slow
 def test_replaying_schedule_gives_same_result() -> None:
     config = SearchConfig(1, None, {"bugs": ["forget-log-tail"]}, ("Leader Completeness",))
     trial = next(t for n in range(1, 200) if (t := explore(n, config)).found)

@@ -169,6 +169,7 @@ def test_initial_states_are_drawn_only_for_majorities() -> None:
     assert has_given({"election_timeouts": "node1:100"}) and not has_given(sizes(3, 1))
 
 
+@pytest.mark.slow
 def test_command_takes_lists_and_warns(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     file = str(tmp_path / "found.yaml")
     options = "learners=node4,node5,election_quorum=1,election_timeouts=node1:90,node2:200-300"

@@ -145,6 +145,7 @@ def test_departure_from_figure_2_is_not_harm():
     assert run.harm is None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("nodes", [3, 5])
 def test_scenes_do_not_harm_raft(nodes):
     for scene in (*SCENES, late_votes_for_both):
@@ -153,6 +154,7 @@ def test_scenes_do_not_harm_raft(nodes):
         assert do.run.commands and not do.run.symptoms and not do.run.is_over, scene.__name__
 
 
+@pytest.mark.slow
 def test_random_runs_find_harm_and_repeat_with_their_seed():
     def first_harmful():
         source = RandomRuns({"up_to_date": "True"}, rng.stream(1, "test"))

@@ -352,6 +352,7 @@ def test_again_gives_a_verdict(run, saved, name: str, verdict: str, code: int) -
     assert (returned, json.loads(output)["again"]) == (code, verdict)
 
 
+@pytest.mark.slow
 def test_again_does_not_claim_a_fix_if_commands_no_longer_apply(run, saved) -> None:
     document = json.loads(saved.read_text("utf-8"))
     program = programs.InProcessProgram(lambda: nodes.make("small-quorum").handle)

@@ -281,6 +281,7 @@ def test_class_moves_from_a_recording_or_a_trace_to_a_lesson() -> None:
         harness.do({"crash": "node1"})
 
 
+@pytest.mark.slow
 def test_offline_page_opens_at_the_first_violation_unless_told_otherwise() -> None:
     puppets = Puppets()
     puppets.elect("node1", 1)

@@ -53,6 +53,7 @@ def test_message_of_a_node_that_is_down_does_not_matter():
     assert not load(*HARMLESS, crashed, sent("b", "a", 1), restarted).unreadable
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rest", ["", "\n", f"\n{text(HARMLESS[0])}", text(HARMLESS[0])])
 def test_record_that_is_cut_off_anywhere_is_never_ok(rest):
     for length in range(2, len(LINE)):

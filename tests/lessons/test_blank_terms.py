@@ -44,6 +44,7 @@ def test_figure_8_has_one_leader_per_term_once_its_blank_terms_are_filled_in() -
     assert not warnings_of(text)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "options", "given", "field"),
     [

@@ -65,6 +65,7 @@ def test_entries_from_the_latest_term_have_both_answers():
     assert {each.answer for each in sample if shortcuts.age_of_entry(each) == 0} == {True, False}
 
 
+@pytest.mark.slow
 def test_commit_index_can_stay_only_for_lack_of_a_majority():
     assert any(
         shortcuts.a_majority_commits(each) == {str(each.details["commitIndex"])}

@@ -161,6 +161,7 @@ def test_text_stays_text_in_html() -> None:
     assert to_html(["**a** < `<b>`"]) == "<p><strong>a</strong> &lt; <code>&lt;b&gt;</code></p>"
 
 
+@pytest.mark.slow
 @for_each("lang", LANGUAGES)
 def test_statements_use_only_plain_html_with_table_headers(bank: Bank, lang: str) -> None:
     plain = {"div", "p", "strong", "code", "table", "caption", "thead", "tbody", "tr", "th", "td"}

@@ -54,6 +54,7 @@ def test_the_proof_has_the_repliers_accept_the_answer() -> None:
         assert chosen == expected.get(question.answer, question.answer)
 
 
+@pytest.mark.slow
 def test_notes_single_out_the_highest_report() -> None:
     for question in questions():
         reported = reports(question)

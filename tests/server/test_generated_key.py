@@ -119,6 +119,7 @@ def test_no_address_replaces_the_key(app: flask.Flask, peer: str) -> None:
         assert app.test_client().get(PROTECTED, **request).status_code == 403
 
 
+@pytest.mark.slow
 def test_first_page_of_a_day_renews_a_sign_in(
     app: flask.Flask, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -181,6 +182,7 @@ def test_sign_in_page_continues_if_the_browser_is_signed_in(app: flask.Flask) ->
     assert 'name="key"' in app.test_client().get("/teacher?next=/teach").text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_printed", [False, True])
 def test_sign_in_page_mentions_a_link_only_if_one_was_printed(is_printed: bool) -> None:
     tokens = SignInTokens(is_printed=is_printed)

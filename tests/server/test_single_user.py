@@ -214,6 +214,7 @@ def test_run_is_recorded_by_its_moments_and_can_gain_a_stop() -> None:
     assert stop["after"]
 
 
+@pytest.mark.slow
 def test_long_requests_post_their_progress() -> None:
     page = Page(clock=hurried_clock())
     page.open(draft=STARTER)

@@ -243,6 +243,7 @@ def test_read_tells_the_commit_that_it_causes(protocol, claim):
     assert claim in last_claims(*steps, cluster=f"{{protocol: {protocol}}}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bugs", ["", "majority-minus-one"])
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
 def test_read_of_a_missing_key_has_no_result(protocol, bugs):
@@ -270,6 +271,7 @@ def test_second_leader_of_a_term_is_said_to_commit_what_its_follower_does_not_st
     assert claims[1:] == ["confirms.other", "commits", "invariant_violated"]
 
 
+@pytest.mark.slow
 def test_broken_rule_leaves_room_for_the_loss_of_a_committed_entry():
     steps = ["elect: S1", "{write: A, reaches: S2}", "crash: S1", "{elect: S5, by: [S3, S4]}"]
     steps += ["{write: B, reaches: none}", "crash: S5", "restart: S1", "{elect: S1, by: [S2, S3]}"]

@@ -100,6 +100,7 @@ NEAR_MISSES = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("commands", "expected"), NEAR_MISSES.values(), ids=NEAR_MISSES)
 def test_cause_needs_its_evidence(commands, expected):
     sim = Simulation(3, 1, timers="auto", timing={"latency": [10, 10]})
@@ -152,6 +153,7 @@ def test_oracle_notices_a_repeated_cause():
     assert "repeated cause" in {each.kind for each in check_story([*story, again], steps)}
 
 
+@pytest.mark.slow
 def test_cause_is_told_again_after_the_settings_change():
     sim = disturbed("raft", "latency")
     assert "cause.latency" in claims(*after(sim, {"network": {"latency": 300}}, 700))

@@ -80,6 +80,7 @@ def test_crash_is_told_with_its_facts() -> None:
     assert claims(story[12])["commit.also"] == {"entries": ["x=1"]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_lost_entry_is_told_once_with_a_short_form(protocol: str) -> None:
     story = partition(protocol).story()
@@ -230,6 +231,7 @@ def test_read_is_told_with_its_value(protocol: str) -> None:
     assert claims(answered)["read"] == {"node": sim.leader, "key": "x", "value": "1"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_hopeless_campaigns_are_told_once_despite_a_write(protocol: str) -> None:
     sim = elected(protocol)
@@ -294,6 +296,7 @@ def test_pre_vote_and_membership_changes_are_told() -> None:
     assert {"campaign.pre_vote", "members.joint", "members", "step_down.removed"} <= told
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "options",
     [

@@ -64,6 +64,7 @@ def test_heartbeats_are_not_blamed_if_something_else_is_wrong(protocol, fault):
     assert not blames(sim)
 
 
+@pytest.mark.slow
 @each_protocol
 @pytest.mark.parametrize("is_deposed", [False, True])
 def test_heartbeats_of_a_deposed_leader_are_not_blamed(protocol, is_deposed):

@@ -155,6 +155,7 @@ def history_beats_id(tie_break: str = "lowest_id") -> Simulation:
     return sim
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("tie_break", "favorite"), [("lowest_id", "node1"), ("highest_id", "node5")]
 )
@@ -186,6 +187,7 @@ def uncommitted_repair(**options: int) -> Simulation:
     return sim
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("options", [{}, {"max_entries_per_append": 1}])
 def test_each_repair_ends_and_later_ones_are_brief(options):
     story = uncommitted_repair(**options).story()

@@ -54,6 +54,7 @@ def test_commit_after_a_restart_names_the_returning_node_and_no_dropped_message(
     assert told["resent.back"]["peers"] == down[:1] and "resent" not in told
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_applying_again_is_explained_at_the_first_restart_with_a_committed_write(protocol):
     sim = elected(protocol)
@@ -158,6 +159,7 @@ def test_holders_of_many_entries_are_those_of_the_last():
     assert "no_noop" not in told
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_resumed_node_is_said_to_have_the_rest_of_its_queue(protocol):
     def play():

@@ -28,6 +28,7 @@ def test_discovery_is_told_once_between_the_vote_and_the_new_leader():
     assert [each.kind for each in returning_leader([]).story() if each.kind in phases] == phases * 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("commands", "expected"),
     [

@@ -103,6 +103,7 @@ SUMMARIZED = {
 """Runs in which the story has summarized some node's retries."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SUMMARIZED)
 def test_summarized_retries_stay_untold_after_an_unrelated_action(name: str) -> None:
     sim = SUMMARIZED[name]()

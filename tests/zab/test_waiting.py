@@ -231,6 +231,7 @@ def test_every_diagnosis_phrase_is_used():
     assert unused_phrases(moments, "zab.waits.", "peer.zab.") == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("start", "cut_off", "then"),
     [

@@ -67,6 +67,7 @@ def test_normalizing_is_limited_as_for_a_preview() -> None:
     assert post(browser(), path, HEAD, "text/plain")["error"]["kind"] == "draft.type"
 
 
+@pytest.mark.slow
 def test_figure_7_is_safe_with_the_terms_that_its_warning_lists() -> None:
     steps = [{"crash": "L"}, {"elect": "a"}, {"write": "C1"}]
     (warning,) = post(browser(), "/api/draft", lesson_text(FIGURE_7, *steps))["warnings"]
@@ -78,6 +79,7 @@ def test_figure_7_is_safe_with_the_terms_that_its_warning_lists() -> None:
     assert (response["warnings"], response["failures"]) == ([], [])
 
 
+@pytest.mark.slow
 def test_warning_also_lists_the_blank_term_of_the_leader_in_figure_7() -> None:
     given = FIGURE_7 | {"L": {"log": FIGURE_7["L"]["log"], "state": "leader"}}
     (warning,) = post(browser(), "/api/draft", lesson_text(given, {"title": "A"}))["warnings"]

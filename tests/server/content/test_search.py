@@ -87,6 +87,7 @@ def test_steps_and_points_are_shown_in_one_language_and_searched_in_both(
         assert points.split() == texts.recap.split()
 
 
+@pytest.mark.slow
 def test_translation_with_fewer_points_quotes_only_its_own(static: Path) -> None:
     lesson = LIBRARY.find("election")
     texts = {"zh": replace(lesson.texts["zh"], recap="一")}

@@ -77,6 +77,7 @@ def test_new_step_expects_the_violations_of_its_last_delivery() -> None:
     ).ok
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("event", ["", "x", 0, -1, 10**6])
 def test_stop_needs_an_event_of_the_run(event: object) -> None:
     assert stop(draft({"do": ELECTION}), event)["error"]["kind"] == "stop.event"

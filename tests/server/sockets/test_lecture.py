@@ -92,6 +92,7 @@ def test_class_moves_to_any_lesson_and_the_plan_continues_from_there(lecture: Le
     assert teacher.error("goto", {"lesson": "nothing"})["code"] == "lesson"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "start", [{"sandbox": {"nodes": 3}}, {"challenge": "two-leaders"}], ids=str
 )
