@@ -206,7 +206,6 @@ def test_a_page_cannot_be_named_like_an_image_or_a_video(
     assert list(Path().iterdir()) == []
 
 
-@pytest.mark.slow
 def test_a_page_can_have_any_other_extension() -> None:
     Path("sly.yaml").write_text(LESSON, "utf-8")
     assert main(["export", "sly.yaml", "-o", "p.png.txt"]) == 0
@@ -255,7 +254,6 @@ def test_unedited_page_is_replaced() -> None:
     assert step["title"] == "First"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("command", [["run", "--format", "html"], ["export", "-o", "-"]])
 def test_edited_page_is_replaced_only_by_force(command: list[str], capsys: Capture) -> None:
     Path("sly.yaml").write_text(LESSON, "utf-8")

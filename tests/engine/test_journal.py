@@ -260,7 +260,6 @@ class TestFork:
 
 
 class TestAtomicity:
-    @pytest.mark.slow
     @pytest.mark.parametrize(
         "command",
         [

@@ -75,7 +75,6 @@ def test_earlier_session_that_has_switched_nothing_continues_with_the_fix() -> N
     assert not deposed(sim)
 
 
-@pytest.mark.slow
 def test_earlier_session_reopens_as_its_lesson() -> None:
     saved = session.load(read("format-2/switched-options-lesson")).line().simulation
     start = LessonLibrary().start_as_saved("check-quorum", saved)
@@ -83,7 +82,6 @@ def test_earlier_session_reopens_as_its_lesson() -> None:
     assert events_hash(start.branch.simulation) == events_hash(saved)
 
 
-@pytest.mark.slow
 def test_earlier_room_keeps_its_events(tmp_path: Path) -> None:
     connection = sqlite3.connect(tmp_path / "rooms.sqlite3")
     connection.executescript((FIXTURES / "switched-options-room.sql").read_text("utf-8"))

@@ -122,7 +122,6 @@ def test_earlier_session_reopens_as_its_lesson():
     assert LessonLibrary().start_as_saved(saved.lesson, saved.lines[0].simulation) is not None
 
 
-@pytest.mark.slow
 def test_earlier_lesson_room_replays_with_identical_events(tmp_path):
     connection = sqlite3.connect(tmp_path / "rooms.sqlite3")
     connection.executescript((FIXTURES / "zab-lesson-room.sql").read_text("utf-8"))

@@ -98,7 +98,6 @@ def test_remote_has_the_access_of_the_teacher_who_paired_it_in_that_room_only(
     assert phone.error("notes", NOTES)["kind"] == "teacher.required"
 
 
-@pytest.mark.slow
 def test_draft_shows_its_own_notes_only_to_the_teacher(join: Join, keyed: Server) -> None:
     draft = "id: own\ntitle: Own\nsummary: Own.\nsteps: [{title: A, notes: Zebrafish}]"
     teacher, phone = join(keyed, Authorization=f"Bearer {KEY}"), join(keyed)
@@ -114,7 +113,6 @@ def test_draft_shows_its_own_notes_only_to_the_teacher(join: Join, keyed: Server
     assert student.error("notes", NOTES)["kind"] == "teacher.required"
 
 
-@pytest.mark.slow
 def test_draft_without_notes_has_none(join: Join) -> None:
     teacher = join()
     teacher.open(

@@ -124,7 +124,6 @@ def test_library_lesson_that_an_upgrade_changed_resumes_where_it_still_matches(
     assert (room.classroom.progress.screen["step"], open_rounds(room)) == expected
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "step", "rounds"),
     [
@@ -180,7 +179,6 @@ def earlier_class(tmp_path: Path) -> tuple[StoredRooms, Room]:
     return stored, stored.load(room_id)
 
 
-@pytest.mark.slow
 def test_visits_of_format_5_resume_with_their_rounds(
     earlier_class: tuple[StoredRooms, Room],
 ) -> None:

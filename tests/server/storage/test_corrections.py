@@ -226,7 +226,6 @@ def test_visit_of_format_9_resumes_after_a_step_is_added(earlier_class):
     assert place(room) == (1, {1: {"Ann": 0}})
 
 
-@pytest.mark.slow
 def test_own_lecture_stays_own_after_a_correction_and_a_restart(voting):
     stored, room = voting
     planned = ({"id": "draft:mine", "title": "Mine"}, {"id": "election", "title": "Election"})

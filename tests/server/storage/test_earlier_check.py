@@ -67,7 +67,6 @@ def test_pickle_keeps_its_check():
     assert has_earlier_check(pickle.loads((SAMPLES / "run.pickle").read_bytes()))
 
 
-@pytest.mark.slow
 def test_saved_lesson_opens_as_the_lesson():
     start = LIBRARY.start_as_saved(LESSON, session.loads(read("lesson.json")).line().simulation)
     assert is_saved_lesson(start.branch.simulation)

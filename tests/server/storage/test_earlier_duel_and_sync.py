@@ -112,7 +112,6 @@ def test_pickle_keeps_its_events(name):
     assert has_earlier_events(name, pickle.loads(pickle.dumps(sim)))
 
 
-@pytest.mark.slow
 @each_sample
 def test_room_in_sqlite_keeps_its_events_and_continues(name, tmp_path):
     (folder := tmp_path / "old").mkdir()
@@ -240,7 +239,6 @@ def test_draft_that_lists_the_fix_does_not_fall_back(name):
     assert not finish(run_draft(source, Limits())).ok
 
 
-@pytest.mark.slow
 @each_sample
 @pytest.mark.parametrize("file", ["lesson.yaml", "challenge.yaml"])
 def test_check_fails_until_the_line_that_it_names_pins_the_rules(name, file, tmp_path, capsys):

@@ -142,7 +142,6 @@ def test_sandbox_is_kept_once_and_keeps_its_class(storage, way):
     assert states(reopen(room, 1).branches) == expected
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("way", ["return", "another detour", "another lesson", "the end"])
 def test_detour_is_kept(storage, way):
     stored, restart_server = storage
@@ -156,7 +155,6 @@ def test_detour_is_kept(storage, way):
     assert (kinds(room), states(reopen(room, 1).branches)) == (["detour"], expected)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("way", ["another lesson", "a correction", "the end"])
 def test_experiment_is_kept_with_its_name_and_opens_on_its_branch(storage, way):
     stored, restart_server = storage
@@ -173,7 +171,6 @@ def test_experiment_is_kept_with_its_name_and_opens_on_its_branch(storage, way):
     assert (states(start.branches), start.active) == (expected, "b1")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("way", ["unassign", "another challenge", "the end", "another lesson"])
 def test_listed_solutions_are_kept_shortest_first(storage, way):
     stored, restart_server = storage
@@ -289,7 +286,6 @@ def check_sample_runs(stored):
     assert file_of(room, 3)["challenge"] == "two-leaders"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("number", range(9, SCHEMA_VERSION + 1))
 def test_runs_in_sqlite_sample_reopen(number, tmp_path):
     with closing(sqlite3.connect(tmp_path / "rooms.sqlite3")) as connection:
@@ -315,7 +311,6 @@ def check_earlier_class(stored):
     assert (poll.open, poll.votes) == (True, {"Ann": 0})
 
 
-@pytest.mark.slow
 def test_class_of_sqlite_format_8_keeps_the_work_that_it_still_has(tmp_path):
     with closing(sqlite3.connect(tmp_path / "rooms.sqlite3")) as connection:
         connection.executescript((SAMPLES / "unkept/sqlite-8.sql").read_text("utf-8"))

@@ -65,7 +65,6 @@ def test_fork_keeps_the_part_of_a_step_that_it_got_from_a_deleted_branch(stored)
     assert list(loaded.active.encoded) == list(room.active.encoded)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("place", [{}, {"branch": "main"}, {"branch": "main", "seq": "end"}])
 def test_position_without_an_event_reveals_nothing(stored, place):
     room = private_copy(stored, as_branch(election()), INSIDE_STEP)
@@ -73,7 +72,6 @@ def test_position_without_an_event_reveals_nothing(stored, place):
     assert restart(stored).load(room.id).active.last == INSIDE_STEP
 
 
-@pytest.mark.slow
 def test_copies_stored_by_0_11_0_keep_every_event_that_they_refer_to(tmp_path, caplog):
     (folder := tmp_path / "old").mkdir()
     with closing(sqlite3.connect(folder / "rooms.sqlite3")) as connection:

@@ -55,7 +55,6 @@ def test_only_lack_of_space_is_called_a_full_disk(
     assert len(caplog.records) == 1
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("without_auto_vacuum", [False, True])
 def test_file_shrinks_after_deleting(path: Path, without_auto_vacuum: bool) -> None:
     if without_auto_vacuum:
@@ -70,7 +69,6 @@ def test_file_shrinks_after_deleting(path: Path, without_auto_vacuum: bool) -> N
         assert path.stat().st_size < MEGABYTES / 10
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("offset", [0, 8192], ids=["header", "table"])
 def test_damaged_file_is_closed_before_it_is_renamed(
     path: Path, offset: int, monkeypatch: pytest.MonkeyPatch

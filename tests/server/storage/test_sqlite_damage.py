@@ -34,7 +34,6 @@ def test_guest_leaves_an_empty_file_and_its_log_alone(tmp_path):
     assert (path.read_bytes(), log.read_bytes()) == (b"", b"votes")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "damage",
     [
@@ -66,7 +65,6 @@ def test_new_room_repairs_the_initial_state_that_it_shares(tmp_path):
     assert stored.load(room.id).classroom.is_answered
 
 
-@pytest.mark.slow
 def test_class_in_a_busy_file_is_not_reported_missing(tmp_path):
     other, here = folder_rooms(tmp_path, 5001), folder_rooms(tmp_path, 5000)
     room = hold_class(other)

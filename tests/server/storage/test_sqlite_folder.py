@@ -54,7 +54,6 @@ def test_other_files_are_left_alone_while_in_use_or_damaged(tmp_path: Path) -> N
     assert damaged.read_bytes() == b"damage" * 1000
 
 
-@pytest.mark.slow
 def test_moved_room_does_not_take_the_code_of_another_class(tmp_path: Path) -> None:
     first, second = folder_rooms(tmp_path, 5000), folder_rooms(tmp_path, 5001)
     moving, resident = prepare_class(first), prepare_class(second)
@@ -63,7 +62,6 @@ def test_moved_room_does_not_take_the_code_of_another_class(tmp_path: Path) -> N
     assert second.disk.by_code(CODE) == resident.id
 
 
-@pytest.mark.slow
 def test_room_stays_in_its_file_if_it_cannot_be_moved(tmp_path: Path) -> None:
     first, second = folder_rooms(tmp_path, 5000), folder_rooms(tmp_path, 5001)
     room = sandbox(first)

@@ -43,7 +43,6 @@ def test_class_is_kept_once_its_teacher_signs_in(stored):
     assert kept_ids(stored.disk) == [room.id]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("number", range(1, 7))
 def test_class_of_an_earlier_version_is_kept_without_a_visit(number, tmp_path):
     with closing(sqlite3.connect(tmp_path / "rooms.sqlite3")) as connection:

@@ -141,7 +141,6 @@ def test_torn_write_loses_only_the_last_record(stored: StoredRooms, tmp_path: Pa
             )
 
 
-@pytest.mark.slow
 def test_command_is_rejected_when_the_disk_is_full(stored: StoredRooms) -> None:
     room = sandbox(stored)
     before = observable_state(room)
